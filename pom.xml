@@ -443,7 +443,7 @@
       </build>
     </profile>
 
-    <!-- Breaks the rules of detection and repair one at a time, and asks the tests; testing/mutation runs it. A module names its packages. -->
+    <!-- Breaks the rules of detection and repair one at a time, and asks the tests; tools/mutation runs it. A module names its packages. -->
     <profile>
       <id>mutation</id>
       <build>

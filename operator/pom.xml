@@ -136,7 +136,7 @@
               <outputDirectory>${project.build.directory}/fusebox-operator</outputDirectory>
               <resources>
                 <resource>
-                  <directory>src/main/folder</directory>
+                  <directory>src/main/dist</directory>
                 </resource>
                 <resource>
                   <directory>${project.build.directory}</directory>

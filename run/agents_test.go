@@ -30,7 +30,7 @@ const home = "../agent/target/fusebox-agent/bin/fusebox-agent"
 
 func form(t *testing.T, fate string) *group {
 	if _, err := os.Stat(home); err != nil {
-		t.Skip("the agent is not built: testing/launch/build-agent")
+		t.Skip("the agent is not built: tools/launch/build-agent")
 	}
 	g := &group{t: t, folder: t.TempDir(), fate: fate, agents: make([]*exec.Cmd, 3), ports: make([]int, 3)}
 	g.roster(1)

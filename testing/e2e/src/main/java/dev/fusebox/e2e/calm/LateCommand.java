@@ -99,7 +99,7 @@ final class LateCommand implements Callable<Integer> {
         Progress progress = new Progress(System.nanoTime(), System.err);
         Path home = Path.of(new Command(
                         List.of(setting.root()
-                                .resolve("testing/launch/build-agent")
+                                .resolve("tools/launch/build-agent")
                                 .toString()),
                         Map.of())
                 .runShown(BUILD)

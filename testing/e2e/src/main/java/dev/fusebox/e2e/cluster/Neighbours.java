@@ -40,7 +40,7 @@ public final class Neighbours implements AutoCloseable {
     /** Builds their image and loads it into the cluster. */
     public static void load(Path root, EmbeddedCluster cluster) {
         String archive = new Command(
-                        List.of(root.resolve("testing/launch/busybox-image").toString()), Map.of())
+                        List.of(root.resolve("tools/launch/busybox-image").toString()), Map.of())
                 .runShown(IMAGE_BUILD);
         cluster.load(Path.of(archive.strip()));
     }

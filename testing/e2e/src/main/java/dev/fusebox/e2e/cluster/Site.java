@@ -44,7 +44,7 @@ public record Site(Path root, KubernetesClient client, Map<String, String> envir
 
     /** The embedded cluster, started or repaired, with the images of this checkout, built if they are not. */
     public static Site prepared(Path root, EmbeddedCluster cluster, int nodes, Progress progress) {
-        new Command(List.of(root.resolve("testing/launch/build-images").toString()), Map.of()).runShown(BUILD);
+        new Command(List.of(root.resolve("tools/launch/build-images").toString()), Map.of()).runShown(BUILD);
         cluster.up(nodes);
         for (Path image : images(root)) {
             progress.step("loading " + image.getFileName());

@@ -25,7 +25,7 @@ def begin():
     for line in fusebox("cluster", "env").splitlines():
         name, _, value = line.removeprefix("export ").partition("=")
         os.environ[name] = value.strip("'\"").replace("$PATH", os.environ["PATH"]).replace("${PATH}", os.environ["PATH"])
-    image = subprocess.run([ROOT / "testing/launch/busybox-image"], stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
+    image = subprocess.run([ROOT / "tools/launch/busybox-image"], stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
     fusebox("cluster", "load", image)
 
 
