@@ -111,7 +111,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Ten minutes of idling and the like; their numbers go to the README. -->
+    <!-- Ten minutes of idling and the like; their numbers go to docs/reference. -->
     <profile>
       <id>e2e-long</id>
       <properties>

@@ -80,7 +80,7 @@ def killed_pod_dies_whole_and_is_restarted(fixture: Fixture) -> None:
 
 
 def killed_container_dies_alone(fixture: Fixture) -> None:
-    one, _, _ = fixture.pods()
+    one, _, _ = fixture.pods(renew="one")
     sandbox, *others = sorted(fixture.processes(one))
     assert others
     fixture.cluster("fault", "kill", one.target, "--container", "counter")
@@ -156,7 +156,7 @@ def two_faults_heal_one_by_one(fixture: Fixture) -> None:
 
 
 def a_fault_tells_when_on_the_clock_of_all_processes(fixture: Fixture) -> None:
-    one, _, _ = fixture.pods()
+    one, _, _ = fixture.pods(renew="one")
     for kind in ("cut", "deaf", "freeze", "kill"):
         before = time.monotonic_ns()
         made = json.loads(fixture.cluster("fault", kind, one.target, "--json"))

@@ -74,9 +74,14 @@ class Fixture:
         archive.write(path, IMAGE, files, ["/bin/sh"], {f"bin/{name}": "busybox" for name in _APPLETS})
         return path
 
-    def pods(self) -> list[Pod]:
-        """Pods one, two and three on node1, node1 and node2: made if they are not there, Running in any case."""
+    def pods(self, renew: str = "") -> list[Pod]:
+        """Pods one, two and three on node1, node1 and node2: made if they are not there, Running in any case.
+
+        The pod `renew` is replaced first: the kubelet delays the restart of a pod that an earlier case has killed.
+        """
         self.cluster("up")
+        if renew:
+            self.kubectl("delete", "pod", renew, "--ignore-not-found", "--grace-period=1")
         wanted = {"one": "node1", "two": "node1", "three": "node2"}
         if self.kubectl("get", "pods", "--output=name").split() != sorted(f"pod/{name}" for name in wanted):
             self.cluster("load", self.image())

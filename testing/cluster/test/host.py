@@ -7,6 +7,9 @@ from pathlib import Path
 
 from embedded.layout import STATE
 
+# The agent's own tests make network namespaces with this prefix, and may run at the same time.
+_AGENT_TESTS = "fbx-"
+
 
 @dataclass(frozen=True)
 class Snapshot:
@@ -24,9 +27,13 @@ class Snapshot:
         return Snapshot(
             links=frozenset(path.name for path in Path("/sys/class/net").iterdir()),
             routes=frozenset(_lines("ip", "route", "show", "table", "all")),
-            namespaces=frozenset(_lines("ip", "netns", "list")),
+            namespaces=frozenset(path.name for path in Path("/run/netns").glob("*") if not path.name.startswith(_AGENT_TESTS)),
             firewall=_text("nft", "list", "tables"),
-            mounts=frozenset(line.split()[4] for line in Path("/proc/self/mountinfo").read_text().splitlines()),
+            mounts=frozenset(
+                line.split()[4]
+                for line in Path("/proc/self/mountinfo").read_text().splitlines()
+                if f"/run/netns/{_AGENT_TESTS}" not in line
+            ),
             cgroups=frozenset(
                 path for path, _, _ in os.walk("/sys/fs/cgroup") if "fusebox" in path or "kubepods" in path
             ),

@@ -1,6 +1,6 @@
 package dev.fusebox.e2e.cluster;
 
-/** Faults from outside, by whoever rules the nodes: on the embedded cluster. */
+/** Injects faults from outside the pods, through the nodes of the embedded cluster. */
 public record NodeFaults(EmbeddedCluster cluster) implements Faults {
     @Override
     public Effect inject(FaultKind fault, String namespace, MemberPod victim) {

@@ -2,6 +2,8 @@ package dev.fusebox.e2e.cluster;
 
 import dev.fusebox.e2e.command.CommandFailure;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerRestartRule;
+import io.fabric8.kubernetes.api.model.ContainerRestartRuleOnExitCodes;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -32,7 +34,8 @@ public final class SampleWorkload {
     public static final String APPLICATION = "app";
 
     private static final int RESTART_RULES_SINCE = 36;
-    private static final Duration GONE = Duration.ofSeconds(90);
+    private static final String RESTART_OPTION = "--restart-in-place";
+    private static final int RESTART_EXIT_CODE = 88;
 
     private final KubernetesClient client;
     private final Path manifest;
@@ -87,9 +90,7 @@ public final class SampleWorkload {
             }
             if (item instanceof Deployment deployment) {
                 deployment.getSpec().setReplicas(members);
-                if (Site.minorVersion(client) < RESTART_RULES_SINCE) {
-                    withoutRestartRules(deployment);
-                }
+                setRestartInPlace(deployment, Site.minorVersion(client) >= RESTART_RULES_SINCE);
             }
             change.accept(item);
             HasMetadata owned = item instanceof Deployment deployment ? owned(deployment) : item;
@@ -97,13 +98,16 @@ public final class SampleWorkload {
         }
     }
 
-    /** As the manifest says: nodes that do not know them take no pod with them. */
-    static void withoutRestartRules(Deployment deployment) {
+    /** Adds or removes the rule for restarts in place. The samples of earlier releases have it; today's does not. */
+    private static void setRestartInPlace(Deployment deployment, boolean enabled) {
         for (Container agent : deployment.getSpec().getTemplate().getSpec().getInitContainers()) {
+            agent.getArgs().remove(RESTART_OPTION);
             agent.setRestartPolicyRules(List.of());
-            agent.setArgs(agent.getArgs().stream()
-                    .filter(argument -> !argument.equals("--restart-in-place"))
-                    .toList());
+            if (enabled) {
+                agent.getArgs().add(RESTART_OPTION);
+                agent.setRestartPolicyRules(List.of(new ContainerRestartRule(
+                        "RestartAllContainers", new ContainerRestartRuleOnExitCodes("In", List.of(RESTART_EXIT_CODE)))));
+            }
         }
     }
 
@@ -136,17 +140,14 @@ public final class SampleWorkload {
         client.pods().inNamespace(namespace).withName(name).delete();
     }
 
-    /** Deletes the pod's object whatever its node says, as one does who knows that the node is off. */
+    /** Deletes the pod's object by force, without waiting for its node. */
     public void forget(String name) {
         client.pods().inNamespace(namespace).withName(name).withGracePeriod(0).delete();
     }
 
     /** Deletes the namespace with all in it, and returns when it is gone. */
     public void delete() {
-        client.namespaces().withName(namespace).delete();
-        client.namespaces()
-                .withName(namespace)
-                .waitUntilCondition(gone -> gone == null, GONE.toMillis(), TimeUnit.MILLISECONDS);
+        Namespaces.delete(client, namespace);
     }
 
     private HasMetadata owned(Deployment deployment) {

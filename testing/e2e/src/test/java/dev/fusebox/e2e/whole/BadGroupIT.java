@@ -3,6 +3,7 @@ package dev.fusebox.e2e.whole;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fusebox.e2e.cluster.Namespaces;
 import dev.fusebox.e2e.cluster.SampleWorkload;
 import dev.fusebox.e2e.observe.GroupState;
 import dev.fusebox.e2e.observe.GroupWatch;
@@ -33,6 +34,7 @@ class BadGroupIT {
     BadGroupIT(TestCluster.Ground ground) {
         this.client = ground.site().client();
         this.workload = new SampleWorkload(client, ground.root(), NAMESPACE);
+        workload.delete();
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withName(NAMESPACE)
@@ -112,6 +114,6 @@ class BadGroupIT {
 
     @AfterAll
     void remove() {
-        workload.delete();
+        Namespaces.discard(client, NAMESPACE);
     }
 }

@@ -42,7 +42,7 @@ class FateIT {
         List<MemberPod> pods = group.workload.pods();
         MemberPod victim = pods.getFirst();
         assertThat(remedy.restarts().values()).allMatch(n -> n == 0);
-        // Whole: every agent has the roster, and with it the rule of who may restart.
+        // In an intact group every agent has the roster, and with it the restart rule.
         group.ground.cluster().stopApi();
         long began = System.nanoTime();
         try {

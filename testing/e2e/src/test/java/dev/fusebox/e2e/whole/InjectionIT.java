@@ -2,6 +2,7 @@ package dev.fusebox.e2e.whole;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.e2e.cluster.Namespaces;
 import dev.fusebox.e2e.cluster.Neighbours;
 import dev.fusebox.e2e.cluster.Site;
 import dev.fusebox.e2e.observe.GroupWatch;
@@ -80,7 +81,7 @@ class InjectionIT {
     InjectionIT(TestCluster.Ground ground) {
         this.site = ground.site();
         Neighbours.load(ground.root(), ground.cluster());
-        remove();
+        Namespaces.delete(site.client(), NAMESPACE);
         site.client()
                 .resource(new NamespaceBuilder()
                         .withNewMetadata()
@@ -168,10 +169,6 @@ class InjectionIT {
 
     @AfterAll
     void remove() {
-        site.client().namespaces().withName(NAMESPACE).delete();
-        site.client()
-                .namespaces()
-                .withName(NAMESPACE)
-                .waitUntilCondition(gone -> gone == null, TestGroup.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        Namespaces.discard(site.client(), NAMESPACE);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A pod that is selected, runs, and never answers: reported after its grace, and no reason for anybody to stop. */
+/** A pod that is selected, runs, and never answers is reported after its grace period, and burns nothing. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(TestCluster.class)
 class JoinerIT {
@@ -59,7 +59,7 @@ class JoinerIT {
         assertThat(group.badNews(members, before.epoch())).isEmpty();
     }
 
-    /** A pod as the sample's, whose agent is none: it runs the application in the agent's place. */
+    /** Returns a sample pod that runs the application in place of the agent. */
     private Pod mute() {
         Pod example = group.ground
                 .site()

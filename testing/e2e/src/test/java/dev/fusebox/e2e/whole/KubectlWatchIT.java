@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What a person sees who watches. */
+/** The output of {@code kubectl get --watch} during a burn. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(TestCluster.class)
 class KubectlWatchIT {
@@ -40,7 +40,7 @@ class KubectlWatchIT {
         Process watching = kubectl("get", "fgrp", SampleWorkload.NAME, "--watch", "--no-headers");
         List<String> lines = new ArrayList<>();
         try (BufferedReader output = watching.inputReader(StandardCharsets.UTF_8)) {
-            // The fault comes only when somebody watches.
+            // The first line shows that the watch has begun; the fault follows it.
             lines.add(Objects.requireNonNull(output.readLine(), "kubectl ended at once"));
             Effect effect = trial.inject(scene);
             trial.hold(effect);

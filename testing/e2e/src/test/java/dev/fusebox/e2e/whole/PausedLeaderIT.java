@@ -28,7 +28,7 @@ class PausedLeaderIT {
     /** Longer than a leader's Lease, and shorter than what a kubelet's liveness probe bears. */
     private static final Duration PAUSE = Duration.ofSeconds(22);
 
-    /** Who just began to lead waits for a minute, then for the node's Lease. */
+    /** A new leader waits for a minute, then for the node's Lease. */
     private static final Duration EVICTED = Duration.ofMinutes(5);
 
     private static final Duration AFTERWARDS = Duration.ofSeconds(30);

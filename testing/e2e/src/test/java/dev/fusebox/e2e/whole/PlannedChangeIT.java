@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What people do every day burns nothing, and nobody is suspected. */
+/** Deleting a pod, rolling updates and scaling cause no burn and no suspicion. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(TestCluster.class)
 class PlannedChangeIT {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A healthy group is quiet: nobody is suspected, and nothing is written. */
+/** A healthy group is quiet: no member is suspected, and nothing is written. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(TestCluster.class)
 class QuietIT {

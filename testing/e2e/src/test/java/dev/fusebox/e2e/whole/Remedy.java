@@ -177,7 +177,7 @@ final class Remedy {
         return now != null && Boolean.TRUE.equals(now.getSpec().getUnschedulable());
     }
 
-    /** A node with members and without an operator: it can be lost, and there is still who acts. */
+    /** Returns a node with members and no operator, so that repairs go on after its loss. */
     String nodeToLose() {
         List<String> operators = group.ground.site().operatorNodes();
         return group.workload.pods().stream()

@@ -2,6 +2,7 @@ package dev.fusebox.e2e.whole;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.e2e.cluster.Namespaces;
 import dev.fusebox.e2e.cluster.Neighbours;
 import dev.fusebox.e2e.cluster.Site;
 import dev.fusebox.e2e.command.Patience;
@@ -42,7 +43,7 @@ class RunIT {
     RunIT(TestCluster.Ground ground) throws IOException {
         this.site = ground.site();
         Neighbours.load(ground.root(), ground.cluster());
-        remove();
+        Namespaces.delete(site.client(), NAMESPACE);
         try (InputStream yaml = Files.newInputStream(ground.root().resolve("deploy/samples/run.yaml"))) {
             for (HasMetadata item : site.client().load(yaml).items()) {
                 if (item instanceof Job job) {
@@ -106,10 +107,6 @@ class RunIT {
 
     @AfterAll
     void remove() {
-        site.client().namespaces().withName(NAMESPACE).delete();
-        site.client()
-                .namespaces()
-                .withName(NAMESPACE)
-                .waitUntilCondition(gone -> gone == null, TestGroup.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        Namespaces.discard(site.client(), NAMESPACE);
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Pods of StatefulSets on a node that does not answer: an eviction only marks the pod, its name is taken until it is gone, and the group
- * says so. Where somebody removed the pod's object before that, the pod of that name is another one, and left alone.
+ * says so. If the pod's object was deleted before that, the pod of that name is another one, and left alone.
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -2,6 +2,7 @@ package dev.fusebox.e2e.whole;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.e2e.cluster.Namespaces;
 import dev.fusebox.e2e.cluster.MemberPod;
 import dev.fusebox.e2e.cluster.NodeFaults;
 import dev.fusebox.e2e.cluster.SampleWorkload;
@@ -95,9 +96,8 @@ final class TestGroup implements AutoCloseable {
     }
 
     /**
-     * Asserts that since this epoch was whole nobody burnt it and nobody was suspected, by status and by applications. Where this
-     * machine's kernel kept an agent of the group from running for longer than half a heartbeat's interval just before, somebody
-     * was silent, and to suspect is right whatever the test does: it is printed, since it tells of the machine.
+     * Asserts that neither the status nor an application saw a burn or a suspicion since the given state. A suspicion is
+     * correct, and only printed, if an agent had just waited for a CPU for more than half a heartbeat interval.
      */
     void assertUndisturbed(GroupState since) {
         List<Told> ofTheMachine = new ArrayList<>();
@@ -122,7 +122,7 @@ final class TestGroup implements AutoCloseable {
                 });
     }
 
-    /** Whoever hears of it may be late, too, and so may whoever looks at the waits: both by what the machine makes them wait. */
+    /** Searches a window around the notification: a busy machine also delays the application and the sampler. */
     private Optional<ProcessorWaits.Starved> starved(Told told) {
         return ground.waits()
                 .worst(workload.namespace(), told.atNanos() - SUSPICION.toNanos(), told.atNanos() + LATE_LOOK.toNanos())
@@ -132,6 +132,6 @@ final class TestGroup implements AutoCloseable {
     @Override
     public void close() {
         watch.close();
-        workload.delete();
+        Namespaces.discard(ground.site().client(), workload.namespace());
     }
 }
