@@ -1,7 +1,7 @@
 # A group of six trainers that live and die together, each with its agent. Needs the chart; the images are the project's own.
 #   kubectl apply -f deploy/samples/trainer.yaml
 #   kubectl -n fusebox-demo wait --for=condition=FuseIntact failuregroup/trainer --timeout=60s
-#   kubectl -n fusebox-demo logs -l app=trainer -c app -f --prefix
+#   kubectl -n fusebox-demo logs -l app=trainer -c app -f --prefix --max-log-requests=6
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -71,23 +71,17 @@ spec:
             type: RuntimeDefault
         volumeMounts:
         - {name: fusebox-files, mountPath: /var/run/fusebox, readOnly: true}
-      # <sidecar> as in deploy/sidecar-snippet.yaml, written by deploy/generate
+      # <sidecar> as in deploy/sidecar-snippet.yaml but without restarts in place, written by deploy/generate
       initContainers:
       # An init container that keeps running: it is up before the application starts and outlives it.
       - name: fusebox-agent
         image: fusebox/agent:0.2.0
         imagePullPolicy: IfNotPresent
         restartPolicy: Always
-        # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place, with the same
-        # UID and address, also while the API server is away. On an older cluster leave out these lines and --restart-in-place.
-        restartPolicyRules:
-        - action: RestartAllContainers
-          exitCodes: {operator: In, values: [88]}
         args:
         - --operator=fusebox-operator.fusebox-system.svc:7443
         - --state-dir=/var/lib/fusebox
         - --files-dir=/var/run/fusebox
-        - --restart-in-place
         # The preStop hook below asks on loopback: no other pod can say that this one ends.
         - --local-prestop
         env:
