@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Six agents and their applications as processes of this machine. One pair is killed, and the applications of the others say what they were told,
- * and when. Arguments: the agent's folder, and that with the jars of the sample.
+ * Runs six agents and their applications as processes, kills one pair, and prints when the other applications were
+ * notified. Arguments: the agent's folder, and the folder with the jars of the sample.
  */
 public final class LocalDemo {
     private static final int MEMBERS = 6;
@@ -40,6 +40,23 @@ public final class LocalDemo {
             return words.length >= 5 && words[0].equals("told")
                     ? Optional.of(new Notice(member, words[1], Long.parseLong(words[2]), words.length > 5 ? words[5] : ""))
                     : Optional.empty();
+        }
+
+        String describe() {
+            return switch (event) {
+                case "member-suspected" -> member + " suspects " + field("member");
+                case "member-failed" -> member + " has enough votes: " + field("member") + " has failed";
+                default -> member + " is notified: "
+                        + (field("verdict").equals("Unreachable") ? field("subjects") + " is unreachable" : detail);
+            };
+        }
+
+        private String field(String key) {
+            return Stream.of(detail.split(" "))
+                    .filter(word -> word.startsWith(key + "="))
+                    .map(word -> word.substring(key.length() + 1))
+                    .findFirst()
+                    .orElse("");
         }
 
         boolean isIntact() {
@@ -87,7 +104,7 @@ public final class LocalDemo {
         }
         System.out.printf(
                 Locale.ROOT,
-                "%d agents watch each other, each beside an application, after %.1f s%n",
+                "%d agents watch each other, each next to an application, after %.1f s%n",
                 MEMBERS,
                 (System.nanoTime() - beganNanos) / 1e9);
         TimeUnit.SECONDS.sleep(2);
@@ -117,12 +134,10 @@ public final class LocalDemo {
                 .sorted(Comparator.comparingLong(Notice::atNanos))
                 .forEach(notice -> System.out.printf(
                         Locale.ROOT,
-                        "%9.1f ms  %s is told: %s %s%n",
+                        "%9.1f ms  %s%n",
                         (notice.atNanos() - killedNanos) / 1e6,
-                        notice.member(),
-                        notice.event(),
-                        notice.detail()));
-        System.out.println("the same on a real Kubernetes: ./fusebox demo --cluster");
+                        notice.describe()));
+        System.out.println("A busy machine is slower. The same on a real Kubernetes: ./fusebox demo --cluster");
         long last = told.stream().mapToLong(Notice::atNanos).max().orElse(killedNanos);
         System.out.printf(
                 Locale.ROOT,
