@@ -1,6 +1,6 @@
 # Sourced after built.sh: an earlier release, built from the git history. It is the first, unless the command's first argument is another's commit.
 # shellcheck shell=sh disable=SC2154
-need git git
+need git
 release=b76ea12
 case ${1-} in
   '' | -*) ;;

@@ -1,49 +1,45 @@
-# Sourced after progress.sh: adds up what test tools report, whoever they are.
+# Sourced after java.sh: runs test tools and adds up their results. Set `scratch` first, to an empty folder.
 # shellcheck shell=sh disable=SC2154
 
-passed=0 failed=0
-
-# add PASSED FAILED
+# add PASSED FAILED NAME: appends to a file, so that steps in subshells count too.
 add() {
-  passed=$((passed + $1)) failed=$((failed + $2))
+  echo "$*" >>"$scratch/counts"
 }
 
-# add_reports KIND: adds what Maven wrote into target/KIND-reports after the file $mark was touched, and names what was skipped: it
-# counts neither way.
-add_reports() {
-  find "$root" -path "*/target/$1-reports/TEST-*.xml" -newer "$mark" -exec awk '
-    function word(name) { return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : "" }
-    /<testcase / { test = word("classname") "." word("name") }
-    /<skipped/ { reason = word("message"); print "skipped: " test (reason == "" ? "" : ": " reason) }' {} + >&2
-  counts=$(find "$root" -path "*/target/$1-reports/TEST-*.xml" -newer "$mark" -exec sed -n 's/^<testsuite /&/p' {} + |
-    awk 'function number(name) { return match($0, " " name "=\"[0-9]+") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : 0 }
-         { broken = number("failures") + number("errors"); bad += broken; good += number("tests") - number("skipped") - broken }
-         END { print good + 0, bad + 0 }')
-  # shellcheck disable=SC2086 # two numbers
-  add $counts
+# summary: names the steps that failed, prints "N passed, N failed", and fails if any test did.
+summary() {
+  awk '{ passed += $1; failed += $2 }
+       $2 > 0 { count = $2; sub(/^[0-9]+ [0-9]+ /, ""); print "FAILED: " count " in " $0 }
+       END { print passed + 0 " passed, " failed + 0 " failed"; exit (failed > 0) }' "$scratch/counts"
 }
 
-# maven KIND WORDS...: runs Maven; a build that fails without a failed test counts as one failure.
-maven() {
-  kind=$1
+# junit NAME COMMAND...: runs a command that writes JUnit reports below target/. Skipped tests are named and not counted.
+# A command that fails without a failed test counts as one failure. Only one such command may run at a time.
+junit() {
+  name=$1 broken=0
   shift
-  before=$failed build=passed
-  touch "$mark"
-  (cd "$root" && mvn -q -B -Dstyle.color=never "$@" >&2) || build=failed
-  for one in $kind; do
-    add_reports "$one"
-  done
-  if [ "$build" = failed ] && [ "$failed" -eq "$before" ]; then
-    echo "the build itself failed: the reason is above" >&2
-    add 0 1
-  fi
+  touch "$scratch/began"
+  "$@" >&2 || broken=1
+  counts=$(find "$root" -path '*/target/*-reports/TEST-*.xml' -newer "$scratch/began" -exec cat {} + | awk -v "broken=$broken" '
+    function value(key) { return match($0, " " key "=\"[^\"]*") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : "" }
+    /^<testsuite / { bad = value("failures") + value("errors"); failed += bad; passed += value("tests") - value("skipped") - bad }
+    /<testcase / { test = value("classname") "." value("name") }
+    /<skipped/ { print "skipped: " test " " value("message") | "cat >&2" }
+    END { print passed + 0, (failed ? failed : broken) }')
+  add "$counts" "$name"
 }
 
-# script WORDS...: runs a script whose last line is `N passed, N failed`; without that line it counts as one failure.
+# script COMMAND...: runs a script that ends with "N passed, N failed". Without that line it counts as one failure.
 script() {
-  said=$(mktemp)
-  "$@" | tee "$said"
-  # shellcheck disable=SC2046 # two numbers
-  add $(sed -n '$s/^\([0-9]*\) passed, \([0-9]*\) failed$/\1 \2/p' "$said" | grep . || echo 0 1)
-  rm -f "$said"
+  step "running $1"
+  output=$(mktemp "$scratch/output.XXXXXX")
+  "$@" | tee "$output"
+  add "$(sed -n '$s/^\([0-9]*\) passed, \([0-9]*\) failed$/\1 \2/p' "$output" | grep . || echo 0 1)" "$1"
+}
+
+# in_parallel FIRST SECOND: runs two functions at once. The output of SECOND follows that of FIRST.
+# A function that ends early counts as one failure. Unlike background jobs, both ends of a pipe stop on Ctrl-C.
+in_parallel() {
+  { ("$2") >"$scratch/second" 2>&1 || add 0 1 "$2"; } | { ("$1") </dev/null || add 0 1 "$1"; }
+  cat "$scratch/second"
 }

@@ -21,13 +21,13 @@ newest_jdk() {
   [ -z "$newest" ] || printf '%s\n' "$newest"
 }
 
-# use_jdk: exports JAVA_HOME; installs a JDK where that is possible.
+# use_jdk: exports JAVA_HOME; with --install it installs a missing JDK.
 use_jdk() {
   home=$(newest_jdk)
-  if [ -z "$home" ] && can_install; then
+  if [ -z "$home" ] && may_install; then
     for package in openjdk-25-jdk-headless openjdk-21-jdk-headless temurin-25-jdk temurin-21-jdk; do
       if has_package "$package"; then
-        install "$package"
+        install_packages "$package"
         home=$(newest_jdk)
         break
       fi
@@ -41,7 +41,7 @@ use_jdk() {
 # use_maven: `mvn` is there afterwards, and runs on the JDK of use_jdk.
 use_maven() {
   use_jdk
-  need mvn maven
+  need maven
   # Debian's Maven resets the colours of a terminal at its end, also where there are neither.
   MAVEN_OPTS="${MAVEN_OPTS-} -Djansi.noreset=true"
   export MAVEN_OPTS
@@ -50,4 +50,10 @@ use_maven() {
     MAVEN_OPTS="${MAVEN_OPTS-} --sun-misc-unsafe-memory-access=allow"
     export MAVEN_OPTS
   fi
+}
+
+# maven ARGUMENT...: runs Maven quietly in the checkout, with one module per core at a time.
+maven() {
+  # shellcheck disable=SC2154 # set by the sourcing script
+  (cd "$root" && mvn -q -B -Dstyle.color=never --threads 1C "$@")
 }

@@ -1,30 +1,50 @@
-# Sourced after progress.sh: what comes from Debian packages.
+# Sourced after progress.sh: names missing tools, and installs their Debian packages if the user passed --install.
 # shellcheck shell=sh
 
-# can_install: whether this host is Debian-like and we are root.
-can_install() {
-  [ "$(id -u)" -eq 0 ] && command -v apt-get >/dev/null 2>&1
+# may_install: whether the user asked for installation, and this is root on a Debian-like host.
+may_install() {
+  [ "${FUSEBOX_INSTALL-}" = 1 ] && [ "$(id -u)" -eq 0 ] && command -v apt-get >/dev/null 2>&1
 }
 
-# has_package PACKAGE: whether apt could install it; asks for fresh lists once.
+update_package_lists() {
+  [ -z "${lists_are_fresh-}" ] || return 0
+  apt-get update -q >/dev/null 2>&1 || fail "apt-get update failed. Check the network and try again."
+  lists_are_fresh=yes
+}
+
+# has_package PACKAGE: whether apt could install it.
 has_package() {
-  if [ -z "${lists_are_fresh-}" ]; then
-    apt-get update -q >/dev/null 2>&1 || fail "apt-get update failed; is the network there?"
-    lists_are_fresh=yes
-  fi
+  update_package_lists
   apt-cache policy "$1" 2>/dev/null | grep -q 'Candidate: [0-9]'
 }
 
-# install PACKAGE...
-install() {
+# install_packages PACKAGE...
+install_packages() {
   step "installing $*"
+  update_package_lists
   DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "$@" >/dev/null 2>&1 || fail "apt-get could not install: $*"
 }
 
-# need PROGRAM PACKAGE: the program is there afterwards, or the command has ended with a line that names the package.
+# is_present PACKAGE: whether the tool from that Debian package works here, however it was installed.
+is_present() {
+  case $1 in
+    busybox-static) [ -x /bin/busybox ] && ! ldd /bin/busybox ;;
+    python3-venv) python3 -c 'import ensurepip' ;;
+    iproute2) command -v ip ;;
+    maven) command -v mvn ;;
+    nftables) command -v nft ;;
+    *) command -v "$1" ;;
+  esac >/dev/null 2>&1
+}
+
+# need PACKAGE...: returns when all are present. Otherwise the command ends with one line that names all missing ones.
 need() {
-  command -v "$1" >/dev/null 2>&1 && return
-  can_install || fail "$1 is missing: install it (Debian's package $2) and try again"
-  has_package "$2" || fail "$1 is missing and this host's apt has no package $2: install it and try again"
-  install "$2"
+  missing=
+  for package; do
+    is_present "$package" || missing="$missing $package"
+  done
+  [ -n "$missing" ] || return 0
+  may_install || fail "missing on this machine:$missing (Debian's package names). Install them, or run ./fusebox with --install as root on a Debian-like host."
+  # shellcheck disable=SC2086 # several names
+  install_packages $missing
 }

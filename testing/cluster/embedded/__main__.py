@@ -51,6 +51,7 @@ def _parser() -> argparse.ArgumentParser:
         metavar="DIR",
         help="take kube-apiserver, kube-controller-manager, kube-scheduler, kubelet and kube-proxy from there: another version",
     )
+    _verb(verbs, "build", commands.build, "build the cluster's programs without starting them; up does so too")
     _verb(verbs, "down", commands.down, "remove the cluster and all that belongs to it")
     _machine_output(_verb(verbs, "status", commands.status, "is it up and healthy? Exit code 0 if so"))
     _verb(

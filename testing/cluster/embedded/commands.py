@@ -20,6 +20,15 @@ def up(options: Namespace) -> int:
     return 0
 
 
+def build(_: Namespace) -> int:
+    from . import binaries, prerequisites
+
+    with lock.exclusive():
+        prerequisites.check()
+        print(f"the cluster's programs are in {binaries.obtain().directory}")
+    return 0
+
+
 def down(_: Namespace) -> int:
     from . import down
 

@@ -1,4 +1,4 @@
-"""What the host must have: checked, and on Debian-like hosts installed."""
+"""Checks the tools that the host must have, and installs them if the user passed --install."""
 
 import os
 import shutil
@@ -28,7 +28,7 @@ _APT_SECONDS = 600
 
 
 def check() -> None:
-    """Raises with one line when something is missing that cannot be installed."""
+    """Raises with one line when something is missing that may not be installed."""
     if os.geteuid() != 0:
         raise Failure("the embedded cluster needs root: it makes network namespaces, mounts and cgroups")
     _install([package for program, package in _NEEDED.items() if not _present(program)])
@@ -48,8 +48,11 @@ def _install(packages: list[str]) -> None:
     if not packages:
         return
     names = " ".join(packages)
-    if not _present("apt-get"):
-        raise Failure(f"missing on this machine: {names} (Debian's package names); install them and try again")
+    if os.environ.get("FUSEBOX_INSTALL") != "1" or not _present("apt-get"):
+        raise Failure(
+            f"missing on this machine: {names} (Debian's package names)."
+            " Install them, or run ./fusebox with --install as root on a Debian-like host."
+        )
     progress.step(f"installing {names}", always=True)
     environment = ["env", "DEBIAN_FRONTEND=noninteractive"]
     run(*environment, "apt-get", "update", "-q", deadline=_APT_SECONDS)
