@@ -50,8 +50,8 @@ public final class VerdictTable {
     }
 
     /** The first row that applies; empty if none does. */
-    public static Optional<Ruling> judge(VerdictInput situation) {
-        return ROWS.stream().flatMap(row -> row.apply(situation).stream()).findFirst();
+    public static Optional<Ruling> judge(VerdictInput input) {
+        return ROWS.stream().flatMap(row -> row.apply(input).stream()).findFirst();
     }
 
     static Optional<Ruling> row1Silent(VerdictInput s) {
@@ -78,9 +78,9 @@ public final class VerdictTable {
     static Optional<Ruling> row6Unreachable(VerdictInput s) {
         boolean voided =
                 !s.count().vouchers().isEmpty() && s.vouchesVoid() && s.count().atLeastLow();
-        long stoodNanos = voided ? s.unansweredNanos() : s.quorumNanos();
+        long heldNanos = voided ? s.unansweredNanos() : s.quorumNanos();
         boolean enough = s.silentToMe() && (s.count().atLeastHigh() || voided);
-        return when(enough && stoodNanos >= s.suspicionTimeoutNanos(), Ruling.unreachable(s));
+        return when(enough && heldNanos >= s.suspicionTimeoutNanos(), Ruling.unreachable(s));
     }
 
     static Optional<Ruling> row7UnreachableSlowly(VerdictInput s) {

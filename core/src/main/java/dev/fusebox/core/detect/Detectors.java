@@ -22,7 +22,7 @@ public final class Detectors {
     }
 
     /** Whether plain heartbeats are what that detector hears; the others are told of replies, or of counters that grew. */
-    public static boolean hearHeartbeats(DetectorKind kind) {
+    public static boolean usesHeartbeats(DetectorKind kind) {
         return switch (kind) {
             case HEARTBEAT_DEADLINE, PHI_ACCRUAL, CHEN_ESTIMATE -> true;
             case PING, HEARTBEAT_PATH, GOSSIP_COUNTER -> false;

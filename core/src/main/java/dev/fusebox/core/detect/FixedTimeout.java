@@ -9,13 +9,13 @@ public final class FixedTimeout implements Detector {
     private final long stepNanos;
     private final boolean wholeSteps;
     private long highest;
-    private long lastLifeNanos;
+    private long lastAliveNanos;
 
-    private FixedTimeout(long graceNanos, long stepNanos, boolean wholeSteps, long lastLifeNanos) {
+    private FixedTimeout(long graceNanos, long stepNanos, boolean wholeSteps, long lastAliveNanos) {
         this.graceNanos = graceNanos;
         this.stepNanos = stepNanos;
         this.wholeSteps = wholeSteps;
-        this.lastLifeNanos = lastLifeNanos;
+        this.lastAliveNanos = lastAliveNanos;
     }
 
     /**
@@ -47,7 +47,7 @@ public final class FixedTimeout implements Detector {
             return false;
         }
         highest = sequence;
-        lastLifeNanos = nowNanos;
+        lastAliveNanos = nowNanos;
         return true;
     }
 
@@ -58,18 +58,18 @@ public final class FixedTimeout implements Detector {
 
     @Override
     public void restart(long nowNanos) {
-        lastLifeNanos = Math.max(lastLifeNanos, nowNanos);
+        lastAliveNanos = Math.max(lastAliveNanos, nowNanos);
     }
 
     @Override
     public double level(long nowNanos) {
-        double steps = (double) (nowNanos - lastLifeNanos - graceNanos) / stepNanos;
+        double steps = (double) (nowNanos - lastAliveNanos - graceNanos) / stepNanos;
         return Math.clamp(wholeSteps ? Math.floor(steps) : steps, 0, MAX_LEVEL);
     }
 
     @Override
     public long reachesAtNanos(double threshold) {
         double steps = Math.min(threshold, MAX_LEVEL);
-        return lastLifeNanos + graceNanos + (long) Math.ceil((wholeSteps ? Math.ceil(steps) : steps) * stepNanos);
+        return lastAliveNanos + graceNanos + (long) Math.ceil((wholeSteps ? Math.ceil(steps) : steps) * stepNanos);
     }
 }

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * again (the paper broadcasts for that). Not thread-safe.
  */
 public final class GossipCounter implements CounterExchange {
-    private static final int ANYBODY_EVERY = 10;
+    private static final int ANY_MEMBER_EVERY = 10;
 
     /** A counter ahead of ours by more than the rounds that passed could explain is not believed: it would never be overtaken. */
     private static final long CREDIBLE_LEAP = 1_000;
@@ -30,11 +30,11 @@ public final class GossipCounter implements CounterExchange {
     private final MemberId self;
     private final long session;
     private final int failAfter;
-    private final Map<MemberId, Known> table = new TreeMap<>();
+    private final Map<MemberId, CounterState> table = new TreeMap<>();
     private long round;
 
     /** A member's latest session and counter, 0 if there is none, and the own round in which it grew. */
-    private record Known(long session, long counter, long round) {}
+    private record CounterState(long session, long counter, long round) {}
 
     /**
      * Nobody was heard yet; everybody counts as grown when it is first seen.
@@ -53,10 +53,10 @@ public final class GossipCounter implements CounterExchange {
         round++;
         table.keySet().removeIf(member -> !group.contains(member));
         table.replaceAll((member, known) ->
-                round - known.round < 2L * failAfter ? known : new Known(Long.MIN_VALUE, 0, known.round));
+                round - known.round < 2L * failAfter ? known : new CounterState(Long.MIN_VALUE, 0, known.round));
         List<MemberId> near = List.copyOf(group.reachable());
         List<MemberId> candidates = near.stream().filter(this::isLive).toList();
-        if (candidates.isEmpty() || round % ANYBODY_EVERY == 0) {
+        if (candidates.isEmpty() || round % ANY_MEMBER_EVERY == 0) {
             candidates = near;
         }
         return candidates.isEmpty()
@@ -68,8 +68,8 @@ public final class GossipCounter implements CounterExchange {
         return round - known(member).round < failAfter;
     }
 
-    private Known known(MemberId member) {
-        return table.computeIfAbsent(member, m -> new Known(Long.MIN_VALUE, 0, round));
+    private CounterState known(MemberId member) {
+        return table.computeIfAbsent(member, m -> new CounterState(Long.MIN_VALUE, 0, round));
     }
 
     private GossipTable live() {
@@ -102,7 +102,7 @@ public final class GossipCounter implements CounterExchange {
                 faults.add(Fault.STRANGER);
             } else if (!entry.member().equals(self) && isNewer(entry, known(entry.member()))) {
                 if (isCredible(entry, known(entry.member()))) {
-                    table.put(entry.member(), new Known(entry.session(), entry.counter(), round));
+                    table.put(entry.member(), new CounterState(entry.session(), entry.counter(), round));
                     grown.add(entry.member());
                 } else {
                     faults.add(Fault.OUT_OF_RANGE);
@@ -118,11 +118,11 @@ public final class GossipCounter implements CounterExchange {
                 && (entry.session() > session || entry.session() == session && entry.counter() > round);
     }
 
-    private static boolean isNewer(Entry entry, Known known) {
+    private static boolean isNewer(Entry entry, CounterState known) {
         return entry.session() > known.session || entry.session() == known.session && entry.counter() > known.counter;
     }
 
-    private boolean isCredible(Entry entry, Known known) {
+    private boolean isCredible(Entry entry, CounterState known) {
         return entry.session() > known.session
                 || entry.counter() - known.counter <= CREDIBLE_LEAP + 2 * (round - known.round);
     }

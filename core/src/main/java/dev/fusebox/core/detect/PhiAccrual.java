@@ -29,7 +29,7 @@ public final class PhiAccrual implements Detector {
     private final SampleWindow window;
     private final double outageScore;
     private long highest;
-    private long lastLifeNanos;
+    private long lastAliveNanos;
     private long lastArrivalNanos;
     private boolean afterStall;
     private double meanNanos;
@@ -73,8 +73,8 @@ public final class PhiAccrual implements Detector {
         this.settings = settings;
         this.window = new SampleWindow(settings.windowSize());
         this.outageScore = scoreAt(settings.threshold());
-        this.lastLifeNanos = nowNanos + interval;
-        this.lastArrivalNanos = lastLifeNanos;
+        this.lastAliveNanos = nowNanos + interval;
+        this.lastArrivalNanos = lastAliveNanos;
         window.add(interval - interval / FIRST_DEVIATION_DIVISOR);
         sample(interval + interval / FIRST_DEVIATION_DIVISOR);
     }
@@ -89,7 +89,7 @@ public final class PhiAccrual implements Detector {
         }
         highest = sequence;
         lastArrivalNanos = nowNanos;
-        lastLifeNanos = nowNanos;
+        lastAliveNanos = nowNanos;
         return true;
     }
 
@@ -97,7 +97,7 @@ public final class PhiAccrual implements Detector {
         boolean queued = afterStall && intervalNanos < window.mean() / BURST_DIVISOR;
         boolean stall = score(nowNanos) >= outageScore
                 || intervalNanos > settings.maxIntervalNanos()
-                || lastLifeNanos > lastArrivalNanos;
+                || lastAliveNanos > lastArrivalNanos;
         afterStall = stall || queued;
         if (!afterStall) {
             sample(intervalNanos);
@@ -118,7 +118,7 @@ public final class PhiAccrual implements Detector {
 
     @Override
     public void restart(long nowNanos) {
-        lastLifeNanos = Math.max(lastLifeNanos, nowNanos);
+        lastAliveNanos = Math.max(lastAliveNanos, nowNanos);
     }
 
     @Override
@@ -129,12 +129,12 @@ public final class PhiAccrual implements Detector {
     @Override
     public long reachesAtNanos(double threshold) {
         double score = threshold == settings.threshold() ? outageScore : scoreAt(threshold);
-        return lastLifeNanos + (long) Math.ceil(meanNanos + score * spreadNanos);
+        return lastAliveNanos + (long) Math.ceil(meanNanos + score * spreadNanos);
     }
 
     /** How far the silence is beyond the mean, in spreads. */
     private double score(long nowNanos) {
-        return (nowNanos - lastLifeNanos - meanNanos) / spreadNanos;
+        return (nowNanos - lastAliveNanos - meanNanos) / spreadNanos;
     }
 
     private double levelAt(double score) {

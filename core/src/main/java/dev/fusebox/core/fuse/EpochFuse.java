@@ -109,7 +109,7 @@ public final class EpochFuse {
     }
 
     /** Whether anybody in the roster has. */
-    public boolean anybodyLeft() {
+    public boolean anyMemberLeft() {
         return !left.isEmpty();
     }
 
@@ -125,7 +125,7 @@ public final class EpochFuse {
         acknowledged = new BitSet(newer.size());
         for (int number = before.nextSetBit(0); number >= 0; number = before.nextSetBit(number + 1)) {
             int now = newer.numberOf(roster.byNumber(number).id());
-            if (now != Roster.NOBODY) {
+            if (now != Roster.NOT_FOUND) {
                 acknowledged.set(now);
             }
         }
@@ -146,7 +146,7 @@ public final class EpochFuse {
 
     void acknowledge(MemberId member) {
         int number = roster.numberOf(member);
-        if (number != Roster.NOBODY && !isBurnt()) {
+        if (number != Roster.NOT_FOUND && !isBurnt()) {
             acknowledged.set(number);
             awaited.clear(number);
         }
@@ -176,14 +176,14 @@ public final class EpochFuse {
     /** Without a fate only what never formed burns. What only matters to the living is forgotten. */
     boolean burn(Cause why) {
         boolean matters = roster.fate() != Fate.NONE || why.kind() == Cause.Kind.NOT_FORMED;
-        boolean news = matters && !isBurnt();
-        if (news) {
+        boolean burns = matters && !isBurnt();
+        if (burns) {
             state = FuseState.BURNT;
             cause = Optional.of(why);
             doubt = RevalidationPoll.NONE;
             forgetAcknowledgements();
         }
-        return news;
+        return burns;
     }
 
     private void forgetAcknowledgements() {
@@ -199,20 +199,20 @@ public final class EpochFuse {
         doubt = doubt.confirmed(peer, unsureItself, nonce);
     }
 
-    void settle(Collection<MemberId> askable, boolean patienceOver) {
-        doubt = doubt.settled(askable, patienceOver);
+    void settle(Collection<MemberId> askable, boolean timedOut) {
+        doubt = doubt.settled(askable, timedOut);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof EpochFuse page
-                && state == page.state
-                && cause.equals(page.cause)
-                && kept == page.kept
-                && acknowledged.equals(page.acknowledged)
-                && left.equals(page.left)
-                && doubt.equals(page.doubt)
-                && roster.equals(page.roster);
+        return other instanceof EpochFuse fuse
+                && state == fuse.state
+                && cause.equals(fuse.cause)
+                && kept == fuse.kept
+                && acknowledged.equals(fuse.acknowledged)
+                && left.equals(fuse.left)
+                && doubt.equals(fuse.doubt)
+                && roster.equals(fuse.roster);
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class FuseTable {
     private final Tombstones tombstones;
 
     /** The session in which each peer first showed each epoch that is not burnt. */
-    private final Map<MemberId, Map<GroupEpoch, Session>> shownBy = new TreeMap<>();
+    private final Map<MemberId, Map<GroupEpoch, Session>> advertisedBy = new TreeMap<>();
 
     /** The last digest, and what it is of: every heartbeat asks for it, and it is nearly always the same. */
     private List<GroupEpoch> lastDigested = List.of();
@@ -65,9 +65,9 @@ public final class FuseTable {
     /** A copy in which every cause is replaced, for those to whom it only matters that there is one. */
     public FuseTable copy(UnaryOperator<Cause> causes) {
         FuseTable copy = new FuseTable(self, tombstones.copy());
-        inForce.forEach((group, page) -> copy.inForce.put(group, page.copy(causes)));
+        inForce.forEach((group, fuse) -> copy.inForce.put(group, fuse.copy(causes)));
         copy.retired.putAll(retired);
-        shownBy.forEach((peer, shown) -> copy.shownBy.put(peer, new HashMap<>(shown)));
+        advertisedBy.forEach((peer, advertised) -> copy.advertisedBy.put(peer, new HashMap<>(advertised)));
         return copy;
     }
 
@@ -90,7 +90,7 @@ public final class FuseTable {
 
     /** Whether an epoch that both are in is in doubt: then nothing may be said as healthy to that peer. */
     public boolean inDoubtWith(MemberId peer) {
-        return inForce.values().stream().anyMatch(page -> page.inDoubt() && page.contains(peer));
+        return inForce.values().stream().anyMatch(fuse -> fuse.inDoubt() && fuse.contains(peer));
     }
 
     /** Rosters of groups that were taken out without a burn. */
@@ -107,40 +107,40 @@ public final class FuseTable {
     }
 
     /** What this member shows to that peer: what both belong to and what is not burnt here. */
-    public List<AdvertisedEpoch> shownTo(MemberId peer) {
-        Map<GroupEpoch, AdvertisedEpoch> shown = new TreeMap<>();
-        for (EpochFuse page : inForce.values()) {
-            if (!page.isBurnt() && page.contains(peer)) {
-                shown.put(
-                        page.groupEpoch(),
-                        new AdvertisedEpoch(page.groupEpoch(), page.roster().revision(), page.persisted()));
+    public List<AdvertisedEpoch> advertisedTo(MemberId peer) {
+        Map<GroupEpoch, AdvertisedEpoch> advertised = new TreeMap<>();
+        for (EpochFuse fuse : inForce.values()) {
+            if (!fuse.isBurnt() && fuse.contains(peer)) {
+                advertised.put(
+                        fuse.groupEpoch(),
+                        new AdvertisedEpoch(fuse.groupEpoch(), fuse.roster().revision(), fuse.persisted()));
             }
         }
         for (Roster roster : retired.values()) {
             if (roster.contains(peer)) {
-                shown.put(roster.groupEpoch(), new AdvertisedEpoch(roster.groupEpoch(), roster.revision(), false));
+                advertised.put(roster.groupEpoch(), new AdvertisedEpoch(roster.groupEpoch(), roster.revision(), false));
             }
         }
-        return shown.values().stream().limit(MAX_SHOWN).toList();
+        return advertised.values().stream().limit(MAX_SHOWN).toList();
     }
 
     /** The same as one number. */
     public long digestFor(MemberId peer) {
-        List<GroupEpoch> shown = new ArrayList<>(inForce.size());
-        for (EpochFuse page : inForce.values()) {
-            if (!page.isBurnt() && page.contains(peer)) {
-                shown.add(page.groupEpoch());
+        List<GroupEpoch> advertised = new ArrayList<>(inForce.size());
+        for (EpochFuse fuse : inForce.values()) {
+            if (!fuse.isBurnt() && fuse.contains(peer)) {
+                advertised.add(fuse.groupEpoch());
             }
         }
         for (Roster roster : retired.values()) {
             if (roster.contains(peer)) {
-                shown.add(roster.groupEpoch());
+                advertised.add(roster.groupEpoch());
             }
         }
-        Collections.sort(shown);
-        if (!shown.equals(lastDigested)) {
-            lastDigested = shown;
-            lastDigest = StableHash.of(shown.stream().limit(MAX_SHOWN).toArray());
+        Collections.sort(advertised);
+        if (!advertised.equals(lastDigested)) {
+            lastDigested = advertised;
+            lastDigest = StableHash.of(advertised.stream().limit(MAX_SHOWN).toArray());
         }
         return lastDigest;
     }
@@ -197,7 +197,7 @@ public final class FuseTable {
         GroupEpoch groupEpoch = roster.groupEpoch();
         retired.remove(groupEpoch.group());
         inForce.put(groupEpoch.group(), new EpochFuse(self, roster, FuseState.FORMING, Optional.empty(), false));
-        shownBy.values().forEach(shown -> shown.keySet().removeIf(e -> page(e).isEmpty()));
+        advertisedBy.values().forEach(advertised -> advertised.keySet().removeIf(e -> page(e).isEmpty()));
     }
 
     /** The group was deleted: no failure. */
@@ -223,7 +223,7 @@ public final class FuseTable {
 
     /** Only these are peers from now on; what others showed is forgotten. */
     public void retainPeers(Set<MemberId> peers) {
-        shownBy.keySet().retainAll(peers);
+        advertisedBy.keySet().retainAll(peers);
     }
 
     // ---- what happens: peers ----
@@ -259,17 +259,17 @@ public final class FuseTable {
         Map<GroupEpoch, AdvertisedEpoch> entries = new TreeMap<>();
         list.epochs().forEach(e -> entries.put(e.groupEpoch(), e));
         List<EpochFuse> common =
-                inForce.values().stream().filter(page -> page.contains(peer)).toList();
-        for (EpochFuse page : common) {
-            Optional<AdvertisedEpoch> entry = Optional.ofNullable(entries.remove(page.groupEpoch()));
-            if (page.isBurnt()) {
-                entry.ifPresent(e -> effects.add(answer(peer, page.groupEpoch(), page.cause())));
-            } else if (entry.isEmpty() ? lacks(page, peer) : lostMeanwhile(page, peer, session, entry.get())) {
-                effects.addAll(burn(page.groupEpoch(), lostBy(peer), nowNanos));
+                inForce.values().stream().filter(fuse -> fuse.contains(peer)).toList();
+        for (EpochFuse fuse : common) {
+            Optional<AdvertisedEpoch> entry = Optional.ofNullable(entries.remove(fuse.groupEpoch()));
+            if (fuse.isBurnt()) {
+                entry.ifPresent(e -> effects.add(answer(peer, fuse.groupEpoch(), fuse.cause())));
+            } else if (entry.isEmpty() ? lacks(fuse, peer) : lostInRestart(fuse, peer, session, entry.get())) {
+                effects.addAll(burn(fuse.groupEpoch(), lostBy(peer), nowNanos));
             } else if (entry.isPresent()) {
-                shownBy.computeIfAbsent(peer, p -> new HashMap<>()).put(page.groupEpoch(), session);
-                page.confirmed(peer, list.unsure(), list.nonce());
-                page.acknowledge(peer);
+                advertisedBy.computeIfAbsent(peer, p -> new HashMap<>()).put(fuse.groupEpoch(), session);
+                fuse.confirmed(peer, list.unsure(), list.nonce());
+                fuse.acknowledge(peer);
                 effects.add(new FuseEffect.Believed(peer, entry.get()));
             }
         }
@@ -285,17 +285,17 @@ public final class FuseTable {
     }
 
     /** A peer that never showed an epoch is forming it still, and one that left may forget it. */
-    private boolean lacks(EpochFuse page, MemberId peer) {
-        return shownSession(page, peer).isPresent() && !page.hasLeft(peer);
+    private boolean lacks(EpochFuse fuse, MemberId peer) {
+        return advertisedSession(fuse, peer).isPresent() && !fuse.hasLeft(peer);
     }
 
-    private boolean lostMeanwhile(EpochFuse page, MemberId peer, Session session, AdvertisedEpoch entry) {
+    private boolean lostInRestart(EpochFuse fuse, MemberId peer, Session session, AdvertisedEpoch entry) {
         return !entry.kept()
-                && shownSession(page, peer).filter(s -> !s.equals(session)).isPresent();
+                && advertisedSession(fuse, peer).filter(s -> !s.equals(session)).isPresent();
     }
 
-    private Optional<Session> shownSession(EpochFuse page, MemberId peer) {
-        return Optional.ofNullable(shownBy.getOrDefault(peer, Map.of()).get(page.groupEpoch()));
+    private Optional<Session> advertisedSession(EpochFuse fuse, MemberId peer) {
+        return Optional.ofNullable(advertisedBy.getOrDefault(peer, Map.of()).get(fuse.groupEpoch()));
     }
 
     private Cause lostBy(MemberId peer) {
@@ -310,22 +310,22 @@ public final class FuseTable {
 
     /** A burn came from a peer. Whatever it is about, only what is in force here can burn here. */
     public List<FuseEffect> burnHeard(MemberId peer, GroupEpoch groupEpoch, Cause cause, long nowNanos) {
-        Optional<EpochFuse> page = page(groupEpoch.group());
-        if (page.isEmpty()) {
+        Optional<EpochFuse> fuse = page(groupEpoch.group());
+        if (fuse.isEmpty()) {
             return List.of(new FuseEffect.Refused(FuseEffect.Refused.Reason.UNKNOWN_GROUP));
         }
-        if (!page.get().contains(peer)) {
+        if (!fuse.get().contains(peer)) {
             return List.of(new FuseEffect.Refused(FuseEffect.Refused.Reason.STRANGER));
         }
         // A later epoch: the roster is still on its way, and then the exchange of epoch lists tells.
-        return page.get().groupEpoch().equals(groupEpoch)
+        return fuse.get().groupEpoch().equals(groupEpoch)
                 ? burn(groupEpoch, cause, nowNanos)
                 : List.of(new FuseEffect.Refused(FuseEffect.Refused.Reason.WRONG_EPOCH));
     }
 
     /** Shows this member's epochs to that peer. */
     public FuseEffect.Show advertise(MemberId peer, boolean reply, long nonce) {
-        return new FuseEffect.Show(peer, new EpochAdvertisement(shownTo(peer), reply, inDoubt(), nonce));
+        return new FuseEffect.Show(peer, new EpochAdvertisement(advertisedTo(peer), reply, inDoubt(), nonce));
     }
 
     // ---- what happens: the fuse itself ----
@@ -336,8 +336,8 @@ public final class FuseTable {
             return List.of();
         }
         tombstones.add(groupEpoch, nowNanos);
-        shownBy.values().forEach(shown -> shown.remove(groupEpoch));
-        shownBy.values().removeIf(Map::isEmpty);
+        advertisedBy.values().forEach(advertised -> advertised.remove(groupEpoch));
+        advertisedBy.values().removeIf(Map::isEmpty);
         return List.of(
                 new FuseEffect.Persist(persisted()),
                 new FuseEffect.TellBurnt(groupEpoch, cause),
@@ -348,9 +348,9 @@ public final class FuseTable {
     public List<FuseEffect> form(GroupEpoch groupEpoch) {
         return page(groupEpoch)
                 .filter(EpochFuse::form)
-                .map(page -> List.<FuseEffect>of(
+                .map(fuse -> List.<FuseEffect>of(
                         new FuseEffect.Persist(persisted()),
-                        new FuseEffect.TellIntact(groupEpoch, page.roster().revision())))
+                        new FuseEffect.TellIntact(groupEpoch, fuse.roster().revision())))
                 .orElse(List.of());
     }
 
@@ -360,22 +360,22 @@ public final class FuseTable {
      * @param askable peers that could answer: in the roster, not gone, not convicted
      * @param patienceOver whether those without a word are waited for no longer
      */
-    public void settle(GroupEpoch groupEpoch, Collection<MemberId> askable, boolean patienceOver) {
-        page(groupEpoch).ifPresent(p -> p.settle(askable, patienceOver));
+    public void settle(GroupEpoch groupEpoch, Collection<MemberId> askable, boolean timedOut) {
+        page(groupEpoch).ifPresent(p -> p.settle(askable, timedOut));
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof FuseTable book
-                && self.equals(book.self)
-                && inForce.equals(book.inForce)
-                && retired.equals(book.retired)
-                && tombstones.equals(book.tombstones)
-                && shownBy.equals(book.shownBy);
+        return other instanceof FuseTable fuseTable
+                && self.equals(fuseTable.self)
+                && inForce.equals(fuseTable.inForce)
+                && retired.equals(fuseTable.retired)
+                && tombstones.equals(fuseTable.tombstones)
+                && advertisedBy.equals(fuseTable.advertisedBy);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(self, inForce, retired, tombstones, shownBy);
+        return Objects.hash(self, inForce, retired, tombstones, advertisedBy);
     }
 }

@@ -45,8 +45,8 @@ public record RevalidationPoll(boolean open, long nonce, Set<MemberId> equallyUn
      *
      * @param patienceOver whether those that let so much time pass without a word are waited for no longer
      */
-    public RevalidationPoll settled(Collection<MemberId> peers, boolean patienceOver) {
-        boolean enough = equallyUnsure.containsAll(peers) || (patienceOver && !equallyUnsure.isEmpty());
+    public RevalidationPoll settled(Collection<MemberId> peers, boolean timedOut) {
+        boolean enough = equallyUnsure.containsAll(peers) || (timedOut && !equallyUnsure.isEmpty());
         return open && enough ? closed() : this;
     }
 

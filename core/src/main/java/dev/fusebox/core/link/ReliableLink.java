@@ -27,23 +27,23 @@ public final class ReliableLink<P> {
     /** So far apart the highest and the lowest number that waits may be: what the receiver keeps is bounded by it. */
     public static final int SPAN = 4_096;
 
-    private final TreeMap<Long, Waiting<P>> unacknowledged = new TreeMap<>();
+    private final TreeMap<Long, PendingMessage<P>> unacknowledged = new TreeMap<>();
     private final Map<Object, Long> byTopic = new HashMap<>();
     private final TreeSet<Long> processedAhead = new TreeSet<>();
     private long lastSent;
     private long processedUpTo;
 
-    private record Waiting<P>(P payload, Optional<Object> topic) {}
+    private record PendingMessage<P>(P payload, Optional<Object> topic) {}
 
     /** A message with its number, and the lowest number that waits. */
-    public record Numbered<P>(long sequence, long floor, P payload) {}
+    public record NumberedMessage<P>(long sequence, long floor, P payload) {}
 
     /**
      * Takes a message to send; the owner sends it at once if there is a stream.
      *
      * @param topic what it is about; it replaces an older message about the same
      */
-    public Numbered<P> offer(P payload, Optional<Object> topic) {
+    public NumberedMessage<P> offer(P payload, Optional<Object> topic) {
         topic.map(byTopic::get).ifPresent(this::forget);
         while (unacknowledged.size() >= WINDOW) {
             forget(byTopic.values().stream().min(Long::compare).orElseGet(unacknowledged::firstKey));
@@ -52,20 +52,20 @@ public final class ReliableLink<P> {
             forget(unacknowledged.firstKey());
         }
         lastSent++;
-        unacknowledged.put(lastSent, new Waiting<>(payload, topic));
+        unacknowledged.put(lastSent, new PendingMessage<>(payload, topic));
         topic.ifPresent(t -> byTopic.put(t, lastSent));
-        return new Numbered<>(lastSent, unacknowledged.firstKey(), payload);
+        return new NumberedMessage<>(lastSent, unacknowledged.firstKey(), payload);
     }
 
     private void forget(long number) {
         Optional.ofNullable(unacknowledged.remove(number))
-                .flatMap(Waiting::topic)
+                .flatMap(PendingMessage::topic)
                 .ifPresent(byTopic::remove);
     }
 
     /** The peer has processed everything up to and including this number. */
     public void acknowledged(long sequence) {
-        for (Iterator<Waiting<P>> covered =
+        for (Iterator<PendingMessage<P>> covered =
                         unacknowledged.headMap(sequence, true).values().iterator();
                 covered.hasNext(); ) {
             covered.next().topic.ifPresent(byTopic::remove);
@@ -74,11 +74,11 @@ public final class ReliableLink<P> {
     }
 
     /** Everything unacknowledged, for a stream that has just opened. */
-    public List<Numbered<P>> resend() {
-        List<Numbered<P>> again = new ArrayList<>();
-        unacknowledged.forEach(
-                (sequence, waiting) -> again.add(new Numbered<>(sequence, unacknowledged.firstKey(), waiting.payload)));
-        return again;
+    public List<NumberedMessage<P>> resend() {
+        List<NumberedMessage<P>> messages = new ArrayList<>();
+        unacknowledged.forEach((sequence, waiting) ->
+                messages.add(new NumberedMessage<>(sequence, unacknowledged.firstKey(), waiting.payload)));
+        return messages;
     }
 
     /** Whether this very message waits for its acknowledgement. */
@@ -119,7 +119,7 @@ public final class ReliableLink<P> {
     public void peerRestarted() {
         processedUpTo = 0;
         processedAhead.clear();
-        List<Waiting<P>> pending = List.copyOf(unacknowledged.values());
+        List<PendingMessage<P>> pending = List.copyOf(unacknowledged.values());
         unacknowledged.clear();
         byTopic.clear();
         lastSent = 0;

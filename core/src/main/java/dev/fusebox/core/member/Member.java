@@ -4,7 +4,7 @@ import dev.fusebox.core.fuse.Cause;
 import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.group.Group;
 import dev.fusebox.core.member.group.Groups;
-import dev.fusebox.core.member.peer.Heartbeats;
+import dev.fusebox.core.member.peer.HeartbeatSender;
 import dev.fusebox.core.member.peer.IndirectProbes;
 import dev.fusebox.core.member.peer.Peer;
 import dev.fusebox.core.member.peer.Peers;
@@ -39,14 +39,14 @@ public final class Member {
 
     private final EffectCollector out = new EffectCollector();
 
-    private final LoopClock attention;
+    private final LoopClock clock;
     private final OwnState self;
-    private final FuseTable book;
+    private final FuseTable fuseTable;
     private final Peers peers;
-    private final IndirectProbes favours;
-    private final Heartbeats heartbeats;
+    private final IndirectProbes indirectProbes;
+    private final HeartbeatSender heartbeats;
     private final Groups groups;
-    private final MessageReceiver reception;
+    private final MessageReceiver receiver;
     private final PersistedState kept;
     private long nextDeadlineNanos;
 
@@ -62,19 +62,19 @@ public final class Member {
         Session session = new Session(kept.bootCounter() + 1, random.nextLong());
         this.kept = kept;
         this.nextDeadlineNanos = nowNanos;
-        this.attention = new LoopClock(nowNanos);
+        this.clock = new LoopClock(nowNanos);
         this.self = new OwnState(identity, session, kept.incarnation(), random);
-        this.book = new FuseTable(self.id());
+        this.fuseTable = new FuseTable(self.id());
         this.peers = new Peers(self, out);
-        this.favours = new IndirectProbes(peers);
-        this.heartbeats = new Heartbeats(self, peers, book, out);
-        this.groups = new Groups(self, peers, heartbeats, book, out);
-        this.reception = new MessageReceiver(self, peers, groups, book, favours, out);
+        this.indirectProbes = new IndirectProbes(peers);
+        this.heartbeats = new HeartbeatSender(self, peers, fuseTable, out);
+        this.groups = new Groups(self, peers, heartbeats, fuseTable, out);
+        this.receiver = new MessageReceiver(self, peers, groups, fuseTable, indirectProbes, out);
     }
 
     /** Effects of starting; call once, before any input. */
     public List<Effect> start() {
-        groups.restore(kept, attention.nowNanos());
+        groups.restore(kept, clock.nowNanos());
         advance();
         return out.drain();
     }
@@ -100,7 +100,7 @@ public final class Member {
      */
     public List<Effect> receive(Input input, long atNanos) {
         wake(atNanos);
-        dispatch(input, attention.nowNanos());
+        dispatch(input, clock.nowNanos());
         return out.drain();
     }
 
@@ -138,58 +138,57 @@ public final class Member {
 
     /** How starved this process is, 0 (well) to 8. */
     public int localHealth() {
-        return attention.strain();
+        return clock.lagScore();
     }
 
     /** The groups this member is in, sorted by name. */
     public List<GroupView> views(long atNanos) {
-        long now = attention.at(atNanos);
+        long now = clock.at(atNanos);
         return groups.all().stream().map(g -> g.view(now)).toList();
     }
 
     /** Their rosters. */
     public List<Roster> rosters() {
-        return groups.all().stream().map(g -> g.page().roster()).toList();
+        return groups.all().stream().map(g -> g.fuse().roster()).toList();
     }
 
     /** One of the groups. */
     public Optional<GroupView> view(String group, long atNanos) {
-        return groups.find(group).map(g -> g.view(attention.at(atNanos)));
+        return groups.find(group).map(g -> g.view(clock.at(atNanos)));
     }
 
     /** Whether this member tries to connect to that one and cannot. */
     public boolean dialsInVain(MemberId other) {
-        return peers.find(other).filter(Peer::dialledInVain).isPresent();
+        return peers.find(other).filter(Peer::cannotConnect).isPresent();
     }
 
     /** This member's own statements that stand: its votes, and its vouches for those whom votes stand against. */
     public List<Evidence> testimony(long atNanos) {
-        return groups.all().stream().flatMap(g -> g.ownWords().stream()).toList();
+        return groups.all().stream().flatMap(g -> g.ownStatements().stream()).toList();
     }
 
     private void wake(long atNanos) {
-        long stoodNanos = attention.wake(atNanos);
-        if (stoodNanos > 0) {
-            groups.all().forEach(g -> g.late(stoodNanos, attention.nowNanos()));
+        long stallNanos = clock.wake(atNanos);
+        if (stallNanos > 0) {
+            groups.all().forEach(g -> g.onStall(stallNanos, clock.nowNanos()));
         }
-        if (stoodNanos >= STALL_NANOS) {
+        if (stallNanos >= STALL_NANOS) {
             out.count(Counter.OWN_STALLS);
-            groups.stoodStill(attention.nowNanos());
+            groups.onLongStall(clock.nowNanos());
         }
     }
 
     private void dispatch(Input input, long nowNanos) {
         switch (input) {
             case Input.TimerFired fired -> {}
-            case Input.Received received -> reception.received(received.from(), received.message(), nowNanos);
+            case Input.Received received -> receiver.received(received.from(), received.message(), nowNanos);
             case Input.Malformed malformed -> out.count(Counter.DROPPED_MALFORMED);
             case Input.StreamOpened opened -> peers.find(opened.peer()).ifPresent(p -> peers.opened(p, nowNanos));
-            case Input.StreamClosed closed -> reception.closed(closed.peer(), nowNanos);
-            case Input.FreshProbeReceived probe -> reception.freshProbe(probe.callToken(), probe.query(), nowNanos);
-            case Input.FreshProbeAnswered answer -> reception.answered(answer.subject(), answer.reply(), nowNanos);
-            case Input.FreshProbeRefused refusal -> reception.refused(refusal.subject(), refusal.nonce());
-            case Input.FreshProbeAccepted accepted ->
-                reception.accepted(accepted.subject(), accepted.nonce(), nowNanos);
+            case Input.StreamClosed closed -> receiver.closed(closed.peer(), nowNanos);
+            case Input.FreshProbeReceived probe -> receiver.freshProbe(probe.callToken(), probe.query(), nowNanos);
+            case Input.FreshProbeAnswered answer -> receiver.answered(answer.subject(), answer.reply(), nowNanos);
+            case Input.FreshProbeRefused refusal -> receiver.refused(refusal.subject(), refusal.nonce());
+            case Input.FreshProbeAccepted accepted -> receiver.accepted(accepted.subject(), accepted.nonce(), nowNanos);
             case Input.RosterReceived received -> groups.rosterReceived(received.roster(), nowNanos);
             case Input.GroupRemoved removed -> groups.removed(removed.group(), nowNanos);
             case Input.FactReported fact -> factReported(fact, nowNanos);
@@ -205,16 +204,16 @@ public final class Member {
     }
 
     private void advance() {
-        long nowNanos = attention.nowNanos();
+        long nowNanos = clock.nowNanos();
         Deadline next = new Deadline();
         self.advance(nowNanos, next);
-        favours.advance(nowNanos, next);
+        indirectProbes.advance(nowNanos, next);
         groups.advance(nowNanos, next);
         peers.advance(nowNanos, next);
-        heartbeats.advance(attention.strain(), nowNanos, next);
+        heartbeats.advance(clock.lagScore(), nowNanos, next);
         long dueNanos = Math.max(next.nanos(), nowNanos + MIN_PAUSE_NANOS);
-        attention.expect(dueNanos);
-        nextDeadlineNanos = attention.onClock(dueNanos);
+        clock.expect(dueNanos);
+        nextDeadlineNanos = clock.onClock(dueNanos);
     }
 
     private void signalled(String group, String reason, long nowNanos) {

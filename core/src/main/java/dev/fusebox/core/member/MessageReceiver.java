@@ -39,22 +39,27 @@ final class MessageReceiver {
 
     private final OwnState self;
     private final Peers peers;
-    private final Handshake greeting;
+    private final Handshake handshake;
     private final Groups groups;
-    private final FuseTable book;
-    private final IndirectProbes favours;
+    private final FuseTable fuseTable;
+    private final IndirectProbes indirectProbes;
     private final EffectCollector out;
     private long strangersSinceNanos;
     private int strangersAnswered;
 
     MessageReceiver(
-            OwnState self, Peers peers, Groups groups, FuseTable book, IndirectProbes favours, EffectCollector out) {
+            OwnState self,
+            Peers peers,
+            Groups groups,
+            FuseTable fuseTable,
+            IndirectProbes indirectProbes,
+            EffectCollector out) {
         this.self = self;
         this.peers = peers;
-        this.greeting = new Handshake(self.id(), peers, out);
+        this.handshake = new Handshake(self.id(), peers, out);
         this.groups = groups;
-        this.book = book;
-        this.favours = favours;
+        this.fuseTable = fuseTable;
+        this.indirectProbes = indirectProbes;
         this.out = out;
     }
 
@@ -89,7 +94,7 @@ final class MessageReceiver {
             }
             case ProbeReply reply -> replied(from, reply, nowNanos);
             case HelpRequest request -> help(peer, request, nowNanos);
-            case HelpResult result -> groups.all().forEach(g -> g.helped(from, result));
+            case HelpResult result -> groups.all().forEach(g -> g.onHelpResult(from, result));
             case PathBeat beat ->
                 inForce(beat.groupEpoch()).ifPresent(g -> g.feed().received(from, beat.heartbeat(), nowNanos));
             case Gossip gossip ->
@@ -100,45 +105,45 @@ final class MessageReceiver {
     // ---- streams ----
 
     private void hello(Peer peer, Hello hello, long nowNanos) {
-        switch (greeting.hello(peer, hello, nowNanos)) {
+        switch (handshake.hello(peer, hello, nowNanos)) {
             case REFUSED -> {
                 return;
             }
-            case AGAIN -> {}
-            case FORGETFUL -> watches(peer.id(), SubjectMonitor::senderRestarted);
-            case FIRST -> groups.onHandshake(peer.id(), false, nowNanos);
-            case ANEW -> {
-                watches(peer.id(), SubjectMonitor::senderRestarted);
+            case SAME_SESSION -> {}
+            case LINK_RESET -> forEachMonitor(peer.id(), SubjectMonitor::senderRestarted);
+            case FIRST_CONTACT -> groups.onHandshake(peer.id(), false, nowNanos);
+            case NEW_SESSION -> {
+                forEachMonitor(peer.id(), SubjectMonitor::senderRestarted);
                 groups.onHandshake(peer.id(), true, nowNanos);
             }
         }
         groups.onContact(peer.id(), nowNanos);
-        watches(peer.id(), SubjectMonitor::streamRestored);
+        forEachMonitor(peer.id(), SubjectMonitor::streamRestored);
         groups.advertise(peer.id(), true, 0, nowNanos);
     }
 
     void closed(MemberId from, long nowNanos) {
         peers.find(from).ifPresent(peer -> peers.closed(peer, nowNanos));
-        watches(from, w -> w.streamBroken(nowNanos));
+        forEachMonitor(from, w -> w.streamBroken(nowNanos));
     }
 
-    private void watches(MemberId subject, Consumer<SubjectMonitor> told) {
-        groups.all().forEach(g -> g.watch(subject).ifPresent(told));
+    private void forEachMonitor(MemberId subject, Consumer<SubjectMonitor> action) {
+        groups.all().forEach(g -> g.monitor(subject).ifPresent(action));
     }
 
     private void heartbeat(Peer peer, Heartbeat heartbeat, long nowNanos) {
         out.count(Counter.HEARTBEATS_RECEIVED);
-        peers.showed(peer, heartbeat.incarnation());
-        watches(peer.id(), w -> w.heartbeat(heartbeat.sequence(), nowNanos));
-        boolean same = heartbeat.epochsDigest() == book.digestFor(peer.id());
+        peers.onIncarnation(peer, heartbeat.incarnation());
+        forEachMonitor(peer.id(), w -> w.heartbeat(heartbeat.sequence(), nowNanos));
+        boolean same = heartbeat.epochsDigest() == fuseTable.digestFor(peer.id());
         if (!same && nowNanos - peer.listSentNanos() >= groups.intervalNanos(peer.id())) {
             groups.advertise(peer.id(), true, 0, nowNanos);
         }
     }
 
     private void epochList(Peer peer, EpochList list, long nowNanos) {
-        if (peers.listed(peer, list)) {
-            groups.listed(peer, list, nowNanos);
+        if (peers.onEpochList(peer, list)) {
+            groups.onEpochList(peer, list, nowNanos);
         } else {
             out.count(Counter.DROPPED_STALE);
         }
@@ -189,7 +194,7 @@ final class MessageReceiver {
                 (acknowledgement || evidence.flooded()) && !evidence.observer().equals(self.id());
         return evidence.observer().equals(sender)
                 || (passedOn
-                        && group.page()
+                        && group.fuse()
                                 .roster()
                                 .member(sender)
                                 .filter(self.identity()::mayQuote)
@@ -230,23 +235,23 @@ final class MessageReceiver {
 
     /** The subject answered a probe on a path of its own. */
     void answered(MemberId subject, ProbeReply reply, long nowNanos) {
-        if (favours.answered(subject, reply)) {
+        if (indirectProbes.answered(subject, reply)) {
             return;
         }
         peers.answered(subject, nowNanos);
         groups.onContact(subject, nowNanos);
-        watches(subject, w -> w.answered(nowNanos));
+        forEachMonitor(subject, w -> w.answered(nowNanos));
     }
 
     /** The subject's host refused a probe. */
     void refused(MemberId subject, long nonce) {
-        favours.refused(subject, nonce);
-        watches(subject, w -> w.refused(nonce));
+        indirectProbes.refused(subject, nonce);
+        forEachMonitor(subject, w -> w.refused(nonce));
     }
 
     /** The subject's host took the connection of a probe. */
     void accepted(MemberId subject, long nonce, long nowNanos) {
-        favours.accepted(subject, nonce);
+        indirectProbes.accepted(subject, nonce);
         peers.accepted(subject, nonce, nowNanos);
         groups.all().forEach(g -> g.accepted(subject, nonce, nowNanos));
     }
@@ -254,7 +259,7 @@ final class MessageReceiver {
     private void help(Peer asker, HelpRequest request, long nowNanos) {
         Optional<RosterMember> subject = groups.find(request.groupEpoch())
                 .filter(g -> g.members().contains(asker.id()))
-                .flatMap(g -> g.page().roster().member(request.subject()))
+                .flatMap(g -> g.fuse().roster().member(request.subject()))
                 .filter(m -> !m.id().equals(self.id()));
         if (subject.isEmpty()) {
             out.count(Counter.DROPPED_WRONG_EPOCH);
@@ -262,7 +267,7 @@ final class MessageReceiver {
         }
         ProbeQuery query =
                 new ProbeQuery(asker.id(), request.subject(), request.nonce(), request.suspectedIncarnation());
-        long timeoutNanos = favours.start(asker.id(), request, nowNanos);
+        long timeoutNanos = indirectProbes.start(asker.id(), request, nowNanos);
         out.add(new Effect.SendFreshProbe(subject.get().address(), query, timeoutNanos));
     }
 }

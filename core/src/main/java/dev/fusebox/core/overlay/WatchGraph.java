@@ -25,7 +25,7 @@ public final class WatchGraph {
     /** Every member watches so many, or all it may watch if they are fewer. */
     static final int MIN_SUBJECTS = 2;
 
-    private static final int NOBODY = -1;
+    private static final int NOT_FOUND = -1;
 
     private final Rings rings;
     private final BitSet present;
@@ -112,7 +112,7 @@ public final class WatchGraph {
         int[] chosen = new int[Math.min(rings.count(), size - 1)];
         for (int ring = 0; ring < chosen.length; ring++) {
             chosen[ring] = nearestPredecessor(ring, subject, chosen);
-            if (chosen[ring] == NOBODY) {
+            if (chosen[ring] == NOT_FOUND) {
                 return Arrays.copyOf(chosen, ring);
             }
         }
@@ -130,7 +130,7 @@ public final class WatchGraph {
                 return candidate;
             }
         }
-        return NOBODY;
+        return NOT_FOUND;
     }
 
     private void watchSuccessors(int observer, int missing) {

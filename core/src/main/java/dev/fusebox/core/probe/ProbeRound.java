@@ -46,10 +46,10 @@ public final class ProbeRound {
     public sealed interface Action {}
 
     /** Probe the subject. */
-    public record Direct() implements Action {}
+    public record DirectProbe() implements Action {}
 
     /** Ask that helper to probe it. */
-    public record Ask(MemberId helper) implements Action {}
+    public record IndirectProbe(MemberId helper) implements Action {}
 
     /**
      * A round that begins now.
@@ -85,11 +85,11 @@ public final class ProbeRound {
         int directDue = repeatsDirect() ? (int) Math.min(QUARTERS, 1 + passed * QUARTERS / lengthNanos) : 1;
         if (directSent < directDue) {
             directSent = directDue;
-            actions.add(new Direct());
+            actions.add(new DirectProbe());
         }
         if (!helpersAsked && !accepted && passed >= lengthNanos / QUARTERS) {
             helpersAsked = true;
-            helpers.forEach(helper -> actions.add(new Ask(helper)));
+            helpers.forEach(helper -> actions.add(new IndirectProbe(helper)));
         }
         if (outcome.isEmpty() && passed >= lengthNanos) {
             outcome = Optional.of(accepted ? Outcome.ACCEPTED : Outcome.SILENT);

@@ -21,7 +21,7 @@ public final class Roster {
     public static final int MAX_MEMBERS = 1_000;
 
     /** No member: not in this roster. */
-    public static final int NOBODY = -1;
+    public static final int NOT_FOUND = -1;
 
     private final GroupEpoch groupEpoch;
     private final long revision;
@@ -110,7 +110,7 @@ public final class Roster {
     /** The member's number, or {@link #NOBODY}. */
     public int numberOf(MemberId id) {
         Integer number = numbers.get(id);
-        return number == null ? NOBODY : number;
+        return number == null ? NOT_FOUND : number;
     }
 
     /** The member of that number, from 0 to {@link #size()} - 1. */
@@ -121,7 +121,7 @@ public final class Roster {
     /** The member of that id, if it belongs. */
     public Optional<RosterMember> member(MemberId id) {
         int number = numberOf(id);
-        return number == NOBODY ? Optional.empty() : Optional.of(byNumber(number));
+        return number == NOT_FOUND ? Optional.empty() : Optional.of(byNumber(number));
     }
 
     /** Whether that member belongs. */

@@ -16,9 +16,9 @@ public final class Votes {
     /** How long a vouch counts. */
     public static final long VOUCH_LIFE_NANOS = Nanos.ofMillis(600);
 
-    private final Map<MemberId, Held> newest = new TreeMap<>();
+    private final Map<MemberId, ReceivedStatement> newest = new TreeMap<>();
 
-    private record Held(Evidence evidence, long heardNanos) {}
+    private record ReceivedStatement(Evidence evidence, long receivedNanos) {}
 
     /**
      * Takes a statement.
@@ -26,11 +26,11 @@ public final class Votes {
      * @return whether it is news: an older or repeated one changes nothing
      */
     public boolean record(Evidence evidence, long nowNanos) {
-        Held before = newest.get(evidence.observer());
+        ReceivedStatement before = newest.get(evidence.observer());
         if (before != null && before.evidence.sequence() >= evidence.sequence()) {
             return false;
         }
-        newest.put(evidence.observer(), new Held(evidence, nowNanos));
+        newest.put(evidence.observer(), new ReceivedStatement(evidence, nowNanos));
         return true;
     }
 
@@ -41,7 +41,7 @@ public final class Votes {
 
     /** The newest word of that observer. */
     public Optional<Evidence> of(MemberId observer) {
-        return Optional.ofNullable(newest.get(observer)).map(Held::evidence);
+        return Optional.ofNullable(newest.get(observer)).map(ReceivedStatement::evidence);
     }
 
     /** Observers whose vote stands, sorted. One of weight 0 is shown to people and counts nowhere. */
@@ -59,7 +59,7 @@ public final class Votes {
     public Set<MemberId> vouchers(long nowNanos) {
         Set<MemberId> vouchers = new TreeSet<>();
         newest.forEach((observer, held) -> {
-            if (vouches(held) && nowNanos - held.heardNanos < VOUCH_LIFE_NANOS) {
+            if (vouches(held) && nowNanos - held.receivedNanos < VOUCH_LIFE_NANOS) {
                 vouchers.add(observer);
             }
         });
@@ -70,7 +70,7 @@ public final class Votes {
     public long vouchEndsNanos(long nowNanos) {
         return newest.values().stream()
                 .filter(Votes::vouches)
-                .mapToLong(held -> held.heardNanos + VOUCH_LIFE_NANOS)
+                .mapToLong(held -> held.receivedNanos + VOUCH_LIFE_NANOS)
                 .filter(ends -> ends > nowNanos)
                 .min()
                 .orElse(Nanos.NEVER);
@@ -103,7 +103,7 @@ public final class Votes {
         return new VoteCount(quorum.count(all, nodes), quorum, explicit, vouchers);
     }
 
-    private static boolean vouches(Held held) {
+    private static boolean vouches(ReceivedStatement held) {
         return held.evidence.statement() instanceof Evidence.Vouch;
     }
 }

@@ -15,17 +15,17 @@ public final class LoopClock {
     /** Each sign of strain is forgotten after so long. */
     private static final long FORGET_NANOS = Nanos.ofMillis(500);
 
-    private static final int MAX_STRAIN = 8;
+    private static final int MAX_LAG_SCORE = 8;
 
     private long dueClockNanos = Nanos.NEVER;
     private long lostNanos;
     private long nowNanos;
-    private long strainedUntilNanos;
+    private long laggingUntilNanos;
 
     /** A member that starts at that time of its process's monotonic clock. */
     public LoopClock(long clockNanos) {
         this.nowNanos = clockNanos;
-        this.strainedUntilNanos = clockNanos;
+        this.laggingUntilNanos = clockNanos;
     }
 
     /**
@@ -36,14 +36,14 @@ public final class LoopClock {
     public long wake(long clockNanos) {
         long late = dueClockNanos == Nanos.NEVER ? 0 : clockNanos - dueClockNanos;
         dueClockNanos = Nanos.NEVER;
-        long stood = late > SLACK_NANOS ? late : 0;
-        lostNanos += stood;
+        long stallNanos = late > SLACK_NANOS ? late : 0;
+        lostNanos += stallNanos;
         nowNanos = at(clockNanos);
-        if (stood >= LATE_NANOS) {
-            long worst = nowNanos + MAX_STRAIN * FORGET_NANOS;
-            strainedUntilNanos = Math.min(worst, Math.max(strainedUntilNanos, nowNanos) + FORGET_NANOS);
+        if (stallNanos >= LATE_NANOS) {
+            long worst = nowNanos + MAX_LAG_SCORE * FORGET_NANOS;
+            laggingUntilNanos = Math.min(worst, Math.max(laggingUntilNanos, nowNanos) + FORGET_NANOS);
         }
-        return stood;
+        return stallNanos;
     }
 
     /** The loop asks to run again then, in own time. */
@@ -67,8 +67,8 @@ public final class LoopClock {
     }
 
     /** How starved this process is: 0 (well) to 8 (it came late again and again just now). */
-    public int strain() {
-        long left = strainedUntilNanos - nowNanos;
+    public int lagScore() {
+        long left = laggingUntilNanos - nowNanos;
         return left <= 0 ? 0 : (int) ((left + FORGET_NANOS - 1) / FORGET_NANOS);
     }
 }

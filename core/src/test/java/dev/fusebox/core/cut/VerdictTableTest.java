@@ -138,7 +138,7 @@ class VerdictTableTest {
     }
 
     @Test
-    void row1WhoIsSilentSaysNothingWhateverElseIsTrue() {
+    void row1ASilentEvaluatorReachesNoVerdict() {
         Facts everything =
                 facts().silent().left().selfReport().reported().votes(5).sinceQuorum(9_000);
         assertThat(everything.ruling()).isPresent();
@@ -200,7 +200,7 @@ class VerdictTableTest {
     }
 
     @Test
-    void row5FailedRoundsCountForNothingWhereNobodyVouches() {
+    void row5FailedRoundsCountForNothingWhereNoMemberVouches() {
         assertThat(facts().votes(2)
                         .vouchesVoid()
                         .sinceQuorum(1_000)
@@ -246,8 +246,8 @@ class VerdictTableTest {
     @ParameterizedTest
     @CsvSource({"0, true", "1, true", "2, false", "4, false"})
     void aVerdictWithoutTwoUnsuspectedExplicitVotersIsUncorroborated(int explicit, boolean uncorroborated) {
-        Facts convicted = facts().votes(4).explicit(explicit).sinceQuorum(250);
-        assertThat(convicted.ruling().orElseThrow().uncorroborated()).isEqualTo(uncorroborated);
+        Facts declaredFailed = facts().votes(4).explicit(explicit).sinceQuorum(250);
+        assertThat(declaredFailed.ruling().orElseThrow().uncorroborated()).isEqualTo(uncorroborated);
     }
 
     @Test
@@ -263,7 +263,7 @@ class VerdictTableTest {
     }
 
     @Test
-    void nobodyIsConvictedOnTheWordOfOthersAlone() {
+    void votesOfOthersAloneDeclareNoMemberFailed() {
         assertThat(facts().votes(5)
                         .heardByMe()
                         .sinceQuorum(9_000)

@@ -110,7 +110,7 @@ class GossipCounterTest {
     }
 
     @Test
-    void onlyEveryTenthRoundTheTableGoesToAnybodySoThatHalvesFindEachOther() {
+    void onlyEveryTenthRoundTheTableGoesToAnyMemberSoThatHalvesFindEachOther() {
         List<Integer> roundsToTheFailed = new ArrayList<>();
         for (int round = 1; round <= 300; round++) {
             hears(C, 2, round);
@@ -129,7 +129,7 @@ class GossipCounterTest {
     }
 
     @Test
-    void nobodyKnowsMoreOfAMemberThanItDoesItself() {
+    void noMemberKnowsMoreOfAMemberThanItDoesItself() {
         rounds(3);
         assertThat(hears(A, 7, 3).faults()).isEmpty();
         assertThat(hears(A, 7, 4)).isEqualTo(Heard.dropped(Fault.OUT_OF_RANGE));
@@ -147,7 +147,7 @@ class GossipCounterTest {
     }
 
     @Test
-    void whoLeftTheRosterIsForgottenAndALoneMemberSendsNothing() {
+    void aMemberThatLeftTheRosterIsForgottenAndALoneMemberSendsNothing() {
         hears(B, 3, 40);
         assertThat(a.round(FixedGroup.of(List.of(A)), random)).isEmpty();
         assertThat(told()).extracting(Entry::member).containsExactly(A);

@@ -35,7 +35,7 @@ class PhiAccrualTest {
     }
 
     /** The silence after which the threshold is reached: mean and deviation in one number. */
-    private long patienceNanos() {
+    private long timeoutNanos() {
         return detector.reachesAtNanos(THRESHOLD) - Math.max(now, START + INTERVAL);
     }
 
@@ -119,73 +119,73 @@ class PhiAccrualTest {
     @Test
     void aDuplicateOrOlderHeartbeatChangesNothing() {
         regularHeartbeats(20);
-        long patience = patienceNanos();
+        long patience = timeoutNanos();
         for (long stale : new long[] {sequence, sequence - 1, 1, 0, -1, Long.MIN_VALUE}) {
             assertThat(detector.heartbeat(stale, now + 150 * MS)).isFalse();
         }
-        assertThat(patienceNanos()).isEqualTo(patience);
+        assertThat(timeoutNanos()).isEqualTo(patience);
     }
 
     @Test
     void theIntervalThatEndsAnOutageIsNotAdded() {
         regularHeartbeats(300);
-        long patience = patienceNanos();
+        long patience = timeoutNanos();
         heartbeats(30_000);
-        assertThat(patienceNanos()).isEqualTo(patience);
+        assertThat(timeoutNanos()).isEqualTo(patience);
         heartbeats(200);
-        assertThat(patienceNanos()).isEqualTo(patience);
+        assertThat(timeoutNanos()).isEqualTo(patience);
     }
 
     @Test
     void aSlowIntervalBelowTheThresholdIsAdded() {
         regularHeartbeats(300);
-        long patience = patienceNanos();
+        long patience = timeoutNanos();
         heartbeats(350);
-        assertThat(patienceNanos()).isGreaterThan(patience);
+        assertThat(timeoutNanos()).isGreaterThan(patience);
     }
 
     @Test
     void theBurstAfterAnOutageIsNotAdded() {
         regularHeartbeats(300);
-        long patience = patienceNanos();
+        long patience = timeoutNanos();
         heartbeats(5_000, 0, 0, 1, 0, 2, 49, 0);
-        assertThat(patienceNanos()).isEqualTo(patience);
+        assertThat(timeoutNanos()).isEqualTo(patience);
     }
 
     @Test
     void lostHeartbeatsDoNotMatterByThemselves() {
         regularHeartbeats(300);
-        long patience = patienceNanos();
+        long patience = timeoutNanos();
         sequence += 7;
         regularHeartbeats(1);
-        assertThat(patienceNanos()).isEqualTo(patience);
+        assertThat(timeoutNanos()).isEqualTo(patience);
     }
 
     @Test
     void lifeShownInAnotherWayResetsTheSilenceAndAddsNoSample() {
         regularHeartbeats(300);
-        long patience = patienceNanos();
+        long patience = timeoutNanos();
         detector.restart(now + 350 * MS);
-        assertThat(patienceNanos()).isEqualTo(patience + 350 * MS);
+        assertThat(timeoutNanos()).isEqualTo(patience + 350 * MS);
         heartbeats(390);
-        assertThat(patienceNanos()).isEqualTo(patience);
+        assertThat(timeoutNanos()).isEqualTo(patience);
     }
 
     @Test
     void aNewSessionOfTheSenderCountsFromOneAndItsAbsenceIsNoSample() {
         regularHeartbeats(300);
-        long patience = patienceNanos();
+        long patience = timeoutNanos();
         detector.senderRestarted();
         sequence = 0;
         heartbeats(340);
-        assertThat(patienceNanos()).isEqualTo(patience);
+        assertThat(timeoutNanos()).isEqualTo(patience);
     }
 
     @Test
-    void theFirstHeartbeatIsNoSampleBecauseNobodyKnowsWhenTheWatchCouldHaveBegun() {
-        long patience = patienceNanos();
+    void theFirstHeartbeatIsNoSampleBecauseItsIntervalIsUnknown() {
+        long patience = timeoutNanos();
         heartbeats(390);
-        assertThat(patienceNanos()).isEqualTo(patience);
+        assertThat(timeoutNanos()).isEqualTo(patience);
     }
 
     @Test
@@ -209,9 +209,9 @@ class PhiAccrualTest {
     void aHeartbeatAtItsTimeEndsTheBurst() {
         regularHeartbeats(300);
         heartbeats(5_000, 1, 1, 200);
-        long patience = patienceNanos();
+        long patience = timeoutNanos();
         heartbeats(20);
-        assertThat(patienceNanos()).isNotEqualTo(patience);
+        assertThat(timeoutNanos()).isNotEqualTo(patience);
     }
 
     @Test
@@ -219,11 +219,11 @@ class PhiAccrualTest {
         detector = new PhiAccrual(
                 new PhiAccrual.Settings(300, 200, new NormalTail(), INTERVAL, 40 * MS, 0, 400 * MS), START);
         regularHeartbeats(300);
-        long patience = patienceNanos();
+        long patience = timeoutNanos();
         heartbeats(401, 0, 0);
-        assertThat(patienceNanos()).isEqualTo(patience);
+        assertThat(timeoutNanos()).isEqualTo(patience);
         heartbeats(400);
-        assertThat(patienceNanos()).isNotEqualTo(patience);
+        assertThat(timeoutNanos()).isNotEqualTo(patience);
     }
 
     @Test

@@ -30,7 +30,7 @@ class SampleWindowTest {
     }
 
     @Test
-    void beginsAnewWhenItIsCleared() {
+    void startsOverWhenCleared() {
         add(5, 6, 7, 8);
         window.clear();
         add(1, 2);

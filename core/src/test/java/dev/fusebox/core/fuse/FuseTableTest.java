@@ -26,7 +26,7 @@ class FuseTableTest {
     private static final Cause SIGNAL = Cause.of(Cause.Kind.SIGNAL, List.of(A), A, "test");
     private static final Cause HEARD = Cause.of(Cause.Kind.SIGNAL, List.of(B), B, "heard");
 
-    private final FuseTable book = new FuseTable(A);
+    private final FuseTable fuseTable = new FuseTable(A);
 
     private static Roster roster(long epoch, long revision, Fate fate, MemberId... ids) {
         List<RosterMember> members = Stream.of(ids)
@@ -49,16 +49,16 @@ class FuseTableTest {
     }
 
     private FuseTable intact() {
-        book.rosterReceived(roster(1), 0);
-        book.onAdvertisement(B, ONE, list(FIRST), 0);
-        book.onAdvertisement(C, ONE, list(FIRST), 0);
-        book.form(FIRST);
+        fuseTable.rosterReceived(roster(1), 0);
+        fuseTable.onAdvertisement(B, ONE, list(FIRST), 0);
+        fuseTable.onAdvertisement(C, ONE, list(FIRST), 0);
+        fuseTable.form(FIRST);
         assertThat(state()).isEqualTo(FuseState.INTACT);
-        return book;
+        return fuseTable;
     }
 
     private FuseState state() {
-        return book.page("g").orElseThrow().state();
+        return fuseTable.page("g").orElseThrow().state();
     }
 
     private static List<Class<?>> kinds(List<FuseEffect> effects) {
@@ -69,106 +69,108 @@ class FuseTableTest {
 
     @Test
     void aRosterIsInForceThenKeptThenAcknowledgedThenShown() {
-        assertThat(kinds(book.rosterReceived(roster(1), 0)))
+        assertThat(kinds(fuseTable.rosterReceived(roster(1), 0)))
                 .containsExactly(
                         FuseEffect.InForce.class,
                         FuseEffect.Persist.class,
                         FuseEffect.TellAcknowledged.class,
                         FuseEffect.ShowAround.class);
-        assertThat(book.shownTo(B)).containsExactly(new AdvertisedEpoch(FIRST, 1, false));
+        assertThat(fuseTable.advertisedTo(B)).containsExactly(new AdvertisedEpoch(FIRST, 1, false));
     }
 
     @Test
     void aLaterEpochBurnsTheOneBefore() {
         intact();
-        List<FuseEffect> effects = book.rosterReceived(roster(2), 0);
+        List<FuseEffect> effects = fuseTable.rosterReceived(roster(2), 0);
         assertThat(effects)
                 .anyMatch(e -> e instanceof FuseEffect.TellBurnt told
                         && told.groupEpoch().equals(FIRST));
-        assertThat(book.page(new GroupEpoch("g", 2)).orElseThrow().state()).isEqualTo(FuseState.FORMING);
-        assertThat(book.persisted().tombstones()).containsExactly(FIRST);
+        assertThat(fuseTable.page(new GroupEpoch("g", 2)).orElseThrow().state()).isEqualTo(FuseState.FORMING);
+        assertThat(fuseTable.persisted().tombstones()).containsExactly(FIRST);
     }
 
     @Test
     void aBurntEpochIsNeverAcceptedAgain() {
         intact();
-        book.burn(FIRST, SIGNAL, 0);
-        book.groupRemoved("g");
-        assertThat(book.rosterReceived(roster(1, 7, Fate.NOTIFY, A, B), 0))
+        fuseTable.burn(FIRST, SIGNAL, 0);
+        fuseTable.groupRemoved("g");
+        assertThat(fuseTable.rosterReceived(roster(1, 7, Fate.NOTIFY, A, B), 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.WRONG_EPOCH));
-        assertThat(book.page("g")).isEmpty();
+        assertThat(fuseTable.page("g")).isEmpty();
     }
 
     @Test
     void anOldRosterIsRefused() {
-        book.rosterReceived(roster(2), 0);
-        assertThat(book.rosterReceived(roster(1), 0))
+        fuseTable.rosterReceived(roster(2), 0);
+        assertThat(fuseTable.rosterReceived(roster(1), 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.STALE));
     }
 
     @Test
-    void whoIsTakenOutShowsTheEpochForAWhileSoThatNobodyTakesItsAbsenceForABurn() {
+    void aRemovedMemberAdvertisesTheEpochForAWhileSoThatPeersSeeNoBurn() {
         intact();
-        assertThat(kinds(book.rosterReceived(roster(1, 2, Fate.NOTIFY, B, C), 0)))
+        assertThat(kinds(fuseTable.rosterReceived(roster(1, 2, Fate.NOTIFY, B, C), 0)))
                 .containsExactly(FuseEffect.Retired.class, FuseEffect.Persist.class);
-        assertThat(book.shownTo(B)).extracting(AdvertisedEpoch::groupEpoch).containsExactly(FIRST);
-        book.forgetRetired("g");
-        assertThat(book.shownTo(B)).isEmpty();
+        assertThat(fuseTable.advertisedTo(B))
+                .extracting(AdvertisedEpoch::groupEpoch)
+                .containsExactly(FIRST);
+        fuseTable.forgetRetired("g");
+        assertThat(fuseTable.advertisedTo(B)).isEmpty();
     }
 
     // ---- forming ----
 
     @Test
-    void isIntactOnceEveryoneHasAcknowledgedWhoeverSaidSo() {
-        book.rosterReceived(roster(1), 0);
-        book.onAdvertisement(B, ONE, list(FIRST), 0);
-        assertThat(book.form(FIRST)).isEmpty();
-        book.acknowledged(FIRST, new MemberId("x"));
-        assertThat(book.form(FIRST)).isEmpty();
-        book.acknowledged(FIRST, C);
-        assertThat(kinds(book.form(FIRST))).containsExactly(FuseEffect.Persist.class, FuseEffect.TellIntact.class);
-        assertThat(book.form(FIRST)).isEmpty();
+    void isIntactOnceAllMembersHaveAcknowledgedDirectlyOrNot() {
+        fuseTable.rosterReceived(roster(1), 0);
+        fuseTable.onAdvertisement(B, ONE, list(FIRST), 0);
+        assertThat(fuseTable.form(FIRST)).isEmpty();
+        fuseTable.acknowledged(FIRST, new MemberId("x"));
+        assertThat(fuseTable.form(FIRST)).isEmpty();
+        fuseTable.acknowledged(FIRST, C);
+        assertThat(kinds(fuseTable.form(FIRST))).containsExactly(FuseEffect.Persist.class, FuseEffect.TellIntact.class);
+        assertThat(fuseTable.form(FIRST)).isEmpty();
     }
 
     /** To wait for a member that has not started is no failure. */
     @Test
-    void waitsForWhoeverHasNotComeAndBurnsNothing() {
-        book.rosterReceived(roster(1), 0);
-        book.acknowledged(FIRST, B);
+    void waitsForMembersThatHaveNotJoinedAndBurnsNothing() {
+        fuseTable.rosterReceived(roster(1), 0);
+        fuseTable.acknowledged(FIRST, B);
         for (int i = 0; i < 100; i++) {
-            assertThat(book.form(FIRST)).isEmpty();
+            assertThat(fuseTable.form(FIRST)).isEmpty();
         }
         assertThat(state()).isEqualTo(FuseState.FORMING);
     }
 
     @Test
-    void whoLeftAndIsBackIsWaitedForAgain() {
-        book.rosterReceived(roster(1), 0);
-        book.acknowledged(FIRST, B);
-        book.left(FIRST, C);
-        assertThat(book.returned(FIRST, C)).isTrue();
-        assertThat(book.returned(FIRST, C)).isFalse();
-        assertThat(book.page(FIRST).orElseThrow().hasLeft(C)).isFalse();
+    void aMemberThatLeftAndIsBackIsWaitedForAgain() {
+        fuseTable.rosterReceived(roster(1), 0);
+        fuseTable.acknowledged(FIRST, B);
+        fuseTable.left(FIRST, C);
+        assertThat(fuseTable.returned(FIRST, C)).isTrue();
+        assertThat(fuseTable.returned(FIRST, C)).isFalse();
+        assertThat(fuseTable.page(FIRST).orElseThrow().hasLeft(C)).isFalse();
     }
 
     /** A member that is in doubt about one group is quiet to those who share it, and to no others. */
     @Test
-    void doubtConcernsThoseWhoShareTheEpoch() {
+    void doubtConcernsOnlyPeersInThatEpoch() {
         intact();
-        book.stalled(() -> 7);
-        assertThat(book.inDoubtWith(B)).isTrue();
-        assertThat(book.inDoubtWith(new MemberId("x"))).isFalse();
-        book.onAdvertisement(C, ONE, list(false, 7, false, FIRST), 0);
-        assertThat(book.inDoubtWith(B)).isFalse();
+        fuseTable.stalled(() -> 7);
+        assertThat(fuseTable.inDoubtWith(B)).isTrue();
+        assertThat(fuseTable.inDoubtWith(new MemberId("x"))).isFalse();
+        fuseTable.onAdvertisement(C, ONE, list(false, 7, false, FIRST), 0);
+        assertThat(fuseTable.inDoubtWith(B)).isFalse();
     }
 
     @Test
-    void nobodyWaitsForWhoLeft() {
-        book.rosterReceived(roster(1), 0);
-        book.acknowledged(FIRST, B);
-        assertThat(book.left(FIRST, C)).isTrue();
-        assertThat(book.left(FIRST, C)).isFalse();
-        book.form(FIRST);
+    void noMemberWaitsForAMemberThatLeft() {
+        fuseTable.rosterReceived(roster(1), 0);
+        fuseTable.acknowledged(FIRST, B);
+        assertThat(fuseTable.left(FIRST, C)).isTrue();
+        assertThat(fuseTable.left(FIRST, C)).isFalse();
+        fuseTable.form(FIRST);
         assertThat(state()).isEqualTo(FuseState.INTACT);
     }
 
@@ -177,7 +179,7 @@ class FuseTableTest {
     @Test
     void aBurnIsKeptThenToldThenPassedOnAndOnce() {
         intact();
-        List<FuseEffect> effects = book.burn(FIRST, SIGNAL, 0);
+        List<FuseEffect> effects = fuseTable.burn(FIRST, SIGNAL, 0);
         assertThat(effects)
                 .containsExactly(
                         new FuseEffect.Persist(new PersistedEpochs(
@@ -185,45 +187,46 @@ class FuseTableTest {
                                 List.of(FIRST))),
                         new FuseEffect.TellBurnt(FIRST, SIGNAL),
                         new FuseEffect.PassOn(FIRST, SIGNAL));
-        assertThat(book.burn(FIRST, HEARD, 0)).isEmpty();
-        assertThat(book.burnHeard(B, FIRST, HEARD, 0)).isEmpty();
-        assertThat(book.page(FIRST).orElseThrow().cause()).contains(SIGNAL);
+        assertThat(fuseTable.burn(FIRST, HEARD, 0)).isEmpty();
+        assertThat(fuseTable.burnHeard(B, FIRST, HEARD, 0)).isEmpty();
+        assertThat(fuseTable.page(FIRST).orElseThrow().cause()).contains(SIGNAL);
     }
 
     @Test
     void aBurnThatIsHeardBurnsAndIsPassedOn() {
         intact();
-        assertThat(book.burnHeard(B, FIRST, HEARD, 0)).endsWith(new FuseEffect.PassOn(FIRST, HEARD));
+        assertThat(fuseTable.burnHeard(B, FIRST, HEARD, 0)).endsWith(new FuseEffect.PassOn(FIRST, HEARD));
     }
 
     @Test
     void aBurnFromAStrangerOrOfAnotherEpochBurnsNothing() {
         intact();
-        assertThat(book.burnHeard(new MemberId("x"), FIRST, HEARD, 0))
+        assertThat(fuseTable.burnHeard(new MemberId("x"), FIRST, HEARD, 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.STRANGER));
-        assertThat(book.burnHeard(B, new GroupEpoch("g", 2), HEARD, 0))
+        assertThat(fuseTable.burnHeard(B, new GroupEpoch("g", 2), HEARD, 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.WRONG_EPOCH));
-        assertThat(book.burnHeard(B, new GroupEpoch("h", 1), HEARD, 0))
+        assertThat(fuseTable.burnHeard(B, new GroupEpoch("h", 1), HEARD, 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.UNKNOWN_GROUP));
         assertThat(state()).isEqualTo(FuseState.INTACT);
     }
 
     @Test
     void withoutAFateNoVerdictBurns() {
-        book.rosterReceived(roster(1, 1, Fate.NONE, A, B, C), 0);
-        assertThat(book.burn(FIRST, SIGNAL, 0)).isEmpty();
+        fuseTable.rosterReceived(roster(1, 1, Fate.NONE, A, B, C), 0);
+        assertThat(fuseTable.burn(FIRST, SIGNAL, 0)).isEmpty();
     }
 
     @Test
-    void aBurntEpochIsShownToNobodyAndWhoShowsItIsAnsweredWithTheBurn() {
+    void aBurntEpochIsNotAdvertisedAndAdvertisementsOfItAreAnsweredWithTheBurn() {
         intact();
-        long before = book.digestFor(B);
-        book.burn(FIRST, SIGNAL, 0);
-        assertThat(book.shownTo(B)).isEmpty();
-        assertThat(book.digestFor(B)).isNotEqualTo(before);
-        assertThat(book.onAdvertisement(B, ONE, list(FIRST), 0)).containsExactly(new FuseEffect.Answer(B, FIRST, SIGNAL));
-        book.groupRemoved("g");
-        assertThat(book.onAdvertisement(B, ONE, list(FIRST), 0))
+        long before = fuseTable.digestFor(B);
+        fuseTable.burn(FIRST, SIGNAL, 0);
+        assertThat(fuseTable.advertisedTo(B)).isEmpty();
+        assertThat(fuseTable.digestFor(B)).isNotEqualTo(before);
+        assertThat(fuseTable.onAdvertisement(B, ONE, list(FIRST), 0))
+                .containsExactly(new FuseEffect.Answer(B, FIRST, SIGNAL));
+        fuseTable.groupRemoved("g");
+        assertThat(fuseTable.onAdvertisement(B, ONE, list(FIRST), 0))
                 .as("a tombstone answers, too")
                 .singleElement()
                 .matches(e -> e instanceof FuseEffect.Answer a && a.cause().kind() == Cause.Kind.TOMBSTONE);
@@ -234,30 +237,30 @@ class FuseTableTest {
     @Test
     void anEpochThatAPeerShowedAndLacksNowIsBurnt() {
         intact();
-        assertThat(kinds(book.onAdvertisement(B, ONE, list(), 0))).contains(FuseEffect.TellBurnt.class);
+        assertThat(kinds(fuseTable.onAdvertisement(B, ONE, list(), 0))).contains(FuseEffect.TellBurnt.class);
     }
 
     @Test
     void anEpochThatAPeerHasNeverShownIsForming() {
-        book.rosterReceived(roster(1), 0);
-        assertThat(book.onAdvertisement(B, ONE, list(), 0)).isEmpty();
+        fuseTable.rosterReceived(roster(1), 0);
+        assertThat(fuseTable.onAdvertisement(B, ONE, list(), 0)).isEmpty();
         assertThat(state()).isEqualTo(FuseState.FORMING);
     }
 
     @Test
     void anEpochShownInAnotherSessionIsBurntUnlessItWasKept() {
         intact();
-        book.onAdvertisement(B, TWO, list(false, 0, true, FIRST), 0);
+        fuseTable.onAdvertisement(B, TWO, list(false, 0, true, FIRST), 0);
         assertThat(state()).isEqualTo(FuseState.INTACT);
-        book.onAdvertisement(C, TWO, list(FIRST), 0);
+        fuseTable.onAdvertisement(C, TWO, list(FIRST), 0);
         assertThat(state()).isEqualTo(FuseState.BURNT);
     }
 
     @Test
     void aPeerThatLeftMayForgetTheEpoch() {
         intact();
-        book.left(FIRST, B);
-        assertThat(book.onAdvertisement(B, ONE, list(), 0)).isEmpty();
+        fuseTable.left(FIRST, B);
+        assertThat(fuseTable.onAdvertisement(B, ONE, list(), 0)).isEmpty();
     }
 
     @Test
@@ -265,7 +268,7 @@ class FuseTableTest {
         intact();
         EpochAdvertisement question =
                 new EpochAdvertisement(List.of(new AdvertisedEpoch(FIRST, 1, false)), true, true, 99);
-        assertThat(book.onAdvertisement(B, ONE, question, 0))
+        assertThat(fuseTable.onAdvertisement(B, ONE, question, 0))
                 .containsExactly(
                         new FuseEffect.Believed(B, new AdvertisedEpoch(FIRST, 1, false)),
                         new FuseEffect.Show(
@@ -277,8 +280,8 @@ class FuseTableTest {
     @Test
     void whatAPeerShowedIsForgottenWithThePeer() {
         intact();
-        book.retainPeers(Set.of(C));
-        assertThat(book.onAdvertisement(B, ONE, list(), 0)).isEmpty();
+        fuseTable.retainPeers(Set.of(C));
+        assertThat(fuseTable.onAdvertisement(B, ONE, list(), 0)).isEmpty();
     }
 
     /** Two groups may share this member alone: a member of the one has no say in the other. */
@@ -286,12 +289,14 @@ class FuseTableTest {
     void whatAPeerShowsOfAGroupThatItIsNotInCountsForNothing() {
         MemberId outsider = new MemberId("x");
         intact();
-        book.stalled(() -> 7);
-        FuseTable before = book.copy();
-        assertThat(book.onAdvertisement(outsider, ONE, list(false, 7, false, FIRST), 0)).isEmpty();
-        assertThat(book.onAdvertisement(outsider, TWO, list(false, 7, false, FIRST), 0)).isEmpty();
-        assertThat(book.onAdvertisement(outsider, TWO, list(), 0)).isEmpty();
-        assertThat(book).isEqualTo(before);
+        fuseTable.stalled(() -> 7);
+        FuseTable before = fuseTable.copy();
+        assertThat(fuseTable.onAdvertisement(outsider, ONE, list(false, 7, false, FIRST), 0))
+                .isEmpty();
+        assertThat(fuseTable.onAdvertisement(outsider, TWO, list(false, 7, false, FIRST), 0))
+                .isEmpty();
+        assertThat(fuseTable.onAdvertisement(outsider, TWO, list(), 0)).isEmpty();
+        assertThat(fuseTable).isEqualTo(before);
     }
 
     // ---- restart and stall ----
@@ -299,54 +304,54 @@ class FuseTableTest {
     @Test
     void afterAStallEverythingIsInDoubtUntilAPeerConfirmsIt() {
         intact();
-        book.stalled(() -> 7);
-        assertThat(book.inDoubt()).isTrue();
-        assertThat(book.advertise(B, true, 7).list().unsure()).isTrue();
-        book.onAdvertisement(B, ONE, list(false, 6, false, FIRST), 0);
-        assertThat(book.inDoubt()).isTrue();
-        book.onAdvertisement(B, ONE, list(false, 7, false, FIRST), 0);
-        assertThat(book.inDoubt()).isFalse();
+        fuseTable.stalled(() -> 7);
+        assertThat(fuseTable.inDoubt()).isTrue();
+        assertThat(fuseTable.advertise(B, true, 7).list().unsure()).isTrue();
+        fuseTable.onAdvertisement(B, ONE, list(false, 6, false, FIRST), 0);
+        assertThat(fuseTable.inDoubt()).isTrue();
+        fuseTable.onAdvertisement(B, ONE, list(false, 7, false, FIRST), 0);
+        assertThat(fuseTable.inDoubt()).isFalse();
     }
 
     @Test
     void ifEveryoneStalledEveryoneMustSaySo() {
         intact();
-        book.stalled(() -> 7);
-        book.onAdvertisement(B, ONE, list(true, 7, false, FIRST), 0);
-        book.settle(FIRST, List.of(B, C), false);
-        assertThat(book.inDoubt()).isTrue();
-        book.settle(FIRST, List.of(B, C), true);
-        assertThat(book.inDoubt()).isFalse();
+        fuseTable.stalled(() -> 7);
+        fuseTable.onAdvertisement(B, ONE, list(true, 7, false, FIRST), 0);
+        fuseTable.settle(FIRST, List.of(B, C), false);
+        assertThat(fuseTable.inDoubt()).isTrue();
+        fuseTable.settle(FIRST, List.of(B, C), true);
+        assertThat(fuseTable.inDoubt()).isFalse();
     }
 
     @Test
     void aRestartWithKeptStateIsInDoubtAndSaysThatItKnewTheEpoch() {
-        FuseTable again = new FuseTable(A);
-        again.restored(intact().persisted(), () -> 7, 0);
-        assertThat(again.inDoubt()).isTrue();
-        assertThat(again.shownTo(B)).containsExactly(new AdvertisedEpoch(FIRST, 1, true));
+        FuseTable restarted = new FuseTable(A);
+        restarted.restored(intact().persisted(), () -> 7, 0);
+        assertThat(restarted.inDoubt()).isTrue();
+        assertThat(restarted.advertisedTo(B)).containsExactly(new AdvertisedEpoch(FIRST, 1, true));
     }
 
     @Test
     void aRestartAfterABurnIsNotToldAgain() {
         intact().burn(FIRST, SIGNAL, 0);
-        FuseTable again = new FuseTable(A);
-        again.restored(book.persisted(), () -> 7, 0);
-        assertThat(again.inDoubt()).isFalse();
-        assertThat(again.burnHeard(B, FIRST, HEARD, 0)).isEmpty();
-        assertThat(again.page(FIRST).orElseThrow().cause()).contains(SIGNAL);
+        FuseTable restarted = new FuseTable(A);
+        restarted.restored(fuseTable.persisted(), () -> 7, 0);
+        assertThat(restarted.inDoubt()).isFalse();
+        assertThat(restarted.burnHeard(B, FIRST, HEARD, 0)).isEmpty();
+        assertThat(restarted.page(FIRST).orElseThrow().cause()).contains(SIGNAL);
     }
 
     @Test
     void aKeptEpochThatWasFormingIsNotIntactWhileInDoubt() {
-        book.rosterReceived(roster(1), 0);
-        FuseTable again = new FuseTable(A);
-        again.restored(book.persisted(), () -> 7, 0);
-        again.acknowledged(FIRST, B);
-        again.acknowledged(FIRST, C);
-        assertThat(again.form(FIRST)).isEmpty();
-        again.onAdvertisement(B, ONE, list(false, 7, false, FIRST), 0);
-        assertThat(kinds(again.form(FIRST))).contains(FuseEffect.TellIntact.class);
+        fuseTable.rosterReceived(roster(1), 0);
+        FuseTable restarted = new FuseTable(A);
+        restarted.restored(fuseTable.persisted(), () -> 7, 0);
+        restarted.acknowledged(FIRST, B);
+        restarted.acknowledged(FIRST, C);
+        assertThat(restarted.form(FIRST)).isEmpty();
+        restarted.onAdvertisement(B, ONE, list(false, 7, false, FIRST), 0);
+        assertThat(kinds(restarted.form(FIRST))).contains(FuseEffect.TellIntact.class);
     }
 
     // ---- it is a value ----
@@ -354,23 +359,23 @@ class FuseTableTest {
     @Test
     void aCopyIsEqualAndIndependent() {
         intact();
-        FuseTable copy = book.copy();
-        assertThat(copy).isEqualTo(book).hasSameHashCodeAs(book);
+        FuseTable copy = fuseTable.copy();
+        assertThat(copy).isEqualTo(fuseTable).hasSameHashCodeAs(fuseTable);
         copy.stalled(() -> 7);
-        assertThat(copy).isNotEqualTo(book);
-        copy = book.copy();
+        assertThat(copy).isNotEqualTo(fuseTable);
+        copy = fuseTable.copy();
         copy.onAdvertisement(B, TWO, list(false, 0, true, FIRST), 0);
-        assertThat(copy).isNotEqualTo(book);
-        copy = book.copy();
+        assertThat(copy).isNotEqualTo(fuseTable);
+        copy = fuseTable.copy();
         copy.burn(FIRST, SIGNAL, 0);
-        assertThat(copy).isNotEqualTo(book);
+        assertThat(copy).isNotEqualTo(fuseTable);
         assertThat(state()).isEqualTo(FuseState.INTACT);
     }
 
     @Test
     void tombstonesSurviveARestart() {
-        book.restored(new PersistedEpochs(List.of(), List.of(FIRST)), () -> 1, 0);
-        assertThat(book.rosterReceived(roster(1), 0))
+        fuseTable.restored(new PersistedEpochs(List.of(), List.of(FIRST)), () -> 1, 0);
+        assertThat(fuseTable.rosterReceived(roster(1), 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.WRONG_EPOCH));
     }
 }

@@ -48,13 +48,13 @@ class RevalidationPollTest {
     }
 
     @Test
-    void aNewStallForgetsWhoWasUnsureBefore() {
+    void aNewStallForgetsWhichPeersWereUnsure() {
         assertThat(RevalidationPoll.begun(7).confirmed(A, true, 7)).isNotEqualTo(RevalidationPoll.begun(7));
         assertThat(RevalidationPoll.begun(8).settled(List.of(A), false).open()).isTrue();
     }
 
     @Test
-    void nobodyLeftToAskIsEnough() {
+    void noMemberLeftToAskIsEnough() {
         assertThat(RevalidationPoll.begun(7).settled(List.of(), false).open()).isFalse();
     }
 }

@@ -2,7 +2,7 @@ package dev.fusebox.core.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.core.link.ReliableLink.Numbered;
+import dev.fusebox.core.link.ReliableLink.NumberedMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReliableLinkTest {
     private final ReliableLink<String> link = new ReliableLink<>();
 
-    private Numbered<String> offer(String payload) {
+    private NumberedMessage<String> offer(String payload) {
         return link.offer(payload, Optional.empty());
     }
 
@@ -27,7 +27,7 @@ class ReliableLinkTest {
         private final ReliableLink<Integer> sender = new ReliableLink<>();
         private final ReliableLink<Integer> receiver = new ReliableLink<>();
         private final List<Integer> processed = new ArrayList<>();
-        private final List<Numbered<Integer>> inFlight = new ArrayList<>();
+        private final List<NumberedMessage<Integer>> inFlight = new ArrayList<>();
 
         Wire(long seed, double loss) {
             this.random = new Random(seed);
@@ -42,7 +42,7 @@ class ReliableLinkTest {
         void round() {
             Collections.shuffle(inFlight, random);
             int arriving = random.nextInt(inFlight.size() + 1);
-            for (Numbered<Integer> message : List.copyOf(inFlight.subList(0, arriving))) {
+            for (NumberedMessage<Integer> message : List.copyOf(inFlight.subList(0, arriving))) {
                 if (random.nextInt(3) > 0) {
                     inFlight.remove(message);
                 }
@@ -83,9 +83,9 @@ class ReliableLinkTest {
     @Test
     void inAFullWindowTheOldestMakesRoom() {
         for (int i = 1; i <= ReliableLink.WINDOW; i++) {
-            assertThat(offer("m" + i)).isEqualTo(new Numbered<>(i, 1, "m" + i));
+            assertThat(offer("m" + i)).isEqualTo(new NumberedMessage<>(i, 1, "m" + i));
         }
-        assertThat(offer("burn")).isEqualTo(new Numbered<>(ReliableLink.WINDOW + 1, 2, "burn"));
+        assertThat(offer("burn")).isEqualTo(new NumberedMessage<>(ReliableLink.WINDOW + 1, 2, "burn"));
         assertThat(link.awaits("m1")).isFalse();
         assertThat(link.resend()).hasSize(ReliableLink.WINDOW);
     }
@@ -98,8 +98,8 @@ class ReliableLinkTest {
         }
         assertThat(link.awaits("oldest")).isFalse();
         assertThat(link.resend())
-                .containsExactly(
-                        new Numbered<>(ReliableLink.SPAN + 2, ReliableLink.SPAN + 2, "vote " + ReliableLink.SPAN));
+                .containsExactly(new NumberedMessage<>(
+                        ReliableLink.SPAN + 2, ReliableLink.SPAN + 2, "vote " + ReliableLink.SPAN));
     }
 
     @Test
@@ -117,17 +117,19 @@ class ReliableLinkTest {
         offer("burn");
         link.offer("vote 1", Optional.of("x"));
         link.offer("other", Optional.of("y"));
-        assertThat(link.offer("vote 2", Optional.of("x"))).isEqualTo(new Numbered<>(4, 1, "vote 2"));
+        assertThat(link.offer("vote 2", Optional.of("x"))).isEqualTo(new NumberedMessage<>(4, 1, "vote 2"));
         assertThat(link.resend())
                 .containsExactly(
-                        new Numbered<>(1, 1, "burn"), new Numbered<>(3, 1, "other"), new Numbered<>(4, 1, "vote 2"));
+                        new NumberedMessage<>(1, 1, "burn"),
+                        new NumberedMessage<>(3, 1, "other"),
+                        new NumberedMessage<>(4, 1, "vote 2"));
     }
 
     @Test
     void theGapOfAReplacedMessageHoldsUpNoAcknowledgement() {
         ReliableLink<String> receiver = new ReliableLink<>();
         link.offer("vote 1", Optional.of("x"));
-        Numbered<String> second = link.offer("vote 2", Optional.of("x"));
+        NumberedMessage<String> second = link.offer("vote 2", Optional.of("x"));
         assertThat(receiver.receive(second.sequence(), second.floor())).isTrue();
         assertThat(receiver.processedUpTo()).isEqualTo(2);
         link.acknowledged(receiver.processedUpTo());
@@ -175,7 +177,7 @@ class ReliableLinkTest {
         offer("b");
         offer("c");
         link.acknowledged(1);
-        assertThat(link.resend()).containsExactly(new Numbered<>(2, 2, "b"), new Numbered<>(3, 2, "c"));
+        assertThat(link.resend()).containsExactly(new NumberedMessage<>(2, 2, "b"), new NumberedMessage<>(3, 2, "c"));
     }
 
     @Test
@@ -208,7 +210,7 @@ class ReliableLinkTest {
         assertThat(link.processedUpTo()).isZero();
         assertThat(link.receive(1, 0)).isTrue();
         assertThat(link.receive(9, 0)).isTrue();
-        assertThat(link.resend()).containsExactly(new Numbered<>(1, 1, "b"));
+        assertThat(link.resend()).containsExactly(new NumberedMessage<>(1, 1, "b"));
         assertThat(offer("c").sequence()).isEqualTo(2);
     }
 }

@@ -46,7 +46,7 @@ class CutOffTest {
     }
 
     /** A network that has just come back needs a moment, and heartbeats need an interval. */
-    private static List<Effect.TouchHost> lastCall(LoneMember lone) {
+    private static List<Effect.TouchHost> finalProbe(LoneMember lone) {
         lone.log.clear();
         lone.run(35);
         return lone.effects(Effect.TouchHost.class);
@@ -54,7 +54,7 @@ class CutOffTest {
 
     @Test
     void itCallsEverybodyOnceMoreJustBeforeItGivesUp() {
-        assertThat(lastCall(silencedFor(1_108)))
+        assertThat(finalProbe(silencedFor(1_108)))
                 .extracting(Effect.TouchHost::subject)
                 .contains(peer(1), peer(2), peer(3));
     }
@@ -62,7 +62,7 @@ class CutOffTest {
     @Test
     void anyAnswerIsCompany() {
         LoneMember lone = silencedFor(1_108);
-        lastCall(lone)
+        finalProbe(lone)
                 .forEach(asked -> lone.give(
                         new Input.FreshProbeAnswered(asked.subject(), new ProbeReply(asked.nonce(), 0, Proof.NONE))));
         lone.run(200);
@@ -73,7 +73,7 @@ class CutOffTest {
     @Test
     void aHostThatTakesTheConnectionIsCompany() {
         LoneMember lone = silencedFor(1_108);
-        lastCall(lone).forEach(asked -> lone.give(new Input.FreshProbeAccepted(asked.subject(), asked.nonce())));
+        finalProbe(lone).forEach(asked -> lone.give(new Input.FreshProbeAccepted(asked.subject(), asked.nonce())));
         lone.run(200);
         assertThat(lone.view().fuse()).isEqualTo(FuseState.INTACT);
     }
@@ -110,7 +110,7 @@ class CutOffTest {
     }
 
     @Test
-    void aVoteThatStandsIsSaidAgainToAPeerThatStartedAnew() {
+    void anActiveVoteIsResentToAPeerThatRestarted() {
         LoneMember lone = votingAgainst3();
         lone.give(new Input.StreamClosed(peer(2)));
         lone.give(new Input.StreamOpened(peer(2)));
@@ -129,7 +129,7 @@ class CutOffTest {
     }
 
     @Test
-    void afterABurnNobodyIsIsolated() {
+    void afterABurnNoMemberIsIsolated() {
         LoneMember lone = silencedFor(500);
         lone.give(new Input.Signalled("g", "test"));
         lone.run(5_000);

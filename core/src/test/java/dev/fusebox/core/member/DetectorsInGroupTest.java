@@ -55,7 +55,7 @@ class DetectorsInGroupTest {
 
     @ParameterizedTest
     @EnumSource
-    void itFormsAndNobodyIsSuspectedInAMinute(DetectorKind kind) {
+    void itFormsAndNoMemberIsSuspectedInAMinute(DetectorKind kind) {
         form(kind);
         group.run(60_000);
         for (int i = 0; i < MEMBERS; i++) {
@@ -130,7 +130,7 @@ class DetectorsInGroupTest {
 
     /** Plain heartbeats still come: with this detector they are not what counts. */
     @Test
-    void whoRepliesNoMoreIsSuspectedByPingThoughItsHeartbeatsCome() {
+    void aMemberThatRepliesNoMoreIsSuspectedByPingThoughItsHeartbeatsCome() {
         form(DetectorKind.PING);
         group.lose((from, to) -> to.equals(m(1)));
         group.run(900);
@@ -141,7 +141,7 @@ class DetectorsInGroupTest {
     }
 
     @Test
-    void whoStoodStillSendsAndPassesOnNothingBeforeItKnowsThatTheEpochHolds() {
+    void aStalledMemberSendsAndForwardsNothingUntilTheEpochIsRevalidated() {
         form(DetectorKind.HEARTBEAT_PATH);
         AtomicInteger paths = new AtomicInteger();
         group.onSend(

@@ -60,7 +60,7 @@ class LargeGroupTest {
     }
 
     @Test
-    void theVotesOfOneDeafMemberStayAmongThoseWhoWatchItsSubjects() {
+    void theVotesOfOneDeafMemberStayAmongTheObserversOfItsSubjects() {
         group.formed();
         Set<MemberId> reached = new HashSet<>();
         group.onSend((at, from, to, message) -> {

@@ -99,9 +99,9 @@ final class LoneMember {
     }
 
     /** What a peer shows; where it is asked who acknowledged, of up to 128 members it heard of everyone. */
-    static EpochList list(boolean validating, long nonce, GroupEpoch... shown) {
+    static EpochList list(boolean validating, long nonce, GroupEpoch... advertised) {
         return new EpochList(
-                List.of(shown).stream()
+                List.of(advertised).stream()
                         .map(e -> new AdvertisedEpoch(e, 1, false, List.of(-1L, -1L)))
                         .toList(),
                 false,

@@ -103,7 +103,7 @@ class MemberTest {
     }
 
     @Test
-    void oneBadLinkIsNamedAndNobodyIsConvicted() {
+    void oneBadLinkIsNamedAndNoMemberIsConvicted() {
         VirtualGroup group = new VirtualGroup(6, 3, 7).formed();
         group.lose((from, to) -> Set.of(from, to).equals(Set.of(m(0), m(1))));
         group.run(60_000);
@@ -116,7 +116,7 @@ class MemberTest {
     }
 
     @Test
-    void aDeafMemberIsIsolatedAndNobodyElseIsAccusedByTheOthers() {
+    void aDeafMemberIsIsolatedAndNoOtherMemberIsAccusedByTheOthers() {
         VirtualGroup group = new VirtualGroup(8, 8, 3).formed();
         group.lose((from, to) -> to.equals(m(2)));
         group.run(5_000);
@@ -181,7 +181,7 @@ class MemberTest {
     }
 
     @Test
-    void terminationThatNobodyPlannedIsAFailure() {
+    void anUnplannedTerminationIsAFailure() {
         VirtualGroup group = new VirtualGroup(3, 3, 5).formed();
         group.give(0, new Input.Terminating());
         group.run(200);
@@ -334,7 +334,7 @@ class MemberTest {
 
     /** Outside Kubernetes a member comes back under its own id, in the same epoch. */
     @Test
-    void whoLeftAndIsBackIsWatchedAgain() {
+    void aMemberThatLeftAndIsBackIsWatchedAgain() {
         VirtualGroup group = new VirtualGroup(4, 4, 5).formed();
         group.give(3, new Input.Leaving("for a moment"));
         group.run(500);

@@ -58,7 +58,9 @@ class NoncesTest {
         lone.stall(1_500);
         lone.run(10);
 
-        assertThat(lone.effects(Effect.TouchHost.class)).isNotEmpty().allMatch(touch -> touch.nonce() <= MOST);
+        assertThat(lone.effects(Effect.TouchHost.class))
+                .isNotEmpty()
+                .allMatch(connectProbe -> connectProbe.nonce() <= MOST);
         assertThat(lone.effects(Effect.SendFreshProbe.class))
                 .isNotEmpty()
                 .allMatch(probe -> probe.query().nonce() <= MOST);

@@ -78,7 +78,7 @@ class OverlappingGroupsTest {
     }
 
     @Test
-    void aGroupThatBurntWhileTheMemberStoodStillDoesNotSilenceItInTheOther() {
+    void aGroupThatBurntDuringAStallDoesNotSilenceTheMemberInTheOther() {
         VirtualGroup group = overlapping(2);
         group.kill(1);
         group.pause(0);
@@ -102,7 +102,7 @@ class OverlappingGroupsTest {
 
     /** Its only fellow there is dead, so nobody can say whether that epoch holds. */
     @Test
-    void aQuestionThatNobodyAnswersInOneGroupSilencesNobodyInTheOther() {
+    void aQuestionThatNoMemberAnswersInOneGroupSilencesNoMemberInTheOther() {
         VirtualGroup group = new VirtualGroup(4, 4, 2);
         group.formed(group.roster(LEFT, 1, DetectionSettings.DEFAULTS, Fate.NOTIFY, 0, 1, 2));
         group.formed(group.roster(RIGHT, 1, DetectionSettings.DEFAULTS, Fate.NONE, 0, 3));

@@ -171,7 +171,7 @@ class PeersTest {
     }
 
     @Test
-    void whoIsInNoRosterAnyMoreIsDropped() {
+    void aMemberThatIsInNoRosterAnyMoreIsDropped() {
         LoneMember lone = LoneMember.formed(3);
         lone.log.clear();
         lone.give(new Input.RosterReceived(LoneMember.roster(EPOCH, 2, 2)));
@@ -240,7 +240,7 @@ class PeersTest {
     }
 
     @Test
-    void aLinkThatBeginsAnewWithinASessionNumbersFromOneAgain() {
+    void aLinkThatIsResetWithinASessionNumbersFromOneAgain() {
         LoneMember lone = LoneMember.formed(4);
         lone.receive(peer(1), new Reliable(1, 1, lone.vote(peer(1), peer(2), 1, 0)));
         assertThat(lone.view().members()).anyMatch(m -> m.votes() == 1);

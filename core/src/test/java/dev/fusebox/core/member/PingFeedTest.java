@@ -38,7 +38,7 @@ class PingFeedTest {
     }
 
     @Test
-    void aReplyInTimeCountsOnceAndOnlyOfWhoWasAsked() {
+    void aReplyInTimeCountsOnceAndOnlyFromThePingedSubject() {
         long nonce = asked(peer(1));
         lone.run(90);
         assertThat(counts(peer(2), nonce)).isFalse();

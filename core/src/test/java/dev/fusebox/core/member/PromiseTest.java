@@ -75,7 +75,7 @@ class PromiseTest {
     }
 
     @Test
-    void aTombstoneIsShownToWhoeverStillShowsTheEpochAfterTheNextHasBegun() {
+    void aTombstoneAnswersAPeerThatStillAdvertisesTheEpochAfterTheNextHasBegun() {
         LoneMember lone = LoneMember.formed(3);
         lone.give(new Input.Signalled("g", "test"));
         lone.run(100);
@@ -104,7 +104,7 @@ class PromiseTest {
     }
 
     @Test
-    void anEpochShownInANewSessionByWhoDidNotKeepItIsLost() {
+    void anEpochShownInANewSessionByAMemberThatDidNotKeepItIsLost() {
         LoneMember lone = LoneMember.formed(3);
         lone.talking.clear();
         lone.give(new Input.StreamClosed(peer(1)));
@@ -192,7 +192,7 @@ class PromiseTest {
     }
 
     @Test
-    void nobodyJudgesBeforeTheFuseHasFormed() {
+    void noMemberJudgesBeforeTheFuseHasFormed() {
         LoneMember lone = forming(LoneMember.roster(3));
         lone.give(new Input.ApplicationFailing("lifeline closed"));
         lone.run(1_000);
@@ -235,7 +235,7 @@ class PromiseTest {
     /** Messages are lost at random in a group that has no fault: nobody is removed by ten per cent, and nothing runs hot. */
     @ParameterizedTest
     @ValueSource(ints = {3, 6})
-    void tenPerCentLossRemovesNobody(int members) {
+    void tenPerCentLossRemovesNoMember(int members) {
         VirtualGroup group = new VirtualGroup(members, members, 5).formed();
         Random random = new Random(9);
         group.lose((from, to) -> random.nextInt(10) == 0);

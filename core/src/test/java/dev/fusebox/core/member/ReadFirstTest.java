@@ -26,7 +26,7 @@ class ReadFirstTest {
     }
 
     private List<Notice.MemberFailed> failed() {
-        return Parts.told(lone.member.advance(lone.now), Notice.MemberFailed.class);
+        return MemberFixtures.told(lone.member.advance(lone.now), Notice.MemberFailed.class);
     }
 
     /** One wake-up before the dwell is over, so that nothing but the withdrawal comes between. */

@@ -62,14 +62,14 @@ class ReceiveFuzzTest {
                 .forEach(known::add);
         for (int events = 0; events < MAX_EVENTS && data.remainingBytes() > 0; events++) {
             FuzzedMessages messages = new FuzzedMessages(data, known, EPOCHS, askedNonces(lone));
-            MemberId who = messages.member();
+            MemberId memberId = messages.member();
             switch (data.consumeInt(0, 15)) {
                 case 0 -> lone.run(data.consumeInt(0, 1_500));
                 case 1 -> lone.stall(data.consumeInt(0, 1_000));
-                case 2 -> lone.talking.remove(who);
-                case 3 -> lone.give(new Input.StreamClosed(who));
-                case 4 -> lone.give(new Input.StreamOpened(who));
-                default -> receive(lone, who, messages.message());
+                case 2 -> lone.talking.remove(memberId);
+                case 3 -> lone.give(new Input.StreamClosed(memberId));
+                case 4 -> lone.give(new Input.StreamOpened(memberId));
+                default -> receive(lone, memberId, messages.message());
             }
         }
         lone.run(2_000);
@@ -103,7 +103,7 @@ class ReceiveFuzzTest {
         for (LoneMember.Sent sent : lone.log.subList(Math.max(0, lone.log.size() - MAX_EVENTS), lone.log.size())) {
             switch (sent.effect()) {
                 case Effect.SendFreshProbe probe -> nonces.add(probe.query().nonce());
-                case Effect.TouchHost touch -> nonces.add(touch.nonce());
+                case Effect.TouchHost connectProbe -> nonces.add(connectProbe.nonce());
                 case Effect.Send send -> {
                     switch (send.message()) {
                         case ProbeQuery query -> nonces.add(query.nonce());

@@ -252,7 +252,7 @@ class RejectionTest {
     }
 
     @Test
-    void aProvenAnswerOfAHelperAccusesNobody() {
+    void aProvenAnswerOfAHelperAccusesNoMember() {
         LoneMember lone = LoneMember.formed(3, strict());
         lone.talking.remove(peer(2));
         lone.log.clear();
@@ -273,7 +273,7 @@ class RejectionTest {
     }
 
     @Test
-    void whatIsPassedOnByWhoMayNotIsNotBelieved() {
+    void evidenceForwardedWithoutPermissionIsRejected() {
         Evidence another = new Evidence(EPOCH, peer(2), peer(3), 1, 0, new Evidence.Vouch()).flood();
         LoneMember strict = LoneMember.formed(66, strict());
         strict.log.clear();
@@ -287,7 +287,7 @@ class RejectionTest {
     }
 
     @Test
-    void nobodyAcknowledgesForAnother() {
+    void noMemberAcknowledgesForAnother() {
         LoneMember lone = LoneMember.formed(4);
         lone.log.clear();
         lone.receive(peer(1), new Evidence(EPOCH, peer(1), peer(2), 1, 0, new Evidence.Acknowledgement(9)));

@@ -79,7 +79,7 @@ class RestartTest {
     }
 
     @Test
-    void aBurntEpochStaysBurntIsNotToldAgainAndIsShownToNobody() {
+    void aBurntEpochStaysBurntIsNotToldAgainAndIsShownToNoMember() {
         LoneMember lone = restarted(kept(FuseState.BURNT, EPOCH));
         lone.run(1_000);
         assertThat(lone.view().fuse()).isEqualTo(FuseState.BURNT);

@@ -83,7 +83,7 @@ class StallTest {
     }
 
     @Test
-    void itIsIsolatedIfNobodyAnswers() {
+    void itIsIsolatedIfNoMemberAnswers() {
         LoneMember lone = stalled();
         lone.run(1_160);
         assertThat(lone.view().fuse()).isEqualTo(FuseState.BURNT);
@@ -91,7 +91,7 @@ class StallTest {
 
     /** What the others said meanwhile waits in its sockets: that is no silence of theirs. */
     @Test
-    void whileItStoodStillNobodyWasSilent() {
+    void anOwnStallDoesNotCountAsSilenceOfPeers() {
         LoneMember lone = stalled();
         assertThat(lone.counted(Counter.PROBE_ROUNDS)).isZero();
         lone.receive(peer(1), list(false, question(lone), EPOCH));
@@ -112,7 +112,7 @@ class StallTest {
     }
 
     @Test
-    void itVouchesForNobodyItHasNotHeardSince() {
+    void itVouchesForNoMemberItHasNotHeardSince() {
         LoneMember lone = stalled();
         lone.receive(peer(1), list(false, question(lone), EPOCH));
         lone.receive(peer(1), lone.vote(peer(1), peer(2), 1, 0));

@@ -46,7 +46,7 @@ class StartingMemberTest {
     }
 
     @Test
-    void whoDialsItKnowsThatThereIsNoConnection() {
+    void aMemberThatDialsItKnowsThatThereIsNoConnection() {
         assertThat(group.node(0).member.dialsInVain(m(2))).isTrue();
         assertThat(group.node(0).member.dialsInVain(m(1))).isFalse();
 
@@ -71,7 +71,7 @@ class StartingMemberTest {
     }
 
     @Test
-    void whoHasHeardNobodyYetIsNotCutOff() {
+    void aMemberThatHasHeardNoMemberYetIsNotCutOff() {
         VirtualGroup others = joined();
         others.run(10_000);
         assertThat(others.fuse(3)).isEqualTo(FuseState.INTACT);
@@ -87,7 +87,7 @@ class StartingMemberTest {
 
     /** As in the rolling update of a small StatefulSet. */
     @Test
-    void whoIsLeftWithOneThatStartsIsNotCutOff() {
+    void aMemberThatIsLeftWithOneThatStartsIsNotCutOff() {
         VirtualGroup pair = new VirtualGroup(2, 2, 1).formed();
         pair.add(2);
         RosterMember starting = pair.entry(2, 2);
@@ -109,7 +109,7 @@ class StartingMemberTest {
 
     /** It knows that others were there: it does not wait for them as for members that start. */
     @Test
-    void whoWasRestartedAndIsCutOffLearnsItSoon() {
+    void aMemberThatWasRestartedAndIsCutOffLearnsItSoon() {
         VirtualGroup three = new VirtualGroup(3, 3, 1).formed();
         three.cut(Set.of(m(2)));
         three.restart(2);
@@ -118,7 +118,7 @@ class StartingMemberTest {
     }
 
     @Test
-    void whoHearsNobodyWithinItsGraceIs() {
+    void aMemberThatHearsNoPeerWithinItsGraceIsCutOff() {
         VirtualGroup others = joined();
         others.run(32_000);
         assertThat(others.burns(3).getFirst().cause().verdict()).contains(VerdictKind.ISOLATED);

@@ -43,7 +43,7 @@ class VerdictsTravelTest {
             .orElseThrow();
 
     /** From whom it hears everything. */
-    private final MemberId teller = graph.observersOf(SELF).stream()
+    private final MemberId sender = graph.observersOf(SELF).stream()
             .filter(id -> !graph.subjectsOf(SELF).contains(id))
             .findFirst()
             .orElseThrow();
@@ -60,7 +60,7 @@ class VerdictsTravelTest {
     }
 
     private void hearVerdict(MemberId subject) {
-        hearVerdict(teller, subject, false);
+        hearVerdict(sender, subject, false);
     }
 
     private void hearVerdict(MemberId from, MemberId subject, boolean uncorroborated) {
@@ -71,8 +71,8 @@ class VerdictsTravelTest {
     /** One of those who watch the subject says so. */
     private void hearThatItLives(MemberId subject) {
         MemberId observer = graph.observersOf(subject).iterator().next();
-        long sequence = 1 + numbers.getOrDefault(teller, 0L);
-        hear(teller, new Evidence(EPOCH, observer, subject, sequence, 0, new Evidence.Vouch()).flood());
+        long sequence = 1 + numbers.getOrDefault(sender, 0L);
+        hear(sender, new Evidence(EPOCH, observer, subject, sequence, 0, new Evidence.Vouch()).flood());
     }
 
     private void hear(MemberId from, Payload payload) {
@@ -99,7 +99,7 @@ class VerdictsTravelTest {
     private Set<MemberId> neighboursButTeller() {
         Set<MemberId> neighbours = new HashSet<>(graph.observersOf(SELF));
         neighbours.addAll(graph.subjectsOf(SELF));
-        neighbours.remove(teller);
+        neighbours.remove(sender);
         return neighbours;
     }
 
@@ -114,7 +114,7 @@ class VerdictsTravelTest {
     }
 
     @Test
-    void aVerdictHoldsAtThoseWhoDoNotWatchItsSubjectIfNobodyObjects() {
+    void aVerdictHoldsAtNonObserversIfNoObserverObjects() {
         hearVerdict(far);
         hearVerdict(far);
         lone.run(99);
@@ -156,13 +156,13 @@ class VerdictsTravelTest {
 
     @Test
     void theWordOfOneObserverIsNotEnoughWhereOthersAreLeft() {
-        hearVerdict(teller, far, true);
+        hearVerdict(sender, far, true);
         lone.run(1_000);
         assertThat(lone.told(Notice.MemberFailed.class)).isEmpty();
     }
 
     @Test
-    void whoHasJustHeardTheConvictedMemberObjectsToEverybodyAndNotAgainAtOnce() {
+    void aMemberThatHasJustHeardTheConvictedMemberObjectsToEverybodyAndNotAgainAtOnce() {
         lone.beat(near);
         hearVerdict(near);
         hearVerdict(near);
@@ -175,7 +175,7 @@ class VerdictsTravelTest {
 
     /** It judges by what it sees, whatever others say. */
     @Test
-    void whoWatchesTheConvictedMemberTakesNobodysWord() {
+    void anObserverDoesNotAdoptAPeersVerdict() {
         lone.talking.remove(near);
         lone.run(300);
         hearVerdict(near);
@@ -186,9 +186,9 @@ class VerdictsTravelTest {
     /** Whoever is cut off convicts all others. */
     @Test
     void aConvictedMemberIsNotBelieved() {
-        hearVerdict(graph.subjectsOf(SELF).iterator().next(), teller, false);
+        hearVerdict(graph.subjectsOf(SELF).iterator().next(), sender, false);
         lone.run(200);
-        assertThat(state(teller)).isEqualTo(GroupView.MemberState.FAILED);
+        assertThat(state(sender)).isEqualTo(GroupView.MemberState.FAILED);
         hearVerdict(far);
         lone.run(1_000);
         assertThat(state(far)).isEqualTo(GroupView.MemberState.HEALTHY);
@@ -212,10 +212,10 @@ class VerdictsTravelTest {
 
     /** Where nothing burns, no burn tells them. */
     @Test
-    void whoConvictsAMemberTellsEverybodyOnce() {
+    void aMemberThatConvictsAMemberTellsEverybodyOnce() {
         convict(near);
         Set<MemberId> reachable = neighboursButTeller();
-        reachable.add(teller);
+        reachable.add(sender);
         reachable.remove(near);
         assertThat(sentTo(Burn.class)).containsExactlyInAnyOrderElementsOf(reachable);
         assertThat(lone.sent(Burn.class))
@@ -224,7 +224,7 @@ class VerdictsTravelTest {
 
     /** Those who do not watch it cannot know. */
     @Test
-    void whoTrustsAConvictedMemberAgainTellsEverybody() {
+    void aMemberThatTrustsAConvictedMemberAgainTellsEverybody() {
         convict(near);
         graph.observersOf(near)
                 .forEach(observer ->
@@ -235,12 +235,12 @@ class VerdictsTravelTest {
         lone.log.clear();
         lone.run(2_000);
         assertThat(state(near)).isEqualTo(GroupView.MemberState.HEALTHY);
-        assertThat(sentTo(Evidence.class)).contains(teller).containsAll(neighboursButTeller());
+        assertThat(sentTo(Evidence.class)).contains(sender).containsAll(neighboursButTeller());
         assertThat(lone.sent(Evidence.class)).allMatch(Evidence::flooded);
     }
 
     @Test
-    void nobodyIsToldThatItIsDeadItself() {
+    void noMemberIsToldThatItIsDeadItself() {
         hearVerdict(SELF);
         lone.run(1_000);
         assertThat(state(SELF)).isEqualTo(GroupView.MemberState.HEALTHY);
@@ -248,9 +248,9 @@ class VerdictsTravelTest {
 
     /** What a failed application, a leave or a signal burns is no verdict about who can be reached. */
     @Test
-    void otherBurnsConvictNobody() {
+    void otherBurnsConvictNoMember() {
         Cause signal = Cause.of(Cause.Kind.SIGNAL, List.of(far), far, "test");
-        hear(teller, new Burn(EPOCH, signal));
+        hear(sender, new Burn(EPOCH, signal));
         lone.run(1_000);
         assertThat(state(far)).isEqualTo(GroupView.MemberState.HEALTHY);
     }

@@ -355,13 +355,13 @@ final class VirtualGroup {
                 Optional.ofNullable(streams.get(new Path(node.id, send.to()))).ifPresent(s -> s.send(send.message()));
             }
             case Effect.SendFreshProbe probe -> freshProbe(node, probe);
-            case Effect.TouchHost touch -> {
-                Node subject = node(touch.subject());
+            case Effect.TouchHost connectProbe -> {
+                Node subject = node(connectProbe.subject());
                 if (!lost.test(node.id, subject.id) && !lost.test(subject.id, node.id)) {
                     later(() -> later(() -> node.give(
                             subject.dead
-                                    ? new Input.FreshProbeRefused(subject.id, touch.nonce())
-                                    : new Input.FreshProbeAccepted(subject.id, touch.nonce()))));
+                                    ? new Input.FreshProbeRefused(subject.id, connectProbe.nonce())
+                                    : new Input.FreshProbeAccepted(subject.id, connectProbe.nonce()))));
                 }
             }
             case Effect.AnswerFreshProbe answer -> {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The graph against the plain rules, over groups, nodes, rings and absentees drawn from fixed seeds. */
 class WatchGraphRulesTest {
-    private static void assertSame(WatchGraph graph, PlainGraph plain, List<RosterMember> members, String of) {
+    private static void assertSame(WatchGraph graph, ReferenceWatchGraph plain, List<RosterMember> members, String of) {
         for (RosterMember member : members) {
             assertThat(graph.observersOf(member.id()))
                     .as("observers of %s, %s", member.id(), of)
@@ -36,13 +36,14 @@ class WatchGraphRulesTest {
             GroupEpoch epoch = new GroupEpoch("g" + run, 1 + random.nextInt(9));
             List<RosterMember> members = Groups.scattered(size, nodes, random);
             String of = size + " on " + nodes + " nodes, " + rings + " rings, seed " + seed + ", run " + run;
-            assertSame(new WatchGraph(epoch, members, rings), new PlainGraph(epoch, members, rings), members, of);
+            assertSame(
+                    new WatchGraph(epoch, members, rings), new ReferenceWatchGraph(epoch, members, rings), members, of);
         }
     }
 
     @ParameterizedTest
     @ValueSource(longs = {5, 6, 7, 8})
-    void whoTakesNoPartIsPassedOverAsIfItWereNotThere(long seed) {
+    void aMemberThatTakesNoPartIsPassedOverAsIfItWereNotThere(long seed) {
         Random random = new Random(seed);
         for (int run = 0; run < 150; run++) {
             int size = 2 + random.nextInt(40);
@@ -55,7 +56,7 @@ class WatchGraphRulesTest {
             Set<MemberId> ids =
                     new HashSet<>(present.stream().map(RosterMember::id).toList());
             WatchGraph graph = new WatchGraph(epoch, members, rings).among(ids::contains);
-            assertSame(graph, new PlainGraph(epoch, present, rings), members, "seed " + seed + ", run " + run);
+            assertSame(graph, new ReferenceWatchGraph(epoch, present, rings), members, "seed " + seed + ", run " + run);
             assertThat(members).allMatch(m -> graph.contains(m.id()) == ids.contains(m.id()));
         }
     }

@@ -170,7 +170,7 @@ class WatchGraphTest {
     }
 
     @Test
-    void someoneWhoIsNotInTheGraphWatchesNobody() {
+    void aMemberOutsideTheGraphHasNoSubjects() {
         WatchGraph graph = new WatchGraph(EPOCH, Groups.members(3, i -> i), RINGS);
         assertThat(graph.observersOf(new MemberId("stranger"))).isEmpty();
         assertThat(graph.subjectsOf(new MemberId("stranger"))).isEmpty();

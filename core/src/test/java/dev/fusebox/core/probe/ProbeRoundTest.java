@@ -3,8 +3,8 @@ package dev.fusebox.core.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.probe.ProbeRound.Action;
-import dev.fusebox.core.probe.ProbeRound.Ask;
-import dev.fusebox.core.probe.ProbeRound.Direct;
+import dev.fusebox.core.probe.ProbeRound.DirectProbe;
+import dev.fusebox.core.probe.ProbeRound.IndirectProbe;
 import dev.fusebox.core.probe.ProbeRound.Outcome;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.time.Nanos;
@@ -37,7 +37,7 @@ class ProbeRoundTest {
         while (now != Nanos.NEVER) {
             long millis = (now - START) / MS;
             for (Action action : round.due(now)) {
-                log.add(millis + (action instanceof Ask ask ? " ask " + ask.helper() : " direct"));
+                log.add(millis + (action instanceof IndirectProbe ask ? " ask " + ask.helper() : " direct"));
             }
             round.outcome().ifPresent(o -> log.add(millis + " " + o));
             assertThat(round.nextDeadlineNanos()).isGreaterThan(now);
@@ -99,7 +99,7 @@ class ProbeRoundTest {
     @Test
     void aHostThatTookTheQuestionIsNotAskedAgain() {
         ProbeRound round = round();
-        assertThat(at(round, 0)).containsExactly(new Direct());
+        assertThat(at(round, 0)).containsExactly(new DirectProbe());
         round.accepted();
         assertThat(at(round, 25)).isEmpty();
         assertThat(at(round, 50)).isEmpty();

@@ -38,7 +38,7 @@ class RosterTest {
         assertThat(IntStream.range(0, 3).mapToObj(n -> roster.byNumber(n).id().value()))
                 .containsExactly("a", "b", "c");
         assertThat(roster.numberOf(new MemberId("c"))).isEqualTo(2);
-        assertThat(roster.numberOf(new MemberId("d"))).isEqualTo(Roster.NOBODY);
+        assertThat(roster.numberOf(new MemberId("d"))).isEqualTo(Roster.NOT_FOUND);
         assertThat(roster.members()).first().isEqualTo(member("c"));
     }
 

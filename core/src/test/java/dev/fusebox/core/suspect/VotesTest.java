@@ -20,11 +20,11 @@ class VotesTest {
     private static final Map<MemberId, String> NODES = Map.of(A, "1", B, "2", C, "3");
     private static final Set<MemberId> OBSERVERS = Set.of(A, B, C);
 
-    private final Votes words = new Votes();
+    private final Votes votes = new Votes();
     private long sequence;
 
     private boolean hear(MemberId observer, Evidence.Statement statement) {
-        return words.record(evidence(observer, ++sequence, statement), 0);
+        return votes.record(evidence(observer, ++sequence, statement), 0);
     }
 
     private static Evidence evidence(MemberId observer, long sequence, Evidence.Statement statement) {
@@ -36,44 +36,44 @@ class VotesTest {
     }
 
     private VoteCount count(MemberId... unreachable) {
-        return words.count(OBSERVERS, Quorum.of(OBSERVERS, NODES), Set.of(unreachable), NODES, 0);
+        return votes.count(OBSERVERS, Quorum.of(OBSERVERS, NODES), Set.of(unreachable), NODES, 0);
     }
 
     @Test
     void theNewestWordOfEachObserverCounts() {
         hear(A, vote(1));
         hear(B, vote(1));
-        assertThat(words.voters()).containsExactly(A, B);
-        assertThat(words.record(evidence(A, sequence + 1, new Evidence.Withdrawal()), 0))
+        assertThat(votes.voters()).containsExactly(A, B);
+        assertThat(votes.record(evidence(A, sequence + 1, new Evidence.Withdrawal()), 0))
                 .isTrue();
-        assertThat(words.record(evidence(A, sequence, vote(1)), 0))
+        assertThat(votes.record(evidence(A, sequence, vote(1)), 0))
                 .as("an older one")
                 .isFalse();
-        assertThat(words.voters()).containsExactly(B);
+        assertThat(votes.voters()).containsExactly(B);
     }
 
     @Test
-    void whoBeganANewSessionHasSaidNothing() {
+    void aMemberThatBeganANewSessionHasSaidNothing() {
         hear(A, vote(1));
-        words.forget(A);
-        assertThat(words.voters()).isEmpty();
-        assertThat(words.record(evidence(A, 1, vote(1)), 0)).isTrue();
+        votes.forget(A);
+        assertThat(votes.voters()).isEmpty();
+        assertThat(votes.record(evidence(A, 1, vote(1)), 0)).isTrue();
     }
 
     /** Starved agents of the first release say so. */
     @Test
     void aVoteWithoutWeightCountsNowhere() {
         hear(A, vote(0));
-        assertThat(words.voters()).isEmpty();
+        assertThat(votes.voters()).isEmpty();
         assertThat(count().votes()).isZero();
     }
 
     @Test
     void aVouchLivesForThreeHeartbeats() {
         hear(A, new Evidence.Vouch());
-        assertThat(words.vouchers(599_999_999)).containsExactly(A);
-        assertThat(words.vouchEndsNanos(0)).isEqualTo(600_000_000);
-        assertThat(words.vouchers(600_000_000)).isEmpty();
+        assertThat(votes.vouchers(599_999_999)).containsExactly(A);
+        assertThat(votes.vouchEndsNanos(0)).isEqualTo(600_000_000);
+        assertThat(votes.vouchers(600_000_000)).isEmpty();
     }
 
     @Test

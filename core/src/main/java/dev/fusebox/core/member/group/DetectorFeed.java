@@ -35,44 +35,44 @@ import java.util.OptionalLong;
  */
 public final class DetectorFeed implements CounterExchange.Group {
     /** Open questions, more than there are while subjects reply; the oldest give way. */
-    private static final int MAX_QUESTIONS = 4_096;
+    private static final int MAX_PENDING_PINGS = 4_096;
 
     /** A member that takes up the gossip detector again in the same session counts anew: the revision tells the two apart. */
     private static final int REVISION_BITS = 20;
 
-    private final EpochFuse page;
+    private final EpochFuse fuse;
     private final Members members;
-    private final Map<MemberId, SubjectMonitor> watches;
+    private final Map<MemberId, SubjectMonitor> monitors;
     private final OwnState self;
     private final Peers peers;
     private final EffectCollector out;
-    private final HeartbeatSchedule cadence = new HeartbeatSchedule();
+    private final HeartbeatSchedule schedule = new HeartbeatSchedule();
 
     /** By nonce, the oldest first. */
-    private final Map<Long, Question> questions = new LinkedHashMap<>();
+    private final Map<Long, PendingPing> pendingPings = new LinkedHashMap<>();
 
     private DetectorKind kind;
     private Optional<CounterExchange> exchange;
 
-    private record Question(MemberId subject, long askedNanos) {}
+    private record PendingPing(MemberId subject, long askedNanos) {}
 
     DetectorFeed(
-            EpochFuse page,
+            EpochFuse fuse,
             Members members,
-            Map<MemberId, SubjectMonitor> watches,
+            Map<MemberId, SubjectMonitor> monitors,
             OwnState self,
             Peers peers,
             EffectCollector out,
             long nowNanos) {
-        this.page = page;
+        this.fuse = fuse;
         this.members = members;
-        this.watches = watches;
+        this.monitors = monitors;
         this.self = self;
         this.peers = peers;
         this.out = out;
         this.kind = detection().detector();
         this.exchange = exchange();
-        cadence.start(
+        schedule.start(
                 nowNanos + (idle() ? 0 : self.random().nextLong(detection().intervalNanos())));
     }
 
@@ -81,7 +81,7 @@ public final class DetectorFeed implements CounterExchange.Group {
             case HEARTBEAT_DEADLINE, PHI_ACCRUAL, CHEN_ESTIMATE, PING -> Optional.empty();
             case HEARTBEAT_PATH -> Optional.of(new HeartbeatPath(self.id(), HeartbeatPath.PATH_LENGTH));
             case GOSSIP_COUNTER -> {
-                long revision = page.roster().revision() & ((1L << REVISION_BITS) - 1);
+                long revision = fuse.roster().revision() & ((1L << REVISION_BITS) - 1);
                 long session = self.session().counter() << REVISION_BITS | revision;
                 yield Optional.of(new GossipCounter(self.id(), session, (int) Detectors.threshold(detection())));
             }
@@ -90,7 +90,7 @@ public final class DetectorFeed implements CounterExchange.Group {
 
     /** Whether heartbeats are all that the detector needs. */
     private boolean idle() {
-        return Detectors.hearHeartbeats(kind);
+        return Detectors.usesHeartbeats(kind);
     }
 
     /**
@@ -112,10 +112,10 @@ public final class DetectorFeed implements CounterExchange.Group {
         if (idle()) {
             return;
         }
-        if (cadence.due(detection().intervalNanos(), self.random(), nowNanos)) {
-            exchange.ifPresentOrElse(e -> send(e.round(this, self.random())), () -> ask(nowNanos));
+        if (schedule.due(detection().intervalNanos(), self.random(), nowNanos)) {
+            exchange.ifPresentOrElse(e -> send(e.round(this, self.random())), () -> sendPings(nowNanos));
         }
-        next.at(cadence.nextNanos());
+        next.at(schedule.nextNanos());
     }
 
     private void send(List<CounterExchange.Send> sends) {
@@ -123,41 +123,41 @@ public final class DetectorFeed implements CounterExchange.Group {
             peers.send(
                     send.to(),
                     switch (send.payload()) {
-                        case PathHeartbeat path -> new PathBeat(page.groupEpoch(), path);
-                        case GossipTable table -> new Gossip(page.groupEpoch(), table);
+                        case PathHeartbeat path -> new PathBeat(fuse.groupEpoch(), path);
+                        case GossipTable table -> new Gossip(fuse.groupEpoch(), table);
                     });
         }
     }
 
-    private void ask(long nowNanos) {
-        questions.values().removeIf(question -> isOver(question, nowNanos));
-        for (MemberId subject : watches.keySet()) {
+    private void sendPings(long nowNanos) {
+        pendingPings.values().removeIf(ping -> isOver(ping, nowNanos));
+        for (MemberId subject : monitors.keySet()) {
             if (hasStream(subject)) {
-                if (questions.size() >= MAX_QUESTIONS) {
-                    questions.remove(questions.keySet().iterator().next());
+                if (pendingPings.size() >= MAX_PENDING_PINGS) {
+                    pendingPings.remove(pendingPings.keySet().iterator().next());
                 }
                 long nonce = self.nonce();
-                questions.put(nonce, new Question(subject, nowNanos));
+                pendingPings.put(nonce, new PendingPing(subject, nowNanos));
                 peers.send(subject, new ProbeQuery(self.id(), subject, nonce, OptionalLong.empty()));
             }
         }
     }
 
-    private boolean isOver(Question question, long nowNanos) {
-        return nowNanos - question.askedNanos > detection().timeoutNanos();
+    private boolean isOver(PendingPing ping, long nowNanos) {
+        return nowNanos - ping.askedNanos > detection().timeoutNanos();
     }
 
     /** Whether that is the reply, in time, to an open question. */
     public boolean replied(MemberId subject, ProbeReply reply, long nowNanos) {
-        Question question = questions.get(reply.nonce());
-        if (question == null || !question.subject.equals(subject)) {
+        PendingPing ping = pendingPings.get(reply.nonce());
+        if (ping == null || !ping.subject.equals(subject)) {
             return false;
         }
-        questions.remove(reply.nonce());
-        if (isOver(question, nowNanos)) {
+        pendingPings.remove(reply.nonce());
+        if (isOver(ping, nowNanos)) {
             return false;
         }
-        watch(subject).ifPresent(watch -> watch.answered(nowNanos));
+        monitor(subject).ifPresent(monitor -> monitor.answered(nowNanos));
         return true;
     }
 
@@ -167,8 +167,8 @@ public final class DetectorFeed implements CounterExchange.Group {
             out.count(Counter.DROPPED_STALE);
             return;
         }
-        CounterExchange.Heard heard = exchange.get().receive(from, payload, this);
-        for (CounterExchange.Fault fault : heard.faults()) {
+        CounterExchange.Heard result = exchange.get().receive(from, payload, this);
+        for (CounterExchange.Fault fault : result.faults()) {
             out.count(
                     switch (fault) {
                         case STALE -> Counter.DROPPED_STALE;
@@ -176,14 +176,14 @@ public final class DetectorFeed implements CounterExchange.Group {
                         case OUT_OF_RANGE -> Counter.DROPPED_OUT_OF_RANGE;
                     });
         }
-        heard.grown().forEach(member -> watch(member).ifPresent(watch -> watch.grown(nowNanos)));
-        if (!page.inDoubt()) {
-            send(heard.onwards());
+        result.grown().forEach(member -> monitor(member).ifPresent(monitor -> monitor.grown(nowNanos)));
+        if (!fuse.inDoubt()) {
+            send(result.onwards());
         }
     }
 
-    private Optional<SubjectMonitor> watch(MemberId subject) {
-        return Optional.ofNullable(watches.get(subject));
+    private Optional<SubjectMonitor> monitor(MemberId subject) {
+        return Optional.ofNullable(monitors.get(subject));
     }
 
     @Override
@@ -203,6 +203,6 @@ public final class DetectorFeed implements CounterExchange.Group {
     }
 
     private DetectionSettings detection() {
-        return page.roster().detection();
+        return fuse.roster().detection();
     }
 }

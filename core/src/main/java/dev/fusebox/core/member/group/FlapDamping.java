@@ -12,58 +12,64 @@ import java.util.Map;
  */
 public final class FlapDamping {
     /** Who speaks again within this time of a verdict was there all the while. */
-    static final long SOON_NANOS = Nanos.ofMillis(2_000);
+    static final long FLAP_WINDOW_NANOS = Nanos.ofMillis(2_000);
 
     /** Who was well for so long is as good as new. */
     static final long FORGET_NANOS = Nanos.ofMillis(100_000);
 
     /** At most 16 times the patience: a death must still be noticed. */
-    static final int MOST = 2;
+    static final int MAX_ESCALATIONS = 2;
 
     private static final int FACTOR = 4;
 
-    private final Map<MemberId, Past> pasts = new HashMap<>();
+    private final Map<MemberId, FlapHistory> histories = new HashMap<>();
 
     /** What became of a member: how often it was back at once, and whether the newest verdict is still to be outlived. */
-    private record Past(int times, long lastNanos, boolean convicted) {}
+    private record FlapHistory(int times, long lastNanos, boolean declaredFailed) {}
 
     /** A verdict that nobody reaches it, or that it reaches nobody; others that come soon after are the same trouble. */
-    void convicted(MemberId member, long nowNanos) {
-        pasts.values().removeIf(past -> nowNanos - past.lastNanos >= FORGET_NANOS);
-        pasts.merge(
+    void declaredFailed(MemberId member, long nowNanos) {
+        histories.values().removeIf(history -> nowNanos - history.lastNanos >= FORGET_NANOS);
+        histories.merge(
                 member,
-                new Past(0, nowNanos, true),
-                (before, first) ->
-                        nowNanos - before.lastNanos <= SOON_NANOS ? before : new Past(before.times, nowNanos, true));
+                new FlapHistory(0, nowNanos, true),
+                (before, first) -> nowNanos - before.lastNanos <= FLAP_WINDOW_NANOS
+                        ? before
+                        : new FlapHistory(before.times, nowNanos, true));
     }
 
     /** It said something. */
     void onContact(MemberId member, long nowNanos) {
-        pasts.computeIfPresent(member, (m, past) -> {
-            boolean soon = past.convicted && nowNanos - past.lastNanos <= SOON_NANOS;
-            return soon ? new Past(past.times + 1, nowNanos, false) : new Past(past.times, past.lastNanos, false);
+        histories.computeIfPresent(member, (m, history) -> {
+            boolean soon = history.declaredFailed && nowNanos - history.lastNanos <= FLAP_WINDOW_NANOS;
+            return soon
+                    ? new FlapHistory(history.times + 1, nowNanos, false)
+                    : new FlapHistory(history.times, history.lastNanos, false);
         });
     }
 
     /** It was suspected again, and was there. */
-    void spared(MemberId member, long nowNanos) {
-        pasts.computeIfPresent(member, (m, past) -> new Past(past.times, nowNanos, past.convicted));
+    void onSuspicionCleared(MemberId member, long nowNanos) {
+        histories.computeIfPresent(
+                member, (m, history) -> new FlapHistory(history.times, nowNanos, history.declaredFailed));
     }
 
     /** It began anew: what was said about it was true. */
     void restarted(MemberId member) {
-        pasts.remove(member);
+        histories.remove(member);
     }
 
     /** That patience, or more for a member that needed more. */
-    long patienceNanos(MemberId member, long firstNanos, long nowNanos) {
-        Past past = pasts.get(member);
-        long patience = firstNanos;
+    long dampedTimeoutNanos(MemberId member, long firstNanos, long nowNanos) {
+        FlapHistory history = histories.get(member);
+        long timeout = firstNanos;
         for (int i = 0;
-                past != null && nowNanos - past.lastNanos < FORGET_NANOS && i < Math.min(past.times, MOST);
+                history != null
+                        && nowNanos - history.lastNanos < FORGET_NANOS
+                        && i < Math.min(history.times, MAX_ESCALATIONS);
                 i++) {
-            patience *= FACTOR;
+            timeout *= FACTOR;
         }
-        return patience;
+        return timeout;
     }
 }

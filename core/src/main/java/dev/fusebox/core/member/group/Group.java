@@ -43,21 +43,21 @@ import java.util.function.Predicate;
  * is a new object, so that nothing of an old one is left. Not thread-safe.
  */
 public final class Group {
-    private final GroupHost owner;
+    private final GroupHost host;
     private final OwnState self;
     private final Peers peers;
     private final EffectCollector out;
-    private final FuseTable book;
-    private final EpochFuse page;
+    private final FuseTable fuseTable;
+    private final EpochFuse fuse;
     private final Members members;
-    private final Acknowledgements rollCall;
-    private final Verdicts judgement;
-    private final OwnVotes ownWords;
+    private final JoinTracker joinTracker;
+    private final VerdictEvaluator verdicts;
+    private final OwnVotes ownVotes;
     private final Prober prober;
-    private final SelfIsolation isolation;
+    private final SelfIsolationDetector isolation;
     private final DetectorFeed feed;
     private final RevalidationSchedule revalidation = new RevalidationSchedule();
-    private final Map<MemberId, SubjectMonitor> watches = new TreeMap<>();
+    private final Map<MemberId, SubjectMonitor> monitors = new TreeMap<>();
     private final Map<MemberId, String> reported = new HashMap<>();
 
     /** Members about which something is known that asks for a verdict whatever anybody votes. */
@@ -66,38 +66,39 @@ public final class Group {
     private long watchedChanges = -1;
 
     Group(
-            GroupHost owner,
+            GroupHost host,
             OwnState self,
             Peers peers,
             EffectCollector out,
-            FuseTable book,
-            EpochFuse page,
-            FlapDamping relapses,
+            FuseTable fuseTable,
+            EpochFuse fuse,
+            FlapDamping flapDamping,
             long nowNanos) {
-        this.owner = owner;
+        this.host = host;
         this.self = self;
         this.peers = peers;
         this.out = out;
-        this.book = book;
-        this.page = page;
-        this.members = new Members(self.id(), page, nowNanos);
-        this.judgement = new Verdicts(page.groupEpoch(), members, relapses, out);
-        this.ownWords = new OwnVotes(page.groupEpoch(), self, members, peers, out);
-        this.prober = new Prober(self, members, judgement, peers, out);
-        this.rollCall = new Acknowledgements(members, out, owner, nowNanos);
-        this.isolation = new SelfIsolation(self.id(), watches, judgement, relapses, this::lastCall, nowNanos);
-        this.feed = new DetectorFeed(page, members, watches, self, peers, out, nowNanos);
+        this.fuseTable = fuseTable;
+        this.fuse = fuse;
+        this.members = new Members(self.id(), fuse, nowNanos);
+        this.verdicts = new VerdictEvaluator(fuse.groupEpoch(), members, flapDamping, out);
+        this.ownVotes = new OwnVotes(fuse.groupEpoch(), self, members, peers, out);
+        this.prober = new Prober(self, members, verdicts, peers, out);
+        this.joinTracker = new JoinTracker(members, out, host, nowNanos);
+        this.isolation =
+                new SelfIsolationDetector(self.id(), monitors, verdicts, flapDamping, this::finalProbe, nowNanos);
+        this.feed = new DetectorFeed(fuse, members, monitors, self, peers, out, nowNanos);
     }
 
     // ---- what is read ----
 
     public GroupEpoch groupEpoch() {
-        return page.groupEpoch();
+        return fuse.groupEpoch();
     }
 
     /** The fuse, and who must acknowledge its epoch still. */
-    public EpochFuse page() {
-        return page;
+    public EpochFuse fuse() {
+        return fuse;
     }
 
     /** Who is in it, and who watches whom. */
@@ -108,8 +109,8 @@ public final class Group {
     /** From whom something should come at least each interval: whose process is known to be slow is not hurried. */
     Set<MemberId> expected() {
         Set<MemberId> expected = new HashSet<>();
-        watches.forEach((subject, watch) -> {
-            if (watch.sight() != SubjectMonitor.Sight.UNRESPONSIVE) {
+        monitors.forEach((subject, monitor) -> {
+            if (monitor.reachability() != SubjectMonitor.Reachability.UNRESPONSIVE) {
                 expected.add(subject);
             }
         });
@@ -121,18 +122,18 @@ public final class Group {
     }
 
     private DetectionSettings detection() {
-        return page.roster().detection();
+        return fuse.roster().detection();
     }
 
     public GroupView view(long nowNanos) {
-        return new Views(page, members, judgement, watches).at(nowNanos);
+        return new GroupViewBuilder(fuse, members, verdicts, monitors).at(nowNanos);
     }
 
     /** What this member holds against others, and for those whom others vote against: all that somebody must hear who knows nothing yet. */
-    public List<Evidence> ownWords() {
-        return judgement.all().stream()
-                .filter(s -> !s.words.voters().isEmpty())
-                .flatMap(s -> s.words.of(self.id()).stream())
+    public List<Evidence> ownStatements() {
+        return verdicts.all().stream()
+                .filter(s -> !s.votes.voters().isEmpty())
+                .flatMap(s -> s.votes.of(self.id()).stream())
                 .filter(e -> !(e.statement() instanceof Evidence.Withdrawal))
                 .toList();
     }
@@ -140,8 +141,8 @@ public final class Group {
     /** From this member's first suspicion of the cause's subjects until now; 0 if it had none. */
     long detectionNanos(Cause cause, long nowNanos) {
         return cause.subjects().stream()
-                .flatMap(subject -> judgement.find(subject).stream())
-                .mapToLong(s -> Suspicion.standsNanos(s.sinceNanos, nowNanos))
+                .flatMap(subject -> verdicts.find(subject).stream())
+                .mapToLong(s -> Suspicion.elapsedNanos(s.sinceNanos, nowNanos))
                 .max()
                 .orElse(0);
     }
@@ -150,30 +151,30 @@ public final class Group {
 
     void revised(long nowNanos) {
         members.revised(nowNanos);
-        rollCall.revised(nowNanos);
-        judgement.revised();
+        joinTracker.revised(nowNanos);
+        verdicts.revised();
         if (feed.revised()) {
-            watches.keySet().forEach(subject -> unwatched(subject, nowNanos));
-            watches.clear();
+            monitors.keySet().forEach(subject -> unwatched(subject, nowNanos));
+            monitors.clear();
         }
     }
 
     /** That peer shows this epoch, and is believed. */
-    void shownBy(MemberId peer, AdvertisedEpoch shown, long nowNanos) {
-        List<MemberId> first = new ArrayList<>(members.acknowledgeAll(shown));
-        if (members.acknowledge(peer, shown.revision())) {
+    void onAdvertised(MemberId peer, AdvertisedEpoch advertised, long nowNanos) {
+        List<MemberId> first = new ArrayList<>(members.acknowledgeAll(advertised));
+        if (members.acknowledge(peer, advertised.revision())) {
             first.add(peer);
         }
-        came(first, nowNanos);
+        onJoined(first, nowNanos);
     }
 
-    private void came(List<MemberId> first, long nowNanos) {
+    private void onJoined(List<MemberId> first, long nowNanos) {
         if (!first.isEmpty()) {
             isolation.onContact(nowNanos);
-            rollCall.news(nowNanos);
-            first.forEach(who -> {
-                book.acknowledged(groupEpoch(), who);
-                out.publish(new Notice.MemberJoined(groupEpoch(), who));
+            joinTracker.onJoin(nowNanos);
+            first.forEach(memberId -> {
+                fuseTable.acknowledged(groupEpoch(), memberId);
+                out.publish(new Notice.MemberJoined(groupEpoch(), memberId));
             });
         }
     }
@@ -184,31 +185,31 @@ public final class Group {
     }
 
     /** That member left as planned. */
-    public void left(MemberId who) {
-        if (book.left(groupEpoch(), who)) {
+    public void left(MemberId memberId) {
+        if (fuseTable.left(groupEpoch(), memberId)) {
             members.leftOrReturned();
-            toJudge.add(who);
+            toJudge.add(memberId);
         }
     }
 
     /** That member is back, or never left as planned, whatever was said. */
-    public void notLeft(MemberId who) {
-        if (book.returned(groupEpoch(), who)) {
+    public void notLeft(MemberId memberId) {
+        if (fuseTable.returned(groupEpoch(), memberId)) {
             members.leftOrReturned();
-            judgement.forget(who);
+            verdicts.forget(memberId);
         }
     }
 
     /** That peer shows a later epoch of this group. */
-    void movedOn(MemberId who) {
-        members.moveOn(who);
+    void movedOn(MemberId memberId) {
+        members.moveOn(memberId);
     }
 
     /** The operator reports what only Kubernetes knows. */
-    public void reported(MemberId who, String fact) {
-        if (members.contains(who)) {
-            reported.putIfAbsent(who, fact);
-            toJudge.add(who);
+    public void reported(MemberId memberId, String fact) {
+        if (members.contains(memberId)) {
+            reported.putIfAbsent(memberId, fact);
+            toJudge.add(memberId);
         }
     }
 
@@ -216,35 +217,37 @@ public final class Group {
 
     /** Something of that member arrived. */
     void onContact(MemberId from, long nowNanos) {
-        if (members.hasCome(from) && !members.hasLeft(from)) {
+        if (members.hasJoined(from) && !members.hasLeft(from)) {
             isolation.onContact(nowNanos);
         }
     }
 
     /** What this member sees of that one, if it watches it. */
-    public Optional<SubjectMonitor> watch(MemberId subject) {
-        return Optional.ofNullable(watches.get(subject));
+    public Optional<SubjectMonitor> monitor(MemberId subject) {
+        return Optional.ofNullable(monitors.get(subject));
     }
 
     /** The subject's host took the connection of that probe. */
     public void accepted(MemberId subject, long nonce, long nowNanos) {
         onContact(subject, nowNanos);
-        watch(subject).ifPresent(w -> w.accepted(nonce, nowNanos));
+        monitor(subject).ifPresent(w -> w.accepted(nonce, nowNanos));
     }
 
     /** What a helper found. An answer that it passes on counts if the subject gave it to this very question. */
-    public void helped(MemberId helper, HelpResult result) {
-        watch(result.subject()).filter(w -> w.wasHelpRequested(helper, result.nonce())).ifPresent(watch -> {
-            Optional<RosterMember> subject = page.roster().member(result.subject());
-            Predicate<ProbeReply> given = reply -> reply.nonce() == result.nonce()
-                    && subject.filter(member -> self.identity().isAnswerOf(member, reply))
-                            .isPresent();
-            if (result.reply().stream().allMatch(given)) {
-                watch.helped(result);
-            } else {
-                out.count(Counter.DROPPED_UNPROVEN);
-            }
-        });
+    public void onHelpResult(MemberId helper, HelpResult result) {
+        monitor(result.subject())
+                .filter(w -> w.wasHelpRequested(helper, result.nonce()))
+                .ifPresent(monitor -> {
+                    Optional<RosterMember> subject = fuse.roster().member(result.subject());
+                    Predicate<ProbeReply> given = reply -> reply.nonce() == result.nonce()
+                            && subject.filter(member -> self.identity().isAnswerOf(member, reply))
+                                    .isPresent();
+                    if (result.reply().stream().allMatch(given)) {
+                        monitor.onHelpResult(result);
+                    } else {
+                        out.count(Counter.DROPPED_UNPROVEN);
+                    }
+                });
     }
 
     /** What keeps detectors fed beside heartbeats. */
@@ -253,12 +256,12 @@ public final class Group {
     }
 
     /** That peer's session is a new one: what it said is void, and it knows nothing of what was said. */
-    void sessionChanged(MemberId who, long nowNanos) {
-        notLeft(who);
-        judgement.all().forEach(s -> s.words.forget(who));
-        ownWords().stream()
-                .filter(own -> members.observersOf(own.subject()).contains(who))
-                .forEach(own -> peers.sendReliably(who, own, nowNanos));
+    void sessionChanged(MemberId memberId, long nowNanos) {
+        notLeft(memberId);
+        verdicts.all().forEach(s -> s.votes.forget(memberId));
+        ownStatements().stream()
+                .filter(own -> members.observersOf(own.subject()).contains(memberId))
+                .forEach(own -> peers.sendReliably(memberId, own, nowNanos));
     }
 
     /** Somebody's statement; its origin was checked. */
@@ -269,13 +272,13 @@ public final class Group {
         } else if (statement.statement() instanceof Evidence.Acknowledgement acknowledgement) {
             // Agents of the first release say so in a statement of its own.
             if (members.acknowledge(subject, acknowledgement.revision())) {
-                came(List.of(subject), nowNanos);
+                onJoined(List.of(subject), nowNanos);
             }
         } else if (statement.flooded() && statement.statement() instanceof Evidence.Vouch) {
-            objected(subject, from, nowNanos);
+            onObjection(subject, from, nowNanos);
         } else if (!statement.aboutLoss()
-                && watches.containsKey(subject)
-                && !judgement.of(subject).words.record(statement, nowNanos)) {
+                && monitors.containsKey(subject)
+                && !verdicts.of(subject).votes.record(statement, nowNanos)) {
             out.count(Counter.DROPPED_STALE);
         }
     }
@@ -289,41 +292,41 @@ public final class Group {
      *
      * @param passedOn whether everyone is told already, because the fuse burnt of it
      */
-    void toldOf(Cause cause, MemberId from, boolean passedOn, long nowNanos) {
+    void onPeerVerdict(Cause cause, MemberId from, boolean passedOn, long nowNanos) {
         boolean verdict = cause.verdict().equals(Optional.of(VerdictKind.UNREACHABLE));
-        if (!verdict || !members.contains(from) || judgement.isUnreachable(from)) {
+        if (!verdict || !members.contains(from) || verdicts.isUnreachable(from)) {
             return;
         }
-        boolean news = false;
+        boolean isNew = false;
         for (MemberId subject : cause.subjects()) {
-            Optional<SubjectMonitor> watch = watch(subject);
+            Optional<SubjectMonitor> monitor = monitor(subject);
             if (subject.equals(self.id()) || !members.contains(subject)) {
                 continue;
             }
-            if (watch.isEmpty()) {
-                news |= judgement.onVerdict(
+            if (monitor.isEmpty()) {
+                isNew |= verdicts.onVerdict(
                         new Verdict(subject, VerdictKind.UNREACHABLE, cause.uncorroborated(), cause.detail()),
                         nowNanos);
             } else {
-                watch.filter(w -> w.isFresh(nowNanos) && judgement.mayObject(subject, nowNanos))
-                        .ifPresent(w -> spread(ownWords.objection(subject), self.id(), nowNanos));
+                monitor.filter(w -> w.isFresh(nowNanos) && verdicts.mayObject(subject, nowNanos))
+                        .ifPresent(w -> spread(ownVotes.objection(subject), self.id(), nowNanos));
             }
         }
-        if (news && !passedOn && !members.isMesh()) {
+        if (isNew && !passedOn && !members.isMesh()) {
             spread(new Burn(groupEpoch(), cause), from, nowNanos);
         }
     }
 
     /** Somebody who watches a member says to everyone that it lives: no verdict about it holds that was only heard of. */
-    private void objected(MemberId subject, MemberId from, long nowNanos) {
-        if (watch(subject).isEmpty() && judgement.objected(subject, nowNanos) && !members.isMesh()) {
-            spread(ownWords.objection(subject), from, nowNanos);
+    private void onObjection(MemberId subject, MemberId from, long nowNanos) {
+        if (monitor(subject).isEmpty() && verdicts.onObjection(subject, nowNanos) && !members.isMesh()) {
+            spread(ownVotes.objection(subject), from, nowNanos);
         }
     }
 
     /** To everyone: in a large group each passes it on to its neighbours, once. */
-    private void spread(Payload word, MemberId from, long nowNanos) {
-        burnPeers().stream().filter(to -> !to.equals(from)).forEach(to -> peers.sendReliably(to, word, nowNanos));
+    private void spread(Payload payload, MemberId from, long nowNanos) {
+        burnPeers().stream().filter(to -> !to.equals(from)).forEach(to -> peers.sendReliably(to, payload, nowNanos));
     }
 
     /** Whom this member passes a burn on to. */
@@ -332,7 +335,7 @@ public final class Group {
     }
 
     private void burn(Verdict verdict, long nowNanos) {
-        if (verdict.kind() == VerdictKind.LEFT && !page.roster().burnOnLeave()) {
+        if (verdict.kind() == VerdictKind.LEFT && !fuse.roster().burnOnLeave()) {
             return;
         }
         Cause cause = new Cause(
@@ -342,8 +345,8 @@ public final class Group {
                 self.id(),
                 verdict.detail(),
                 verdict.uncorroborated());
-        List<FuseEffect> effects = book.burn(groupEpoch(), cause, nowNanos);
-        owner.carryOut(effects, nowNanos);
+        List<FuseEffect> effects = fuseTable.burn(groupEpoch(), cause, nowNanos);
+        host.carryOut(effects, nowNanos);
         if (effects.isEmpty() && verdict.kind() == VerdictKind.UNREACHABLE) {
             spread(new Burn(groupEpoch(), cause), self.id(), nowNanos);
         }
@@ -352,54 +355,54 @@ public final class Group {
     // ---- time ----
 
     /** This member did not listen for a while: its own time does not show it, and a subject may have died meanwhile. */
-    public void late(long stoodNanos, long nowNanos) {
-        watches.values().forEach(watch -> watch.late(stoodNanos, nowNanos));
+    public void onStall(long stallNanos, long nowNanos) {
+        monitors.values().forEach(monitor -> monitor.onStall(stallNanos, nowNanos));
     }
 
     /** This member was restarted, and may have missed a burn. Some peers dial it, and do so only when their back-off is over. */
     void restarted(long nowNanos) {
-        stoodStill(nowNanos);
+        onLongStall(nowNanos);
         isolation.onContact(nowNanos + Backoff.CAP_NANOS);
     }
 
     /** This member stood still for so long that it may have missed a burn. */
-    void stoodStill(long nowNanos) {
-        isolation.stoodStill(nowNanos);
+    void onLongStall(long nowNanos) {
+        isolation.onLongStall(nowNanos);
         revalidation.start(nowNanos);
     }
 
     void advance(long nowNanos, Deadline next) {
-        if (!page.isBurnt()) {
-            rollCall.advance(nowNanos, next);
+        if (!fuse.isBurnt()) {
+            joinTracker.advance(nowNanos, next);
         }
-        if (page.state() == FuseState.FORMING) {
-            owner.carryOut(book.form(groupEpoch()), nowNanos);
+        if (fuse.state() == FuseState.FORMING) {
+            host.carryOut(fuseTable.form(groupEpoch()), nowNanos);
         }
-        if (page.inDoubt()) {
+        if (fuse.inDoubt()) {
             revalidate(nowNanos, next);
         }
-        rewatch(nowNanos);
+        updateMonitors(nowNanos);
         boolean cutOff = isolation.cutOff(detection(), nowNanos);
-        boolean sure = !page.inDoubt() && !self.leaving();
-        watches.forEach((subject, watch) -> {
-            watch.advance(nowNanos, next);
+        boolean sure = !fuse.inDoubt() && !self.leaving();
+        monitors.forEach((subject, monitor) -> {
+            monitor.advance(nowNanos, next);
             if (sure
-                    && (watch.sight() != SubjectMonitor.Sight.WELL
-                            || judgement.find(subject).isPresent())) {
-                ownWords.update(judgement.of(subject), watch, cutOff, nowNanos, next);
+                    && (monitor.reachability() != SubjectMonitor.Reachability.REACHABLE
+                            || verdicts.find(subject).isPresent())) {
+                ownVotes.update(verdicts.of(subject), monitor, cutOff, nowNanos, next);
             }
         });
-        judge(!sure || page.state() == FuseState.FORMING, cutOff, nowNanos, next);
+        judge(!sure || fuse.state() == FuseState.FORMING, cutOff, nowNanos, next);
         // Also while it asks whether the epoch holds: where nobody answers, nobody else can tell it.
         if (!self.leaving()
-                && page.state() == FuseState.INTACT
+                && fuse.state() == FuseState.INTACT
                 && !members.others().isEmpty()) {
             isolation.advance(detection(), nowNanos, next).ifPresent(verdict -> {
-                judgement.record(verdict, 0, nowNanos);
+                verdicts.record(verdict, 0, nowNanos);
                 burn(verdict, nowNanos);
             });
         }
-        if (!page.inDoubt()) {
+        if (!fuse.inDoubt()) {
             feed.advance(nowNanos, next);
         }
     }
@@ -409,18 +412,19 @@ public final class Group {
             toJudge.add(self.id());
         }
         toJudge.removeIf(
-                member -> !members.contains(member) || judgement.verdict(member).isPresent());
-        toJudge.forEach(judgement::of);
-        List<Verdict> fresh = judgement.judge(
-                new Verdicts.Moment(evaluatorSilent, self.id(), self.failure(), reported, watches, cutOff, nowNanos),
+                member -> !members.contains(member) || verdicts.verdict(member).isPresent());
+        toJudge.forEach(verdicts::of);
+        List<Verdict> fresh = verdicts.judge(
+                new VerdictEvaluator.EvaluationContext(
+                        evaluatorSilent, self.id(), self.failure(), reported, monitors, cutOff, nowNanos),
                 next);
         fresh.forEach(verdict -> burn(verdict, nowNanos));
-        judgement.takeAcquitted().stream()
-                .filter(watches::containsKey)
-                .forEach(subject -> spread(ownWords.objection(subject), self.id(), nowNanos));
-        if (detection().burnOnLinkFailure() && !page.isBurnt()) {
-            judgement.all().stream()
-                    .filter(s -> !s.blind.isEmpty())
+        verdicts.drainRecovered().stream()
+                .filter(monitors::containsKey)
+                .forEach(subject -> spread(ownVotes.objection(subject), self.id(), nowNanos));
+        if (detection().burnOnLinkFailure() && !fuse.isBurnt()) {
+            verdicts.all().stream()
+                    .filter(s -> !s.blindObservers.isEmpty())
                     .findFirst()
                     .ifPresent(s -> burn(
                             new Verdict(s.subject, VerdictKind.LINK_DEGRADED, true, "onLinkFailure: Burn"), nowNanos));
@@ -430,26 +434,26 @@ public final class Group {
     private void revalidate(long nowNanos, Deadline next) {
         if (revalidation.due(nowNanos, next)) {
             members.contacts()
-                    .forEach(other -> owner.advertise(other, true, page.doubt().nonce(), nowNanos));
+                    .forEach(other -> host.advertise(other, true, fuse.doubt().nonce(), nowNanos));
         }
         List<MemberId> askable = members.contacts().stream()
-                .filter(other -> !judgement.isUnreachable(other) && !members.hasLeft(other))
+                .filter(other -> !verdicts.isUnreachable(other) && !members.hasLeft(other))
                 .toList();
-        book.settle(groupEpoch(), askable, revalidation.patienceOver(nowNanos));
+        fuseTable.settle(groupEpoch(), askable, revalidation.timedOut(nowNanos));
     }
 
     /** Brings the watches in line with who watches whom. While nobody else who is there has started yet, nobody is silent. */
-    private void rewatch(long nowNanos) {
+    private void updateMonitors(long nowNanos) {
         if (members.changes() == watchedChanges) {
             return;
         }
         watchedChanges = members.changes();
-        if (!page.inDoubt() && members.others().stream().noneMatch(members::hasCome)) {
+        if (!fuse.inDoubt() && members.others().stream().noneMatch(members::hasJoined)) {
             isolation.onContact(nowNanos + detection().startupGraceNanos());
         }
         Set<MemberId> subjects = members.subjects();
-        watches.keySet().stream().filter(s -> !subjects.contains(s)).toList().forEach(subject -> {
-            watches.remove(subject);
+        monitors.keySet().stream().filter(s -> !subjects.contains(s)).toList().forEach(subject -> {
+            monitors.remove(subject);
             unwatched(subject, nowNanos);
         });
         DetectionSettings detection = detection();
@@ -457,22 +461,22 @@ public final class Group {
                 detection.intervalNanos(),
                 Detectors.threshold(detection),
                 detection.unresponsiveTimeoutNanos(),
-                Detectors.hearHeartbeats(detection.detector()));
+                Detectors.usesHeartbeats(detection.detector()));
         for (MemberId subject : subjects) {
-            watches.computeIfAbsent(
+            monitors.computeIfAbsent(
                     subject, s -> new SubjectMonitor(prober, s, Detectors.of(detection, nowNanos), settings, nowNanos));
         }
     }
 
     /** This member watches the subject no longer: what it said stands no longer. */
     private void unwatched(MemberId subject, long nowNanos) {
-        judgement.find(subject).ifPresent(s -> ownWords.withdraw(s, nowNanos));
+        verdicts.find(subject).ifPresent(s -> ownVotes.withdraw(s, nowNanos));
     }
 
-    private void lastCall(long nowNanos) {
-        watches.forEach((subject, watch) -> {
-            if (nowNanos - watch.lastLifeNanos() > intervalNanos()) {
-                prober.touch(subject, self.nonce(), intervalNanos(), nowNanos);
+    private void finalProbe(long nowNanos) {
+        monitors.forEach((subject, monitor) -> {
+            if (nowNanos - monitor.lastAliveNanos() > intervalNanos()) {
+                prober.connectProbe(subject, self.nonce(), intervalNanos(), nowNanos);
             }
         });
     }

@@ -13,7 +13,7 @@ import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.OwnState;
 import dev.fusebox.core.member.PersistedState;
-import dev.fusebox.core.member.peer.Heartbeats;
+import dev.fusebox.core.member.peer.HeartbeatSender;
 import dev.fusebox.core.member.peer.Peer;
 import dev.fusebox.core.member.peer.Peers;
 import dev.fusebox.core.message.Message.Burn;
@@ -46,10 +46,10 @@ public final class Groups implements GroupHost {
 
     private final OwnState self;
     private final Peers peers;
-    private final Heartbeats heartbeats;
-    private final FuseTable book;
+    private final HeartbeatSender heartbeats;
+    private final FuseTable fuseTable;
     private final EffectCollector out;
-    private final FlapDamping relapses = new FlapDamping();
+    private final FlapDamping flapDamping = new FlapDamping();
     private final Map<String, Group> inForce = new TreeMap<>();
     private final Map<String, Retired> retired = new TreeMap<>();
     private boolean changed = true;
@@ -57,11 +57,11 @@ public final class Groups implements GroupHost {
 
     private record Retired(List<RosterMember> contacts, long untilNanos) {}
 
-    public Groups(OwnState self, Peers peers, Heartbeats heartbeats, FuseTable book, EffectCollector out) {
+    public Groups(OwnState self, Peers peers, HeartbeatSender heartbeats, FuseTable fuseTable, EffectCollector out) {
         this.self = self;
         this.peers = peers;
         this.heartbeats = heartbeats;
-        this.book = book;
+        this.fuseTable = fuseTable;
         this.out = out;
     }
 
@@ -97,8 +97,8 @@ public final class Groups implements GroupHost {
 
     /** Something of that member arrived. */
     public void onContact(MemberId from, long nowNanos) {
-        relapses.onContact(from, nowNanos);
-        relapses.onContact(self.id(), nowNanos);
+        flapDamping.onContact(from, nowNanos);
+        flapDamping.onContact(self.id(), nowNanos);
         inForce.values().forEach(g -> g.onContact(from, nowNanos));
     }
 
@@ -107,63 +107,66 @@ public final class Groups implements GroupHost {
      *
      * @param restarted whether another one was
      */
-    public void onHandshake(MemberId who, boolean restarted, long nowNanos) {
+    public void onHandshake(MemberId memberId, boolean restarted, long nowNanos) {
         if (restarted) {
-            relapses.restarted(who);
+            flapDamping.restarted(memberId);
         }
-        inForce.values().forEach(g -> g.sessionChanged(who, nowNanos));
+        inForce.values().forEach(g -> g.sessionChanged(memberId, nowNanos));
     }
 
     /** Takes up what an earlier session kept. */
     public void restore(PersistedState kept, long nowNanos) {
-        book.restored(kept.fuses(), self::nonce, nowNanos);
+        fuseTable.restored(kept.fuses(), self::nonce, nowNanos);
         kept.fuses().epochs().forEach(e -> begin(e.roster().groupEpoch(), nowNanos));
         inForce.values().forEach(g -> g.restarted(nowNanos));
-        persist(book.persisted());
+        persist(fuseTable.persisted());
     }
 
     /** This member stood still for so long that it may have missed a burn. */
-    public void stoodStill(long nowNanos) {
-        book.stalled(self::nonce);
-        inForce.values().forEach(g -> g.stoodStill(nowNanos));
+    public void onLongStall(long nowNanos) {
+        fuseTable.stalled(self::nonce);
+        inForce.values().forEach(g -> g.onLongStall(nowNanos));
     }
 
     public void rosterReceived(Roster roster, long nowNanos) {
-        carryOut(book.rosterReceived(roster, nowNanos), nowNanos);
+        carryOut(fuseTable.rosterReceived(roster, nowNanos), nowNanos);
     }
 
     public void removed(String group, long nowNanos) {
-        carryOut(book.groupRemoved(group), nowNanos);
+        carryOut(fuseTable.groupRemoved(group), nowNanos);
     }
 
     public void burn(GroupEpoch groupEpoch, Cause cause, long nowNanos) {
-        carryOut(book.burn(groupEpoch, cause, nowNanos), nowNanos);
+        carryOut(fuseTable.burn(groupEpoch, cause, nowNanos), nowNanos);
     }
 
     /** A burn, or a verdict where nothing burns any more, came from a peer. */
     public void burnHeard(Peer from, Burn burn, long nowNanos) {
-        List<FuseEffect> effects = book.burnHeard(from.id(), burn.groupEpoch(), burn.cause(), nowNanos);
+        List<FuseEffect> effects = fuseTable.burnHeard(from.id(), burn.groupEpoch(), burn.cause(), nowNanos);
         boolean passedOn = effects.stream().anyMatch(FuseEffect.PassOn.class::isInstance);
-        find(burn.groupEpoch()).ifPresent(g -> g.toldOf(burn.cause(), from.id(), passedOn, nowNanos));
+        find(burn.groupEpoch()).ifPresent(g -> g.onPeerVerdict(burn.cause(), from.id(), passedOn, nowNanos));
         carryOut(effects, nowNanos);
     }
 
     /** A peer showed its epochs. */
-    public void listed(Peer from, EpochList list, long nowNanos) {
-        for (AdvertisedEpoch shown : list.entries()) {
-            find(shown.groupEpoch().group())
-                    .filter(g -> g.groupEpoch().epoch() < shown.groupEpoch().epoch())
+    public void onEpochList(Peer from, EpochList list, long nowNanos) {
+        for (AdvertisedEpoch advertised : list.entries()) {
+            find(advertised.groupEpoch().group())
+                    .filter(g ->
+                            g.groupEpoch().epoch() < advertised.groupEpoch().epoch())
                     .ifPresent(g -> g.movedOn(from.id()));
         }
-        EpochAdvertisement shown =
+        EpochAdvertisement advertised =
                 new EpochAdvertisement(list.entries(), list.reply(), list.validating(), list.nonce());
-        from.session().ifPresent(session -> carryOut(book.onAdvertisement(from.id(), session, shown, nowNanos), nowNanos));
+        from.session()
+                .ifPresent(session ->
+                        carryOut(fuseTable.onAdvertisement(from.id(), session, advertised, nowNanos), nowNanos));
     }
 
     /** Says to all peers that this member ends as planned, in all groups or in those that burnt. */
     public void leave(boolean burntOnly, String reason, long nowNanos) {
         List<Group> leaving = inForce.values().stream()
-                .filter(g -> !burntOnly || g.page().isBurnt())
+                .filter(g -> !burntOnly || g.fuse().isBurnt())
                 .toList();
         Set<MemberId> others = new HashSet<>();
         leaving.forEach(g -> others.addAll(g.members().contacts()));
@@ -175,21 +178,21 @@ public final class Groups implements GroupHost {
         for (Map.Entry<String, Retired> gone : List.copyOf(retired.entrySet())) {
             if (nowNanos >= gone.getValue().untilNanos) {
                 retired.remove(gone.getKey());
-                book.forgetRetired(gone.getKey());
+                fuseTable.forgetRetired(gone.getKey());
                 changed = true;
             } else {
                 next.at(gone.getValue().untilNanos);
             }
         }
         List.copyOf(inForce.values()).forEach(g -> g.advance(nowNanos, next));
-        arrange(nowNanos);
+        syncPeers(nowNanos);
         Set<MemberId> expected = new HashSet<>();
         inForce.values().forEach(g -> expected.addAll(g.expected()));
         peers.expect(expected, nowNanos);
     }
 
     /** Streams and heartbeats follow the groups. */
-    private void arrange(long nowNanos) {
+    private void syncPeers(long nowNanos) {
         long changes =
                 inForce.values().stream().mapToLong(g -> g.members().changes()).sum();
         if (!changed && changes == membersChanges) {
@@ -205,7 +208,7 @@ public final class Groups implements GroupHost {
         });
         retired.values().forEach(r -> contacts.addAll(r.contacts));
         peers.retain(contacts, nowNanos);
-        book.retainPeers(peers.all().stream().map(Peer::id).collect(Collectors.toSet()));
+        fuseTable.retainPeers(peers.all().stream().map(Peer::id).collect(Collectors.toSet()));
         heartbeats.reschedule(intervals, nowNanos);
     }
 
@@ -225,26 +228,27 @@ public final class Groups implements GroupHost {
     private void carryOut(FuseEffect effect, long nowNanos) {
         switch (effect) {
             case FuseEffect.Persist persist -> persist(persist.kept());
-            case FuseEffect.InForce taken -> {
-                if (taken.firstOfEpoch()) {
-                    begin(taken.roster().groupEpoch(), nowNanos);
+            case FuseEffect.InForce applied -> {
+                if (applied.firstOfEpoch()) {
+                    begin(applied.roster().groupEpoch(), nowNanos);
                 } else {
-                    find(taken.roster().groupEpoch()).ifPresent(g -> g.revised(nowNanos));
+                    find(applied.roster().groupEpoch()).ifPresent(g -> g.revised(nowNanos));
                 }
-                arrange(nowNanos);
+                syncPeers(nowNanos);
             }
             case FuseEffect.Retired gone -> retire(gone.groupEpoch(), gone.reason(), nowNanos);
-            case FuseEffect.TellAcknowledged tell ->
-                out.publish(new Notice.RosterAcknowledged(tell.groupEpoch(), tell.revision()));
+            case FuseEffect.TellAcknowledged notification ->
+                out.publish(new Notice.RosterAcknowledged(notification.groupEpoch(), notification.revision()));
             case FuseEffect.Believed believed ->
                 find(believed.epoch().groupEpoch())
-                        .ifPresent(g -> g.shownBy(believed.peer(), believed.epoch(), nowNanos));
-            case FuseEffect.TellIntact tell -> find(tell.groupEpoch()).ifPresent(g -> g.intact(tell.revision()));
-            case FuseEffect.TellBurnt tell -> {
-                long detection = find(tell.groupEpoch())
-                        .map(g -> g.detectionNanos(tell.cause(), nowNanos))
+                        .ifPresent(g -> g.onAdvertised(believed.peer(), believed.epoch(), nowNanos));
+            case FuseEffect.TellIntact notification ->
+                find(notification.groupEpoch()).ifPresent(g -> g.intact(notification.revision()));
+            case FuseEffect.TellBurnt notification -> {
+                long detection = find(notification.groupEpoch())
+                        .map(g -> g.detectionNanos(notification.cause(), nowNanos))
                         .orElse(0L);
-                out.publish(new Notice.FuseBurnt(tell.groupEpoch(), tell.cause(), detection));
+                out.publish(new Notice.FuseBurnt(notification.groupEpoch(), notification.cause(), detection));
             }
             case FuseEffect.PassOn passOn -> {
                 Burn burn = new Burn(passOn.groupEpoch(), passOn.cause());
@@ -275,9 +279,9 @@ public final class Groups implements GroupHost {
     }
 
     private void begin(GroupEpoch groupEpoch, long nowNanos) {
-        EpochFuse page = book.page(groupEpoch).orElseThrow();
+        EpochFuse fuse = fuseTable.page(groupEpoch).orElseThrow();
         retired.remove(groupEpoch.group());
-        inForce.put(groupEpoch.group(), new Group(this, self, peers, out, book, page, relapses, nowNanos));
+        inForce.put(groupEpoch.group(), new Group(this, self, peers, out, fuseTable, fuse, flapDamping, nowNanos));
         changed = true;
     }
 
@@ -286,7 +290,7 @@ public final class Groups implements GroupHost {
         if (gone != null) {
             Leave leave = new Leave(List.of(groupEpoch), reason);
             gone.members().contacts().forEach(other -> peers.sendReliably(other, leave, nowNanos));
-            if (!gone.page().isBurnt()) {
+            if (!gone.fuse().isBurnt()) {
                 retired.put(groupEpoch.group(), new Retired(contacts(gone), nowNanos + RETIRED_NANOS));
             }
             changed = true;
@@ -295,15 +299,15 @@ public final class Groups implements GroupHost {
 
     @Override
     public void advertise(MemberId to, boolean reply, long nonce, long nowNanos) {
-        advertise(to, book.advertise(to, reply, nonce).list(), nowNanos);
+        advertise(to, fuseTable.advertise(to, reply, nonce).list(), nowNanos);
     }
 
     /** What this member knows of who acknowledged goes with it. */
     private void advertise(MemberId to, EpochAdvertisement list, long nowNanos) {
         List<AdvertisedEpoch> epochs = list.epochs().stream()
-                .map(shown -> find(shown.groupEpoch())
-                        .map(g -> shown.acknowledgedBy(g.members().acknowledged()))
-                        .orElse(shown))
+                .map(advertised -> find(advertised.groupEpoch())
+                        .map(g -> advertised.acknowledgedBy(g.members().acknowledged()))
+                        .orElse(advertised))
                 .toList();
         peers.advertise(to, new EpochAdvertisement(epochs, list.reply(), list.unsure(), list.nonce()), nowNanos);
     }

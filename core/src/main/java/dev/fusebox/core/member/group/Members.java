@@ -25,11 +25,11 @@ public final class Members {
     static final int MESH_SIZE = 64;
 
     private final MemberId self;
-    private final EpochFuse page;
+    private final EpochFuse fuse;
     private final Set<MemberId> movedOn = new HashSet<>();
 
     /** Who acknowledged any revision of the roster, and who the one in force. */
-    private BitSet came = new BitSet();
+    private BitSet joined = new BitSet();
 
     private BitSet upToDate = new BitSet();
 
@@ -39,24 +39,24 @@ public final class Members {
     private Roster roster;
 
     /** Who would watch whom if everyone in the roster took part. */
-    private WatchGraph everyone;
+    private WatchGraph fullGraph;
 
-    private Optional<Arrangement> arrangement = Optional.empty();
+    private Optional<Topology> topology = Optional.empty();
     private long changes;
 
     /** What follows from who is there. */
-    private record Arrangement(
+    private record Topology(
             WatchGraph graph,
             List<MemberId> others,
             Set<MemberId> observers,
             Set<MemberId> subjects,
             List<MemberId> contacts) {}
 
-    Members(MemberId self, EpochFuse page, long nowNanos) {
+    Members(MemberId self, EpochFuse fuse, long nowNanos) {
         this.self = self;
-        this.page = page;
-        this.roster = page.roster();
-        this.everyone = graphOf(roster);
+        this.fuse = fuse;
+        this.roster = fuse.roster();
+        this.fullGraph = graphOf(roster);
         this.sinceNanos = new long[roster.size()];
         Arrays.fill(sinceNanos, nowNanos);
         acknowledge(self, roster.revision());
@@ -64,19 +64,19 @@ public final class Members {
 
     /** A later revision of the same epoch is in force. */
     void revised(long nowNanos) {
-        Roster newer = page.roster();
-        BitSet cameBefore = came;
+        Roster newer = fuse.roster();
+        BitSet joinedBefore = joined;
         long[] sinceBefore = sinceNanos;
-        came = new BitSet(newer.size());
+        joined = new BitSet(newer.size());
         upToDate = new BitSet(newer.size());
         sinceNanos = new long[newer.size()];
         for (int number = 0; number < newer.size(); number++) {
             int before = roster.numberOf(newer.byNumber(number).id());
-            sinceNanos[number] = before == Roster.NOBODY ? nowNanos : sinceBefore[before];
-            came.set(number, before != Roster.NOBODY && cameBefore.get(before));
+            sinceNanos[number] = before == Roster.NOT_FOUND ? nowNanos : sinceBefore[before];
+            joined.set(number, before != Roster.NOT_FOUND && joinedBefore.get(before));
         }
         roster = newer;
-        everyone = graphOf(newer);
+        fullGraph = graphOf(newer);
         movedOn.removeIf(member -> !newer.contains(member));
         acknowledge(self, roster.revision());
         changed();
@@ -96,7 +96,7 @@ public final class Members {
     }
 
     boolean hasLeft(MemberId member) {
-        return page.hasLeft(member);
+        return fuse.hasLeft(member);
     }
 
     // ---- who has come ----
@@ -108,14 +108,14 @@ public final class Members {
      */
     boolean acknowledge(MemberId member, long revision) {
         int number = roster.numberOf(member);
-        if (number == Roster.NOBODY) {
+        if (number == Roster.NOT_FOUND) {
             return false;
         }
         if (revision >= roster.revision()) {
             upToDate.set(number);
         }
-        boolean first = !came.get(number);
-        came.set(number);
+        boolean first = !joined.get(number);
+        joined.set(number);
         if (first) {
             changed();
         }
@@ -127,34 +127,35 @@ public final class Members {
      *
      * @return whose first acknowledgement this is
      */
-    List<MemberId> acknowledgeAll(AdvertisedEpoch shown) {
-        if (shown.revision() != roster.revision() || shown.acknowledged().isEmpty()) {
+    List<MemberId> acknowledgeAll(AdvertisedEpoch advertised) {
+        if (advertised.revision() != roster.revision()
+                || advertised.acknowledged().isEmpty()) {
             return List.of();
         }
-        BitSet news = BitSet.valueOf(
-                shown.acknowledged().stream().mapToLong(Long::longValue).toArray());
-        news.andNot(upToDate);
-        return news.stream()
+        BitSet added = BitSet.valueOf(
+                advertised.acknowledged().stream().mapToLong(Long::longValue).toArray());
+        added.andNot(upToDate);
+        return added.stream()
                 .filter(number -> number < roster.size())
                 .mapToObj(number -> roster.byNumber(number).id())
-                .filter(member -> acknowledge(member, shown.revision()))
+                .filter(member -> acknowledge(member, advertised.revision()))
                 .toList();
     }
 
     /** Who acknowledged the revision in force and is there still, as {@link AdvertisedEpoch#acknowledged()} says it. */
     List<Long> acknowledged() {
-        BitSet there = (BitSet) upToDate.clone();
-        for (int number = 0; page.anybodyLeft() && number < roster.size(); number++) {
-            if (page.hasLeft(roster.byNumber(number).id())) {
-                there.clear(number);
+        BitSet present = (BitSet) upToDate.clone();
+        for (int number = 0; fuse.anyMemberLeft() && number < roster.size(); number++) {
+            if (fuse.hasLeft(roster.byNumber(number).id())) {
+                present.clear(number);
             }
         }
-        return Arrays.stream(there.toLongArray()).boxed().toList();
+        return Arrays.stream(present.toLongArray()).boxed().toList();
     }
 
-    boolean hasCome(MemberId member) {
+    boolean hasJoined(MemberId member) {
         int number = roster.numberOf(member);
-        return number != Roster.NOBODY && came.get(number);
+        return number != Roster.NOT_FOUND && joined.get(number);
     }
 
     /** Since when this member knows that one to be in the roster. */
@@ -164,7 +165,7 @@ public final class Members {
 
     /** Others that never acknowledged anything, sorted. */
     List<MemberId> absent() {
-        return missingIn(came);
+        return missingIn(joined);
     }
 
     /** Others that did not acknowledge the revision in force, the absent included, sorted. */
@@ -172,14 +173,14 @@ public final class Members {
         return missingIn(upToDate);
     }
 
-    private List<MemberId> missingIn(BitSet there) {
-        if (there.cardinality() == roster.size()) {
+    private List<MemberId> missingIn(BitSet present) {
+        if (present.cardinality() == roster.size()) {
             return List.of();
         }
         List<MemberId> missing = new ArrayList<>();
-        for (int number = there.nextClearBit(0); number < roster.size(); number = there.nextClearBit(number + 1)) {
+        for (int number = present.nextClearBit(0); number < roster.size(); number = present.nextClearBit(number + 1)) {
             MemberId member = roster.byNumber(number).id();
-            if (!page.hasLeft(member)) {
+            if (!fuse.hasLeft(member)) {
                 missing.add(member);
             }
         }
@@ -202,25 +203,23 @@ public final class Members {
 
     /** Everyone else in the roster who has not left, whether it has come or not. */
     List<MemberId> others() {
-        return arrangement().others;
+        return topology().others;
     }
 
     /** Who watches that member. */
     Set<MemberId> observersOf(MemberId subject) {
-        return subject.equals(self)
-                ? arrangement().observers
-                : arrangement().graph.observersOf(subject);
+        return subject.equals(self) ? topology().observers : topology().graph.observersOf(subject);
     }
 
     /** Whom this member watches: nobody watches those that never said a word. */
     Set<MemberId> subjects() {
-        return arrangement().subjects;
+        return topology().subjects;
     }
 
     /** This member's observers and subjects, sorted: who passes on what must reach everyone. */
     Set<MemberId> neighbours() {
-        Set<MemberId> near = new TreeSet<>(arrangement().observers);
-        near.addAll(arrangement().subjects);
+        Set<MemberId> near = new TreeSet<>(topology().observers);
+        near.addAll(topology().subjects);
         return near;
     }
 
@@ -234,7 +233,7 @@ public final class Members {
      * that watch the same subjects. Their number does not depend on the size of the group.
      */
     List<MemberId> contacts() {
-        return arrangement().contacts;
+        return topology().contacts;
     }
 
     Map<MemberId, String> nodes() {
@@ -243,14 +242,14 @@ public final class Members {
 
     private void changed() {
         changes++;
-        arrangement = Optional.empty();
+        topology = Optional.empty();
     }
 
-    private Arrangement arrangement() {
-        if (arrangement.isEmpty()) {
-            arrangement = Optional.of(arrange());
+    private Topology topology() {
+        if (topology.isEmpty()) {
+            topology = Optional.of(computeTopology());
         }
-        return arrangement.get();
+        return topology.get();
     }
 
     private static WatchGraph graphOf(Roster roster) {
@@ -258,26 +257,26 @@ public final class Members {
                 roster.groupEpoch(), roster.members(), roster.detection().observersPerMember());
     }
 
-    private Arrangement arrange() {
+    private Topology computeTopology() {
         WatchGraph graph =
-                everyone.among(id -> roster.member(id).filter(this::takesPart).isPresent());
-        List<MemberId> everybody = roster.members().stream()
+                fullGraph.among(id -> roster.member(id).filter(this::takesPart).isPresent());
+        List<MemberId> allPeers = roster.members().stream()
                 .map(RosterMember::id)
                 .filter(m -> !m.equals(self))
                 .toList();
-        List<MemberId> others = everybody.stream().filter(m -> !page.hasLeft(m)).toList();
+        List<MemberId> others = allPeers.stream().filter(m -> !fuse.hasLeft(m)).toList();
         Set<MemberId> watched = graph.subjectsOf(self);
         Set<MemberId> subjects = new TreeSet<>(watched);
-        subjects.removeIf(member -> !hasCome(member));
+        subjects.removeIf(member -> !hasJoined(member));
         Set<MemberId> observers = graph.observersOf(self);
-        return new Arrangement(
-                graph, others, observers, subjects, isMesh() ? everybody : nearby(graph, observers, watched));
+        return new Topology(
+                graph, others, observers, subjects, isMesh() ? allPeers : nearby(graph, observers, watched));
     }
 
     /** Founders from the start, so that nothing shifts while they come; joiners when they acknowledge. */
     private boolean takesPart(RosterMember member) {
-        boolean gone = page.hasLeft(member.id()) || movedOn.contains(member.id());
-        return (member.isFounder() || hasCome(member.id())) && !gone;
+        boolean gone = fuse.hasLeft(member.id()) || movedOn.contains(member.id());
+        return (member.isFounder() || hasJoined(member.id())) && !gone;
     }
 
     /**
@@ -288,9 +287,9 @@ public final class Members {
         Set<MemberId> near = new TreeSet<>(observers);
         near.addAll(watched);
         watched.forEach(subject -> near.addAll(graph.observersOf(subject)));
-        if (came.cardinality() < roster.size() || page.anybodyLeft()) {
-            near.addAll(everyone.observersOf(self));
-            near.addAll(everyone.subjectsOf(self));
+        if (joined.cardinality() < roster.size() || fuse.anyMemberLeft()) {
+            near.addAll(fullGraph.observersOf(self));
+            near.addAll(fullGraph.subjectsOf(self));
         }
         near.remove(self);
         return List.copyOf(near);

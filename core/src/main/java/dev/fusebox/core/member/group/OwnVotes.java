@@ -39,7 +39,7 @@ final class OwnVotes {
 
     /** Whether this member's vote about the subject stands. */
     boolean votes(Suspicion about) {
-        return about.words
+        return about.votes
                 .of(self.id())
                 .filter(e -> e.statement() instanceof Vote)
                 .isPresent();
@@ -50,12 +50,12 @@ final class OwnVotes {
      *
      * @param cutOff whether it hears too little to accuse anybody
      */
-    void update(Suspicion about, SubjectMonitor watch, boolean cutOff, long nowNanos, Deadline next) {
-        boolean silent = watch.sight() == SubjectMonitor.Sight.SILENT && !cutOff;
+    void update(Suspicion about, SubjectMonitor monitor, boolean cutOff, long nowNanos, Deadline next) {
+        boolean silent = monitor.reachability() == SubjectMonitor.Reachability.SILENT && !cutOff;
         if (silent != votes(about)) {
-            send(about, silent ? new Vote(1, watch.levelMilli(nowNanos), self.nonce()) : new Withdrawal(), nowNanos);
+            send(about, silent ? new Vote(1, monitor.levelMilli(nowNanos), self.nonce()) : new Withdrawal(), nowNanos);
         }
-        if (silent || about.words.voters().isEmpty()) {
+        if (silent || about.votes.voters().isEmpty()) {
             return;
         }
         long dueNanos = about.vouchedNanos + VOUCH_PERIOD_NANOS;
@@ -63,13 +63,13 @@ final class OwnVotes {
             next.at(dueNanos);
             return;
         }
-        if (watch.isFresh(nowNanos)) {
+        if (monitor.isFresh(nowNanos)) {
             about.vouchedNanos = nowNanos;
             send(about, new Vouch(), nowNanos);
             next.at(nowNanos + VOUCH_PERIOD_NANOS);
         } else {
-            watch.check();
-            watch.advance(nowNanos, next);
+            monitor.check();
+            monitor.advance(nowNanos, next);
         }
     }
 
@@ -93,7 +93,7 @@ final class OwnVotes {
     private void send(Suspicion about, Evidence.Statement statement, long nowNanos) {
         MemberId subject = about.subject;
         Evidence own = statement(subject, statement);
-        about.words.record(own, nowNanos);
+        about.votes.record(own, nowNanos);
         for (MemberId observer : members.observersOf(subject)) {
             if (observer.equals(self.id())) {
                 continue;

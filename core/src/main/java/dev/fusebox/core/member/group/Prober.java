@@ -4,9 +4,9 @@ import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.OwnState;
-import dev.fusebox.core.member.peer.HelperChoice;
 import dev.fusebox.core.member.peer.Peer;
 import dev.fusebox.core.member.peer.Peers;
+import dev.fusebox.core.member.peer.ProbeHelperSelector;
 import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.message.Message.HelpRequest;
 import dev.fusebox.core.message.Message.ProbeQuery;
@@ -20,25 +20,25 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Asks a group's members: a suspect itself, on a path of its own, and others to ask it. */
-record Prober(OwnState self, Members members, Verdicts judgement, Peers peers, EffectCollector out)
+record Prober(OwnState self, Members members, VerdictEvaluator verdicts, Peers peers, EffectCollector out)
         implements SubjectMonitor.Prober {
     @Override
     public ProbeRound newRound(MemberId subject, long nowNanos) {
         out.count(Counter.PROBE_ROUNDS);
         int wanted = members.roster().detection().indirectProbes();
-        Set<MemberId> suspects = judgement.all().stream().map(s -> s.subject).collect(Collectors.toSet());
+        Set<MemberId> suspects = verdicts.all().stream().map(s -> s.subject).collect(Collectors.toSet());
         List<MemberId> there =
-                members.contacts().stream().filter(members::hasCome).toList();
-        List<MemberId> helpers =
-                new HelperChoice(self.id(), subject, members.nodes()).among(there, suspects, wanted, self.random());
+                members.contacts().stream().filter(members::hasJoined).toList();
+        List<MemberId> helpers = new ProbeHelperSelector(self.id(), subject, members.nodes())
+                .among(there, suspects, wanted, self.random());
         long length = ProbeRound.lengthNanos(
                 peers.find(subject).map(Peer::roundTripNanos).orElse(0L));
         return new ProbeRound(self.nonce(), nowNanos, length, helpers, wanted);
     }
 
     @Override
-    public void touch(MemberId subject, long nonce, long timeoutNanos, long nowNanos) {
-        peers.touch(subject, nonce, timeoutNanos, nowNanos);
+    public void connectProbe(MemberId subject, long nonce, long timeoutNanos, long nowNanos) {
+        peers.connectProbe(subject, nonce, timeoutNanos, nowNanos);
     }
 
     @Override

@@ -8,7 +8,7 @@ final class RevalidationSchedule {
     private static final long PERIOD_NANOS = Nanos.ofMillis(100);
 
     /** A peer that let so much time pass without a word is not waited for any longer. */
-    private static final long PATIENCE_NANOS = 5 * PERIOD_NANOS;
+    private static final long REPLY_TIMEOUT_NANOS = 5 * PERIOD_NANOS;
 
     private long sinceNanos;
     private long askNanos;
@@ -30,7 +30,7 @@ final class RevalidationSchedule {
     }
 
     /** Whether who has said nothing yet is waited for no longer. */
-    boolean patienceOver(long nowNanos) {
-        return nowNanos - sinceNanos >= PATIENCE_NANOS;
+    boolean timedOut(long nowNanos) {
+        return nowNanos - sinceNanos >= REPLY_TIMEOUT_NANOS;
     }
 }

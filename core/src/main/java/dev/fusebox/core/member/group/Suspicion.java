@@ -14,7 +14,7 @@ final class Suspicion {
     static final long OBJECTION_LIFE_NANOS = Nanos.ofMillis(30_000);
 
     final MemberId subject;
-    final Votes words = new Votes();
+    final Votes votes = new Votes();
 
     /** The votes when it was judged last. */
     VoteCount count;
@@ -25,19 +25,19 @@ final class Suspicion {
     long unansweredSinceNanos = Nanos.NEVER;
 
     /** Whether people were told of it, and since when it stands. */
-    boolean told;
+    boolean published;
 
     long sinceNanos = Nanos.NEVER;
 
     /** Observers that cannot see it while others can, as people were told. */
-    Set<MemberId> blind = Set.of();
+    Set<MemberId> blindObservers = Set.of();
 
     Optional<Verdict> verdict = Optional.empty();
 
     /** A verdict of those who watch it, which holds from then on if nobody objects. */
-    Optional<Verdict> heard = Optional.empty();
+    Optional<Verdict> peerVerdict = Optional.empty();
 
-    long heardHoldsNanos;
+    long peerVerdictDueNanos;
 
     /** When somebody who watches it objected last, this member included. */
     long objectedNanos = Long.MIN_VALUE / 2;
@@ -54,7 +54,7 @@ final class Suspicion {
     }
 
     /** Takes a new count. */
-    void counted(VoteCount now, boolean vouchesVoid, long nowNanos) {
+    void updateCount(VoteCount now, boolean vouchesVoid, long nowNanos) {
         count = now;
         boolean answered = !now.vouchers().isEmpty() && !vouchesVoid;
         unansweredSinceNanos = now.atLeastLow() && !answered ? Math.min(unansweredSinceNanos, nowNanos) : Nanos.NEVER;
@@ -64,15 +64,15 @@ final class Suspicion {
     /** Whether nothing is left of it. */
     boolean isOver(long nowNanos) {
         return verdict.isEmpty()
-                && heard.isEmpty()
+                && peerVerdict.isEmpty()
                 && nowNanos - objectedNanos >= OBJECTION_LIFE_NANOS
-                && blind.isEmpty()
-                && words.voters().isEmpty()
-                && words.vouchers(nowNanos).isEmpty();
+                && blindObservers.isEmpty()
+                && votes.voters().isEmpty()
+                && votes.vouchers(nowNanos).isEmpty();
     }
 
     /** How long that has stood. */
-    static long standsNanos(long sinceNanos, long nowNanos) {
+    static long elapsedNanos(long sinceNanos, long nowNanos) {
         return sinceNanos == Nanos.NEVER ? 0 : nowNanos - sinceNanos;
     }
 }

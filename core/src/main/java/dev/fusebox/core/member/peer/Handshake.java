@@ -11,17 +11,17 @@ import java.util.Optional;
 /** The first word on a stream: who speaks, and whether it is the same life of the same agent as before. */
 public final class Handshake {
     /** What a Hello says of the peer. */
-    public enum Met {
+    public enum Result {
         /** It is not whom the stream should lead to, or speaks of a life that is over: the stream is dropped. */
         REFUSED,
         /** The session that was known. */
-        AGAIN,
+        SAME_SESSION,
         /** The session that was known, and it has forgotten this member meanwhile: it numbers everything from 1 again. */
-        FORGETFUL,
+        LINK_RESET,
         /** Nothing was known of it. */
-        FIRST,
+        FIRST_CONTACT,
         /** Another session than the one that was known: it was restarted. */
-        ANEW
+        NEW_SESSION
     }
 
     private final MemberId self;
@@ -34,13 +34,13 @@ public final class Handshake {
         this.out = out;
     }
 
-    public Met hello(Peer peer, Hello hello, long nowNanos) {
+    public Result hello(Peer peer, Hello hello, long nowNanos) {
         Optional<Counter> fault = fault(peer, hello);
         if (fault.isPresent()) {
             out.count(fault.get());
             out.add(new Effect.Drop(peer.id));
             peers.closed(peer, nowNanos);
-            return Met.REFUSED;
+            return Result.REFUSED;
         }
         Optional<Session> before = peer.session;
         boolean sameSession = before.filter(hello.session()::equals).isPresent();
@@ -48,16 +48,16 @@ public final class Handshake {
         if (before.isPresent() && (!sameSession || anotherLink)) {
             peer.link.peerRestarted();
         }
-        peer.listHeard = sameSession ? peer.listHeard : 0;
+        peer.lastListSequence = sameSession ? peer.lastListSequence : 0;
         peer.session = Optional.of(hello.session());
         peer.otherLinkId = hello.link();
         peer.incarnation = sameSession ? Math.max(peer.incarnation, hello.incarnation()) : hello.incarnation();
-        peer.heardNanos = nowNanos;
+        peer.receivedNanos = nowNanos;
         peers.greeted(peer, nowNanos);
         if (before.isEmpty()) {
-            return Met.FIRST;
+            return Result.FIRST_CONTACT;
         }
-        return !sameSession ? Met.ANEW : anotherLink ? Met.FORGETFUL : Met.AGAIN;
+        return !sameSession ? Result.NEW_SESSION : anotherLink ? Result.LINK_RESET : Result.SAME_SESSION;
     }
 
     private Optional<Counter> fault(Peer peer, Hello hello) {

@@ -20,9 +20,9 @@ public final class IndirectProbes {
     private static final long MAX_ROUND_MILLISECONDS = 10_000;
 
     private final Peers peers;
-    private final Map<Long, Favour> favours = new LinkedHashMap<>();
+    private final Map<Long, PendingProbe> indirectProbes = new LinkedHashMap<>();
 
-    private record Favour(MemberId asker, MemberId subject, long giveUpNanos, boolean accepted) {}
+    private record PendingProbe(MemberId asker, MemberId subject, long giveUpNanos, boolean accepted) {}
 
     public IndirectProbes(Peers peers) {
         this.peers = peers;
@@ -30,11 +30,12 @@ public final class IndirectProbes {
 
     /** Takes it up; returns how long the subject has to answer. */
     public long start(MemberId asker, HelpRequest request, long nowNanos) {
-        if (favours.size() >= CAPACITY) {
-            favours.remove(favours.keySet().iterator().next());
+        if (indirectProbes.size() >= CAPACITY) {
+            indirectProbes.remove(indirectProbes.keySet().iterator().next());
         }
         long round = Nanos.ofMillis(Math.min(MAX_ROUND_MILLISECONDS, request.roundMilliseconds()));
-        favours.put(request.nonce(), new Favour(asker, request.subject(), nowNanos + round * 8 / 10, false));
+        indirectProbes.put(
+                request.nonce(), new PendingProbe(asker, request.subject(), nowNanos + round * 8 / 10, false));
         return round;
     }
 
@@ -50,33 +51,34 @@ public final class IndirectProbes {
 
     /** The subject's host took the connection. */
     public void accepted(MemberId subject, long nonce) {
-        favours.computeIfPresent(
-                nonce, (n, f) -> f.subject.equals(subject) ? new Favour(f.asker, f.subject, f.giveUpNanos, true) : f);
+        indirectProbes.computeIfPresent(
+                nonce,
+                (n, f) -> f.subject.equals(subject) ? new PendingProbe(f.asker, f.subject, f.giveUpNanos, true) : f);
     }
 
     /** Says what is known by then where time is up. */
     public void advance(long nowNanos, Deadline next) {
-        if (favours.isEmpty()) {
+        if (indirectProbes.isEmpty()) {
             return;
         }
-        for (Map.Entry<Long, Favour> entry : List.copyOf(favours.entrySet())) {
-            Favour favour = entry.getValue();
-            if (nowNanos >= favour.giveUpNanos) {
-                Outcome outcome = favour.accepted ? Outcome.ACCEPTED : Outcome.CANNOT_TELL;
-                finish(favour.subject, entry.getKey(), outcome, Optional.empty());
+        for (Map.Entry<Long, PendingProbe> entry : List.copyOf(indirectProbes.entrySet())) {
+            PendingProbe probe = entry.getValue();
+            if (nowNanos >= probe.giveUpNanos) {
+                Outcome outcome = probe.accepted ? Outcome.ACCEPTED : Outcome.CANNOT_TELL;
+                finish(probe.subject, entry.getKey(), outcome, Optional.empty());
             } else {
-                next.at(favour.giveUpNanos);
+                next.at(probe.giveUpNanos);
             }
         }
     }
 
     private boolean finish(MemberId subject, long nonce, Outcome outcome, Optional<ProbeReply> reply) {
-        Favour favour = favours.get(nonce);
-        if (favour == null || !favour.subject.equals(subject)) {
+        PendingProbe probe = indirectProbes.get(nonce);
+        if (probe == null || !probe.subject.equals(subject)) {
             return false;
         }
-        favours.remove(nonce);
-        peers.send(favour.asker, new HelpResult(nonce, subject, outcome, reply));
+        indirectProbes.remove(nonce);
+        peers.send(probe.asker, new HelpResult(nonce, subject, outcome, reply));
         return true;
     }
 }

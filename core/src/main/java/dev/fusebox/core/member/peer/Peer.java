@@ -33,7 +33,7 @@ public final class Peer {
     Stream stream = Stream.CLOSED;
 
     /** Connections tried since the last that came about. */
-    int dialledInVain;
+    int failedDials;
 
     Optional<Session> session = Optional.empty();
 
@@ -41,13 +41,13 @@ public final class Peer {
     long incarnation;
 
     /** When anything came on the stream. */
-    long heardNanos;
+    long receivedNanos;
 
     /** When it answered on another path. */
     long answeredNanos = Long.MIN_VALUE / 2;
 
     /** Since when something should come on the stream: a heartbeat, or an acknowledgement. */
-    long owesSinceNanos = Nanos.NEVER;
+    long expectedSinceNanos = Nanos.NEVER;
 
     long streamSinceNanos;
     long dialAtNanos;
@@ -55,13 +55,13 @@ public final class Peer {
     long listSentNanos;
 
     /** The highest sequence of its lists of epochs in this session. */
-    long listHeard;
+    long lastListSequence;
 
     /** The last look at its host. */
-    long touchNonce;
+    long connectProbeNonce;
 
-    long touchedNanos;
-    int looks;
+    long connectProbeSentNanos;
+    int rttSamples;
     long roundTripNanos;
 
     Peer(MemberId id, String address, long linkId, long heartbeatSequence, long nowNanos) {
@@ -69,7 +69,7 @@ public final class Peer {
         this.linkId = linkId;
         this.heartbeatSequence = heartbeatSequence;
         this.address = address;
-        this.heardNanos = nowNanos;
+        this.receivedNanos = nowNanos;
         this.dialAtNanos = nowNanos;
         this.listSentNanos = nowNanos - Nanos.ofMillis(10_000);
     }
@@ -89,8 +89,8 @@ public final class Peer {
     }
 
     /** Whether this member tries to connect to it and cannot: its port may be closed, or taken by somebody else. */
-    public boolean dialledInVain() {
-        return dialledInVain > 1;
+    public boolean cannotConnect() {
+        return failedDials > 1;
     }
 
     /** Of its session as of its last Hello. */
@@ -99,8 +99,8 @@ public final class Peer {
     }
 
     /** When anything came from it. */
-    public long heardNanos() {
-        return heardNanos;
+    public long receivedNanos() {
+        return receivedNanos;
     }
 
     /** When this member's list of epochs went to it last. */

@@ -1,7 +1,7 @@
 package dev.fusebox.core.member.peer;
 
 import dev.fusebox.core.fuse.EpochAdvertisement;
-import dev.fusebox.core.link.ReliableLink.Numbered;
+import dev.fusebox.core.link.ReliableLink.NumberedMessage;
 import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.EffectCollector;
@@ -38,9 +38,9 @@ public final class Peers {
     private static final long STUCK_STREAM_NANOS = Nanos.ofMillis(1_000);
 
     /** So often a new stream's peer is looked at to find out how far away it is. */
-    private static final int LOOKS = 5;
+    private static final int MAX_RTT_SAMPLES = 5;
 
-    private static final long FOLLOWS_NANOS = Nanos.ofMillis(300);
+    private static final long STUCK_STREAM_GRACE_NANOS = Nanos.ofMillis(300);
 
     private final OwnState self;
     private final EffectCollector out;
@@ -130,9 +130,12 @@ public final class Peers {
     }
 
     /** Shows these epochs to that peer. */
-    public void advertise(MemberId to, EpochAdvertisement shown, long nowNanos) {
+    public void advertise(MemberId to, EpochAdvertisement advertised, long nowNanos) {
         find(to).ifPresent(peer -> peer.listSentNanos = nowNanos);
-        send(to, new EpochList(shown.epochs(), shown.reply(), shown.unsure(), shown.nonce(), ++lastList));
+        send(
+                to,
+                new EpochList(
+                        advertised.epochs(), advertised.reply(), advertised.unsure(), advertised.nonce(), ++lastList));
     }
 
     /** Of evidence the newest wins; everything else must arrive, however old. */
@@ -147,7 +150,7 @@ public final class Peers {
     /** A stream stands: say who we are. */
     public void opened(Peer peer, long nowNanos) {
         peer.stream = Peer.Stream.OPEN;
-        peer.dialledInVain = 0;
+        peer.failedDials = 0;
         peer.streamSinceNanos = nowNanos;
         dueNanos = nowNanos;
         out.add(new Effect.Send(
@@ -160,16 +163,16 @@ public final class Peers {
         peer.stream = Peer.Stream.GREETED;
         peer.dialBackoff.reset();
         dueNanos = nowNanos;
-        peer.looks = 0;
-        touch(peer.id, self.nonce(), SILENT_STREAM_NANOS, nowNanos);
-        for (Numbered<Payload> message : peer.link.resend()) {
+        peer.rttSamples = 0;
+        connectProbe(peer.id, self.nonce(), SILENT_STREAM_NANOS, nowNanos);
+        for (NumberedMessage<Payload> message : peer.link.resend()) {
             out.count(Counter.RETRANSMISSIONS);
             send(peer.id, reliable(message));
         }
     }
 
     public void closed(Peer peer, long nowNanos) {
-        peer.dialledInVain += peer.stream == Peer.Stream.DIALING ? 1 : 0;
+        peer.failedDials += peer.stream == Peer.Stream.DIALING ? 1 : 0;
         peer.stream = Peer.Stream.CLOSED;
         peer.dialAtNanos = nowNanos + peer.dialBackoff.nextNanos(self.random());
         dueNanos = nowNanos;
@@ -177,7 +180,7 @@ public final class Peers {
 
     /** Something came on the stream. */
     public void onContact(Peer peer, long nowNanos) {
-        peer.heardNanos = nowNanos;
+        peer.receivedNanos = nowNanos;
     }
 
     /** The peer answered on a path of its own: a stream that stays silent although it runs leads nowhere. */
@@ -189,11 +192,11 @@ public final class Peers {
     }
 
     /** Looks whether the peer's host takes connections. */
-    public void touch(MemberId to, long nonce, long timeoutNanos, long nowNanos) {
+    public void connectProbe(MemberId to, long nonce, long timeoutNanos, long nowNanos) {
         find(to).ifPresent(peer -> {
-            if (peer.touchNonce != nonce) {
-                peer.touchNonce = nonce;
-                peer.touchedNanos = nowNanos;
+            if (peer.connectProbeNonce != nonce) {
+                peer.connectProbeNonce = nonce;
+                peer.connectProbeSentNanos = nowNanos;
             }
             out.add(new Effect.TouchHost(peer.address, to, nonce, timeoutNanos));
         });
@@ -201,17 +204,17 @@ public final class Peers {
 
     /** It does, and that tells how far away it is. It needs no time of its process but of this one's: where that may matter it looks again. */
     public void accepted(MemberId from, long nonce, long nowNanos) {
-        find(from).filter(peer -> peer.touchNonce == nonce).ifPresent(peer -> {
-            peer.roundTrip(nowNanos - peer.touchedNanos);
-            peer.looks++;
-            if (peer.looks < LOOKS && ProbeRound.isLong(peer.roundTripNanos)) {
-                touch(from, self.nonce(), SILENT_STREAM_NANOS, nowNanos);
+        find(from).filter(peer -> peer.connectProbeNonce == nonce).ifPresent(peer -> {
+            peer.roundTrip(nowNanos - peer.connectProbeSentNanos);
+            peer.rttSamples++;
+            if (peer.rttSamples < MAX_RTT_SAMPLES && ProbeRound.isLong(peer.roundTripNanos)) {
+                connectProbe(from, self.nonce(), SILENT_STREAM_NANOS, nowNanos);
             }
         });
     }
 
     /** The peer shows that incarnation. */
-    public void showed(Peer peer, long incarnation) {
+    public void onIncarnation(Peer peer, long incarnation) {
         peer.incarnation = Math.max(peer.incarnation, incarnation);
     }
 
@@ -220,9 +223,9 @@ public final class Peers {
      *
      * @return whether the list is its newest: one that was overtaken says nothing any more
      */
-    public boolean listed(Peer peer, EpochList list) {
-        boolean newest = list.sequence() > peer.listHeard;
-        peer.listHeard = Math.max(peer.listHeard, list.sequence());
+    public boolean onEpochList(Peer peer, EpochList list) {
+        boolean newest = list.sequence() > peer.lastListSequence;
+        peer.lastListSequence = Math.max(peer.lastListSequence, list.sequence());
         return newest;
     }
 
@@ -259,8 +262,8 @@ public final class Peers {
     }
 
     private void advance(Peer peer, long nowNanos, Deadline next) {
-        boolean owes = expected.contains(peer.id) || peer.link.hasUnacknowledged();
-        peer.owesSinceNanos = owes ? Math.min(peer.owesSinceNanos, nowNanos) : Nanos.NEVER;
+        boolean trafficExpected = expected.contains(peer.id) || peer.link.hasUnacknowledged();
+        peer.expectedSinceNanos = trafficExpected ? Math.min(peer.expectedSinceNanos, nowNanos) : Nanos.NEVER;
         if (peer.stream == Peer.Stream.CLOSED && dials(peer) && nowNanos >= peer.dialAtNanos) {
             peer.stream = Peer.Stream.DIALING;
             peer.streamSinceNanos = nowNanos;
@@ -282,13 +285,13 @@ public final class Peers {
 
     /** When the stream is dropped if nothing comes. Silence counts only while the peer owes something, or its Hello. */
     private static long silentUntilNanos(Peer peer) {
-        if (peer.greeted() && peer.answeredNanos - peer.heardNanos >= STUCK_STREAM_NANOS) {
-            return Math.max(peer.answeredNanos, peer.streamSinceNanos) + FOLLOWS_NANOS;
+        if (peer.greeted() && peer.answeredNanos - peer.receivedNanos >= STUCK_STREAM_NANOS) {
+            return Math.max(peer.answeredNanos, peer.streamSinceNanos) + STUCK_STREAM_GRACE_NANOS;
         }
-        if (peer.greeted() && peer.owesSinceNanos == Nanos.NEVER) {
+        if (peer.greeted() && peer.expectedSinceNanos == Nanos.NEVER) {
             return Nanos.NEVER;
         }
-        long since = peer.greeted() ? Math.max(peer.heardNanos, peer.owesSinceNanos) : peer.streamSinceNanos;
+        long since = peer.greeted() ? Math.max(peer.receivedNanos, peer.expectedSinceNanos) : peer.streamSinceNanos;
         return Math.max(since, peer.streamSinceNanos) + SILENT_STREAM_NANOS;
     }
 
@@ -300,7 +303,7 @@ public final class Peers {
         }
     }
 
-    private static Reliable reliable(Numbered<Payload> message) {
+    private static Reliable reliable(NumberedMessage<Payload> message) {
         return new Reliable(message.sequence(), message.floor(), message.payload());
     }
 }

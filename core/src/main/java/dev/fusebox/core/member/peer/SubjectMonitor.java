@@ -29,24 +29,24 @@ public final class SubjectMonitor {
     private final Settings settings;
     private Optional<ProbeRound> round = Optional.empty();
     private Optional<Outcome> lastOutcome = Optional.empty();
-    private Sight sight = Sight.WELL;
+    private Reachability reachability = Reachability.REACHABLE;
     private long nextRoundNanos;
-    private long lastLifeNanos;
-    private long heardOfNanos;
+    private long lastAliveNanos;
+    private long lastHostContactNanos;
     private long highestHeartbeat;
     private int sameOutcomes;
     private int failedRounds;
-    private boolean spoke;
+    private boolean everResponded;
     private boolean streamBroken;
-    private boolean lookWanted;
-    private long wordsAreOldUntilNanos = Long.MIN_VALUE;
+    private boolean probeRequested;
+    private long backlogEndsNanos = Long.MIN_VALUE;
 
     /** What an observer sees of its subject. */
-    public enum Sight {
+    public enum Reachability {
         /** It was heard lately, or nothing speaks against it yet. */
-        WELL,
+        REACHABLE,
         /** Only helpers get through to it. */
-        THROUGH_OTHERS,
+        INDIRECT_ONLY,
         /** Its host takes connections and its process says nothing, not for long yet: it waits for a processor, or is frozen. */
         UNRESPONSIVE,
         /** Nobody gets a word from it. */
@@ -59,7 +59,7 @@ public final class SubjectMonitor {
         ProbeRound newRound(MemberId subject, long nowNanos);
 
         /** Looks whether the subject's host takes connections. */
-        void touch(MemberId subject, long nonce, long timeoutNanos, long nowNanos);
+        void connectProbe(MemberId subject, long nonce, long timeoutNanos, long nowNanos);
 
         /** Asks the subject itself on a path of its own. */
         void probe(MemberId subject, long nonce, long timeoutNanos);
@@ -76,7 +76,7 @@ public final class SubjectMonitor {
      * @param unresponsiveNanos how long its process may say nothing while its host takes connections
      * @param hearsHeartbeats whether plain heartbeats feed the detector; if not, {@link #grown} or {@link #answered} do
      */
-    public record Settings(long intervalNanos, double threshold, long unresponsiveNanos, boolean hearsHeartbeats) {}
+    public record Settings(long intervalNanos, double threshold, long unresponsiveNanos, boolean usesHeartbeats) {}
 
     public SubjectMonitor(Prober prober, MemberId subject, Detector detector, Settings settings, long nowNanos) {
         this.prober = prober;
@@ -84,45 +84,45 @@ public final class SubjectMonitor {
         this.detector = detector;
         this.settings = settings;
         this.nextRoundNanos = nowNanos;
-        showed(nowNanos + settings.intervalNanos);
+        recordAlive(nowNanos + settings.intervalNanos);
     }
 
     // ---- what comes from the subject ----
 
     /** A heartbeat. Whoever sends them is not dead, though it may be deaf: that it finds out itself. */
     public void heartbeat(long sequence, long nowNanos) {
-        boolean news = settings.hearsHeartbeats
+        boolean isNew = settings.usesHeartbeats
                 ? detector.heartbeat(sequence, nowNanos)
                 : sequence > highestHeartbeat && !suspicious(nowNanos);
         highestHeartbeat = Math.max(highestHeartbeat, sequence);
-        if (news) {
+        if (isNew) {
             streamBroken = false;
-            lives(nowNanos);
+            onAlive(nowNanos);
         }
     }
 
     /** Its counter grew, by the word of whoever passed it on: this feeds the detector and proves nothing. */
     public void grown(long nowNanos) {
         detector.restart(nowNanos);
-        lookWanted |= sight == Sight.SILENT;
+        probeRequested |= reachability == Reachability.SILENT;
     }
 
     /** It answered a probe. */
     public void answered(long nowNanos) {
         detector.restart(nowNanos);
-        lives(nowNanos);
+        onAlive(nowNanos);
     }
 
-    private void lives(long nowNanos) {
-        spoke = true;
-        showed(nowNanos);
+    private void onAlive(long nowNanos) {
+        everResponded = true;
+        recordAlive(nowNanos);
         round.ifPresent(open -> conclude(open, Outcome.DIRECT, nowNanos));
-        seen(Sight.WELL);
+        setReachability(Reachability.REACHABLE);
     }
 
-    private void showed(long nowNanos) {
-        lastLifeNanos = Math.max(lastLifeNanos, nowNanos);
-        heardOfNanos = lastLifeNanos;
+    private void recordAlive(long nowNanos) {
+        lastAliveNanos = Math.max(lastAliveNanos, nowNanos);
+        lastHostContactNanos = lastAliveNanos;
     }
 
     /** A new session, or one that has forgotten this member: it numbers from 1. */
@@ -135,10 +135,10 @@ public final class SubjectMonitor {
      * This member did not run for a while. Its kernel listened, and what came is read by now: silence of that time is silence. What was heard
      * before is no fresh word any more, nor is what had been waiting.
      */
-    public void late(long stoodNanos, long nowNanos) {
-        heardOfNanos -= stoodNanos;
-        if (stoodNanos >= LATE_NANOS) {
-            wordsAreOldUntilNanos = nowNanos + BACKLOG_NANOS;
+    public void onStall(long stallNanos, long nowNanos) {
+        lastHostContactNanos -= stallNanos;
+        if (stallNanos >= LATE_NANOS) {
+            backlogEndsNanos = nowNanos + BACKLOG_NANOS;
         }
     }
 
@@ -157,7 +157,7 @@ public final class SubjectMonitor {
 
     /** The subject's host took the connection of that probe. */
     public void accepted(long nonce, long nowNanos) {
-        heardOfNanos = nowNanos;
+        lastHostContactNanos = nowNanos;
         open(nonce).ifPresent(ProbeRound::accepted);
     }
 
@@ -172,7 +172,7 @@ public final class SubjectMonitor {
     }
 
     /** What a helper found that was asked. Only an answer of the subject counts, for nothing else comes with a proof. */
-    public void helped(HelpResult result) {
+    public void onHelpResult(HelpResult result) {
         if (result.outcome() == HelpResult.Outcome.ANSWERED) {
             open(result.nonce()).ifPresent(ProbeRound::answeredThroughHelper);
         }
@@ -186,11 +186,11 @@ public final class SubjectMonitor {
 
     /** Somebody cannot reach the subject: ask it, at most once per interval. */
     public void check() {
-        lookWanted = true;
+        probeRequested = true;
     }
 
     public void advance(long nowNanos, Deadline next) {
-        boolean active = streamBroken || lookWanted || suspicious(nowNanos);
+        boolean active = streamBroken || probeRequested || suspicious(nowNanos);
         if (round.isEmpty() && active && nowNanos >= nextRoundNanos) {
             round = Optional.of(prober.newRound(subject, nowNanos));
         }
@@ -198,22 +198,25 @@ public final class SubjectMonitor {
         if (round.isPresent()) {
             next.at(round.get().nextDeadlineNanos());
         } else {
-            boolean again = streamBroken || lookWanted;
-            next.at(again ? nextRoundNanos : Math.max(detector.reachesAtNanos(settings.threshold), nextRoundNanos));
+            boolean probePending = streamBroken || probeRequested;
+            next.at(
+                    probePending
+                            ? nextRoundNanos
+                            : Math.max(detector.reachesAtNanos(settings.threshold), nextRoundNanos));
         }
     }
 
     private void run(ProbeRound open, long nowNanos) {
         for (ProbeRound.Action action : open.due(nowNanos)) {
             switch (action) {
-                case ProbeRound.Direct direct -> {
-                    if (needsWord(open)) {
+                case ProbeRound.DirectProbe direct -> {
+                    if (needsReply(open)) {
                         prober.probe(subject, open.nonce(), open.lengthNanos());
                     } else {
-                        prober.touch(subject, open.nonce(), open.lengthNanos(), nowNanos);
+                        prober.connectProbe(subject, open.nonce(), open.lengthNanos(), nowNanos);
                     }
                 }
-                case ProbeRound.Ask ask -> prober.ask(ask.helper(), subject, open, nowNanos);
+                case ProbeRound.IndirectProbe ask -> prober.ask(ask.helper(), subject, open, nowNanos);
             }
         }
         open.outcome().ifPresent(outcome -> conclude(open, outcome, nowNanos));
@@ -223,15 +226,15 @@ public final class SubjectMonitor {
      * Where the stream stands, the subject's word comes on it as soon as its process runs, and a question would only give that more to do. Its
      * own word is asked for where there is no other way, where its host was silent, and before it is given up.
      */
-    private boolean needsWord(ProbeRound open) {
-        long patienceEndsNanos = lastLifeNanos + settings.unresponsiveNanos;
-        boolean lastRound = open.startNanos() + settings.intervalNanos >= patienceEndsNanos;
-        return streamBroken || lookWanted || sight == Sight.SILENT || lastRound;
+    private boolean needsReply(ProbeRound open) {
+        long timeoutAtNanos = lastAliveNanos + settings.unresponsiveNanos;
+        boolean lastRound = open.startNanos() + settings.intervalNanos >= timeoutAtNanos;
+        return streamBroken || probeRequested || reachability == Reachability.SILENT || lastRound;
     }
 
     private void conclude(ProbeRound ended, Outcome outcome, long nowNanos) {
         round = Optional.empty();
-        lookWanted = false;
+        probeRequested = false;
         sameOutcomes = lastOutcome.filter(outcome::equals).isPresent() ? sameOutcomes + 1 : 1;
         lastOutcome = Optional.of(outcome);
         boolean slow = sameOutcomes >= SAME_OUTCOMES_UNTIL_SLOW;
@@ -240,28 +243,27 @@ public final class SubjectMonitor {
             case DIRECT -> streamBroken = false;
             case INDIRECT -> {
                 // It answered, if not directly: who hears it through others is not cut off from it.
-                showed(nowNanos);
-                seen(Sight.THROUGH_OTHERS);
+                recordAlive(nowNanos);
+                setReachability(Reachability.INDIRECT_ONLY);
             }
             case ACCEPTED -> {
-                long patienceEndsNanos = lastLifeNanos + settings.unresponsiveNanos;
+                long timeoutAtNanos = lastAliveNanos + settings.unresponsiveNanos;
                 // Where the host was silent, too, it is the network that fails now and then: nothing but a word ends
                 // that.
-                if (nowNanos >= patienceEndsNanos || sight == Sight.SILENT) {
-                    seen(Sight.SILENT);
+                if (nowNanos >= timeoutAtNanos || reachability == Reachability.SILENT) {
+                    setReachability(Reachability.SILENT);
                 } else {
-                    seen(Sight.UNRESPONSIVE);
-                    nextRoundNanos =
-                            Math.min(nextRoundNanos, Math.max(nowNanos, patienceEndsNanos - ended.lengthNanos()));
+                    setReachability(Reachability.UNRESPONSIVE);
+                    nextRoundNanos = Math.min(nextRoundNanos, Math.max(nowNanos, timeoutAtNanos - ended.lengthNanos()));
                 }
             }
-            case SILENT, REFUSED -> seen(Sight.SILENT);
+            case SILENT, REFUSED -> setReachability(Reachability.SILENT);
         }
     }
 
-    private void seen(Sight now) {
-        failedRounds = now == Sight.SILENT ? failedRounds + 1 : 0;
-        sight = now;
+    private void setReachability(Reachability now) {
+        failedRounds = now == Reachability.SILENT ? failedRounds + 1 : 0;
+        reachability = now;
     }
 
     private boolean suspicious(long nowNanos) {
@@ -270,27 +272,27 @@ public final class SubjectMonitor {
 
     // ---- what it sees ----
 
-    public Sight sight() {
-        return sight;
+    public Reachability reachability() {
+        return reachability;
     }
 
     /** Whether the subject was heard so lately that no question is needed. */
     public boolean isFresh(long nowNanos) {
-        return sight == Sight.WELL
-                && spoke
-                && nowNanos <= lastLifeNanos + settings.intervalNanos * 5 / 4
+        return reachability == Reachability.REACHABLE
+                && everResponded
+                && nowNanos <= lastAliveNanos + settings.intervalNanos * 5 / 4
                 && !streamBroken
-                && lastLifeNanos > wordsAreOldUntilNanos;
+                && lastAliveNanos > backlogEndsNanos;
     }
 
     /** When life was last shown to this member, by heartbeat, answer or helper. */
-    public long lastLifeNanos() {
-        return lastLifeNanos;
+    public long lastAliveNanos() {
+        return lastAliveNanos;
     }
 
     /** The same, or when its host took a connection, so long ago by the clock: who knows of that much is not cut off. */
-    public long heardOfNanos() {
-        return heardOfNanos;
+    public long lastHostContactNanos() {
+        return lastHostContactNanos;
     }
 
     /** Rounds in a row without a word. */

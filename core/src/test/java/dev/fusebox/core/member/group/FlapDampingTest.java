@@ -9,25 +9,25 @@ import org.junit.jupiter.api.Test;
 class FlapDampingTest {
     private static final MemberId A = new MemberId("a");
     private static final MemberId B = new MemberId("b");
-    private static final long SOON = FlapDamping.SOON_NANOS;
+    private static final long SOON = FlapDamping.FLAP_WINDOW_NANOS;
     private static final long FORGET = FlapDamping.FORGET_NANOS;
 
-    private final FlapDamping relapses = new FlapDamping();
+    private final FlapDamping flapDamping = new FlapDamping();
 
     private long patience(long nowNanos) {
-        return relapses.patienceNanos(A, 250, nowNanos);
+        return flapDamping.dampedTimeoutNanos(A, 250, nowNanos);
     }
 
     private void backAfter(long convictedNanos, long nanos) {
-        relapses.convicted(A, convictedNanos);
-        relapses.onContact(A, convictedNanos + nanos);
+        flapDamping.declaredFailed(A, convictedNanos);
+        flapDamping.onContact(A, convictedNanos + nanos);
     }
 
     @Test
-    void whoIsBackAtOnceGetsFourTimesThePatienceAndSixteenTimesAtMost() {
+    void aMemberThatIsBackAtOnceGetsFourTimesThePatienceAndSixteenTimesAtMost() {
         backAfter(0, 1);
         assertThat(patience(1)).isEqualTo(1_000);
-        assertThat(relapses.patienceNanos(B, 250, 1)).as("another").isEqualTo(250);
+        assertThat(flapDamping.dampedTimeoutNanos(B, 250, 1)).as("another").isEqualTo(250);
         backAfter(10 * SOON, 1);
         assertThat(patience(10 * SOON + 1)).isEqualTo(4_000);
         backAfter(20 * SOON, 1);
@@ -35,15 +35,15 @@ class FlapDampingTest {
     }
 
     @Test
-    void whoIsBackLaterDidFail() {
+    void aMemberThatIsBackLaterDidFail() {
         backAfter(0, SOON + 1);
         assertThat(patience(SOON + 1)).isEqualTo(250);
     }
 
     @Test
-    void whoWasRestartedDidFail() {
+    void aMemberThatWasRestartedDidFail() {
         backAfter(0, 1);
-        relapses.restarted(A);
+        flapDamping.restarted(A);
         assertThat(patience(1)).isEqualTo(250);
     }
 
@@ -56,11 +56,11 @@ class FlapDampingTest {
     }
 
     @Test
-    void whoWasWellForLongIsAsGoodAsNewUnlessItWasSuspectedMeanwhile() {
+    void theHistoryExpiresUnlessTheMemberWasSuspectedAgain() {
         backAfter(0, 0);
         assertThat(patience(FORGET - 1)).isEqualTo(1_000);
         assertThat(patience(FORGET)).isEqualTo(250);
-        relapses.spared(A, 10);
+        flapDamping.onSuspicionCleared(A, 10);
         assertThat(patience(FORGET + 9)).isEqualTo(1_000);
     }
 }

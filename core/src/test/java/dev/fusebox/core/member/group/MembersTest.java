@@ -1,8 +1,8 @@
 package dev.fusebox.core.member.group;
 
-import static dev.fusebox.core.member.group.Scene.EPOCH;
-import static dev.fusebox.core.member.group.Scene.SELF;
-import static dev.fusebox.core.member.group.Scene.m;
+import static dev.fusebox.core.member.group.GroupFixture.EPOCH;
+import static dev.fusebox.core.member.group.GroupFixture.SELF;
+import static dev.fusebox.core.member.group.GroupFixture.m;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.fuse.AdvertisedEpoch;
@@ -15,28 +15,28 @@ import org.junit.jupiter.api.Test;
 
 /** As member 0 of four knows them; a joiner comes with the second revision. */
 class MembersTest {
-    private final FuseTable book = new FuseTable(SELF);
-    private final Members members = of(4, book);
+    private final FuseTable fuseTable = new FuseTable(SELF);
+    private final Members members = of(4, fuseTable);
 
-    private static Members of(int size, FuseTable book) {
-        book.rosterReceived(Scene.roster(1, size), 0);
-        return new Members(SELF, book.page(EPOCH).orElseThrow(), 7);
+    private static Members of(int size, FuseTable fuseTable) {
+        fuseTable.rosterReceived(GroupFixture.roster(1, size), 0);
+        return new Members(SELF, fuseTable.page(EPOCH).orElseThrow(), 7);
     }
 
     private void revise(Roster roster) {
-        book.rosterReceived(roster, 0);
+        fuseTable.rosterReceived(roster, 0);
         members.revised(9);
     }
 
     private static Roster withJoiner() {
-        Roster first = Scene.roster(1, 4);
+        Roster first = GroupFixture.roster(1, 4);
         List<RosterMember> all = new ArrayList<>(first.members());
         all.add(new RosterMember(m(4), "m4", "m4:1", "n4", "", 2));
         return new Roster(EPOCH, 2, all, first.detection(), first.fate(), first.burnOnLeave());
     }
 
     @Test
-    void nobodyWatchesThoseWhoNeverSaidAWord() {
+    void membersThatNeverJoinedAreNotWatched() {
         assertThat(members.subjects()).isEmpty();
         assertThat(members.acknowledge(m(2), 1)).isTrue();
         assertThat(members.acknowledge(m(2), 1)).as("the first time only").isFalse();
@@ -53,10 +53,10 @@ class MembersTest {
     }
 
     @Test
-    void whoHasComeIsKnownThroughRevisionsAndMustAcknowledgeEach() {
+    void aJoinSurvivesRevisionsButEachMustBeAcknowledged() {
         members.acknowledge(m(1), 1);
         revise(withJoiner());
-        assertThat(members.hasCome(m(1))).isTrue();
+        assertThat(members.hasJoined(m(1))).isTrue();
         assertThat(members.absent()).containsExactly(m(2), m(3), m(4));
         assertThat(members.behind()).containsExactly(m(1), m(2), m(3), m(4));
         assertThat(members.sinceNanos(m(1))).isEqualTo(7);
@@ -64,7 +64,7 @@ class MembersTest {
     }
 
     @Test
-    void whatOthersKnowOfWhoHasComeCountsForTheSameRosterOnly() {
+    void joinsReportedByPeersCountForTheSameRosterOnly() {
         AdvertisedEpoch known = new AdvertisedEpoch(EPOCH, 1, false, List.of(0b0110L));
         assertThat(members.acknowledgeAll(known)).containsExactly(m(1), m(2));
         assertThat(members.acknowledgeAll(known)).isEmpty();
@@ -74,32 +74,32 @@ class MembersTest {
     }
 
     @Test
-    void whoLeftIsWatchedByNobodyAndBackWithItsNextLife() {
+    void aMemberThatLeftIsWatchedByNoMemberAndBackWithItsNextLife() {
         members.acknowledge(m(2), 1);
-        book.left(EPOCH, m(2));
+        fuseTable.left(EPOCH, m(2));
         members.leftOrReturned();
         assertThat(members.subjects()).isEmpty();
         assertThat(members.others()).containsExactly(m(1), m(3));
         assertThat(members.acknowledged()).containsExactly(0b0001L);
-        book.returned(EPOCH, m(2));
+        fuseTable.returned(EPOCH, m(2));
         members.leftOrReturned();
         assertThat(members.subjects()).containsExactly(m(2));
     }
 
     /** Of members that are gone nothing is kept, however long an epoch lives. */
     @Test
-    void whoIsInTheRosterNoMoreIsForgotten() {
-        book.left(EPOCH, m(3));
+    void aMemberThatIsInTheRosterNoMoreIsForgotten() {
+        fuseTable.left(EPOCH, m(3));
         members.moveOn(m(2));
-        revise(Scene.roster(2, 2));
-        assertThat(book.page(EPOCH).orElseThrow().anybodyLeft()).isFalse();
-        revise(Scene.roster(3, 4));
+        revise(GroupFixture.roster(2, 2));
+        assertThat(fuseTable.page(EPOCH).orElseThrow().anyMemberLeft()).isFalse();
+        revise(GroupFixture.roster(3, 4));
         assertThat(members.hasLeft(m(3))).isFalse();
         assertThat(members.observersOf(m(2))).isNotEmpty();
     }
 
     @Test
-    void whoTakesPartInALaterEpochIsMissedByNobodyInThisOne() {
+    void aMemberThatTakesPartInALaterEpochIsMissedByNoMemberInThisOne() {
         members.acknowledge(m(2), 1);
         members.moveOn(m(2));
         assertThat(members.subjects()).isEmpty();

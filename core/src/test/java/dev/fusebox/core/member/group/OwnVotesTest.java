@@ -1,11 +1,11 @@
 package dev.fusebox.core.member.group;
 
-import static dev.fusebox.core.member.group.Scene.SELF;
-import static dev.fusebox.core.member.group.Scene.m;
+import static dev.fusebox.core.member.group.GroupFixture.SELF;
+import static dev.fusebox.core.member.group.GroupFixture.m;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.member.Effect;
-import dev.fusebox.core.member.Parts;
+import dev.fusebox.core.member.MemberFixtures;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Evidence.Vote;
 import dev.fusebox.core.message.Evidence.Vouch;
@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 
 /** Member 0 of sixteen, about member {@code subject}, whom it watches with four others. */
 class OwnVotesTest {
-    private final Scene scene = new Scene(16);
+    private final GroupFixture fixture = new GroupFixture(16);
     private final int subject = Integer.parseInt(
-            scene.members.subjects().iterator().next().toString().substring(1));
+            fixture.members.subjects().iterator().next().toString().substring(1));
 
     /** What it said since it was asked last. */
     private List<Class<?>> said() {
-        return said(Parts.empty(scene.out));
+        return said(MemberFixtures.empty(fixture.out));
     }
 
     private static List<Class<?>> said(List<Effect> effects) {
@@ -36,92 +36,92 @@ class OwnVotesTest {
     }
 
     private Set<MemberId> fellows() {
-        Set<MemberId> fellows = new HashSet<>(scene.members.observersOf(m(subject)));
+        Set<MemberId> fellows = new HashSet<>(fixture.members.observersOf(m(subject)));
         fellows.remove(SELF);
         return fellows;
     }
 
     private void later(long milliseconds) {
-        scene.now += Nanos.ofMillis(milliseconds);
+        fixture.now += Nanos.ofMillis(milliseconds);
     }
 
     @Test
-    void aVoteGoesOnceToThoseWhoWatchTheSameSubjectAndToTheOperator() {
-        scene.silent(subject, 1);
-        scene.speak(subject);
-        List<Effect> effects = Parts.empty(scene.out);
+    void aVoteGoesOnceToTheOtherObserversAndToTheOperator() {
+        fixture.silent(subject, 1);
+        fixture.speak(subject);
+        List<Effect> effects = MemberFixtures.empty(fixture.out);
         assertThat(said(effects)).containsExactly(Vote.class);
-        assertThat(Parts.toldWords(effects)).hasSize(4).hasSameElementsAs(fellows());
-        scene.speak(subject);
+        assertThat(MemberFixtures.evidenceReceivers(effects)).hasSize(4).hasSameElementsAs(fellows());
+        fixture.speak(subject);
         assertThat(said()).isEmpty();
     }
 
     @Test
     void aVoteIsTakenBackAtTheFirstWord() {
-        scene.silent(subject, 1);
-        scene.speak(subject);
-        scene.heard(subject);
+        fixture.silent(subject, 1);
+        fixture.speak(subject);
+        fixture.heard(subject);
         said();
-        scene.speak(subject);
+        fixture.speak(subject);
         assertThat(said()).containsExactly(Withdrawal.class);
-        assertThat(scene.words.votes(scene.judgement.of(m(subject)))).isFalse();
+        assertThat(fixture.ownVotes.votes(fixture.verdicts.of(m(subject)))).isFalse();
     }
 
     @Test
-    void whoIsCutOffAccusesNobodyAndTakesBackWhatItSaid() {
-        scene.silent(subject, 1);
-        scene.speak(subject, true);
+    void aMemberThatIsCutOffAccusesNoMemberAndTakesBackWhatItSaid() {
+        fixture.silent(subject, 1);
+        fixture.speak(subject, true);
         assertThat(said()).isEmpty();
-        scene.speak(subject, false);
-        scene.speak(subject, true);
+        fixture.speak(subject, false);
+        fixture.speak(subject, true);
         assertThat(said()).containsExactly(Vote.class, Withdrawal.class);
     }
 
     @Test
-    void whoWatchesASubjectNoLongerTakesItsVoteBack() {
-        scene.silent(subject, 1);
-        scene.speak(subject);
+    void aMemberThatWatchesASubjectNoLongerTakesItsVoteBack() {
+        fixture.silent(subject, 1);
+        fixture.speak(subject);
         said();
-        scene.words.withdraw(scene.judgement.of(m(subject)), scene.now);
-        scene.words.withdraw(scene.judgement.of(m(subject)), scene.now);
+        fixture.ownVotes.withdraw(fixture.verdicts.of(m(subject)), fixture.now);
+        fixture.ownVotes.withdraw(fixture.verdicts.of(m(subject)), fixture.now);
         assertThat(said()).containsExactly(Withdrawal.class);
     }
 
     @Test
-    void whoHeardTheSubjectVouchesAgainstTheVotesOfOthersFiveTimesASecond() {
-        scene.heard(subject);
-        scene.speak(subject);
+    void aMemberThatHeardTheSubjectVouchesAgainstTheVotesOfOthersFiveTimesASecond() {
+        fixture.heard(subject);
+        fixture.speak(subject);
         assertThat(said()).as("nobody doubts it").isEmpty();
-        scene.vote(subject, fellow());
-        scene.speak(subject);
+        fixture.vote(subject, fellow());
+        fixture.speak(subject);
         assertThat(said()).containsExactly(Vouch.class);
         later(199);
-        scene.heard(subject);
-        scene.speak(subject);
+        fixture.heard(subject);
+        fixture.speak(subject);
         assertThat(said()).isEmpty();
         later(1);
-        scene.speak(subject);
+        fixture.speak(subject);
         assertThat(said()).containsExactly(Vouch.class);
     }
 
     /** An old word may be one of a dead member. */
     @Test
-    void whoHeardNothingLatelyAsksFirst() {
-        scene.heard(subject);
+    void aMemberThatHeardNothingLatelyAsksFirst() {
+        fixture.heard(subject);
         later(300);
-        scene.vote(subject, fellow());
-        scene.speak(subject);
+        fixture.vote(subject, fellow());
+        fixture.speak(subject);
         assertThat(said()).isEmpty();
-        assertThat(scene.asked).containsExactly(m(subject));
-        scene.heard(subject);
-        scene.speak(subject);
+        assertThat(fixture.asked).containsExactly(m(subject));
+        fixture.heard(subject);
+        fixture.speak(subject);
         assertThat(said()).containsExactly(Vouch.class);
     }
 
     @Test
     void anObjectionIsForEverybody() {
-        scene.heard(subject);
-        Evidence word = scene.words.objection(m(subject));
+        fixture.heard(subject);
+        Evidence word = fixture.ownVotes.objection(m(subject));
         assertThat(word.flooded()).isTrue();
         assertThat(word.statement()).isInstanceOf(Vouch.class);
     }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.core.fuse.Cause;
 import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.EffectCollector;
+import dev.fusebox.core.member.MemberFixtures;
 import dev.fusebox.core.member.OwnState;
-import dev.fusebox.core.member.Parts;
-import dev.fusebox.core.member.peer.Handshake.Met;
+import dev.fusebox.core.member.peer.Handshake.Result;
 import dev.fusebox.core.message.Message.Burn;
 import dev.fusebox.core.message.Message.Hello;
 import dev.fusebox.core.message.Message.Reliable;
@@ -25,9 +25,9 @@ class HandshakeTest {
     private static final Session FIFTH = new Session(5, 55);
 
     private final EffectCollector out = new EffectCollector();
-    private final OwnState self = Parts.self(A);
+    private final OwnState self = MemberFixtures.self(A);
     private final Peers peers = new Peers(self, out);
-    private final Handshake greeting = new Handshake(A, peers, out);
+    private final Handshake handshake = new Handshake(A, peers, out);
 
     HandshakeTest() {
         peers.retain(List.of(new RosterMember(B, "b", "b:1", "n", "", 1)), 0);
@@ -37,51 +37,51 @@ class HandshakeTest {
         return peers.find(B).orElseThrow();
     }
 
-    private Met hello(Session session, long link) {
+    private Result hello(Session session, long link) {
         return hello(new Hello(Peers.PROTOCOL_VERSION, B, A, session, 0, link));
     }
 
-    private Met hello(Hello hello) {
-        return greeting.hello(b(), hello, 0);
+    private Result hello(Hello hello) {
+        return handshake.hello(b(), hello, 0);
     }
 
     @Test
     void aSessionIsTheFirstThenKnownThenAnother() {
-        assertThat(hello(FIFTH, 1)).isEqualTo(Met.FIRST);
-        assertThat(hello(FIFTH, 1)).isEqualTo(Met.AGAIN);
-        assertThat(hello(new Session(6, 66), 1)).isEqualTo(Met.ANEW);
+        assertThat(hello(FIFTH, 1)).isEqualTo(Result.FIRST_CONTACT);
+        assertThat(hello(FIFTH, 1)).isEqualTo(Result.SAME_SESSION);
+        assertThat(hello(new Session(6, 66), 1)).isEqualTo(Result.NEW_SESSION);
     }
 
     @Test
-    void whoForgotThisMemberMeanwhileNumbersAnew() {
+    void aPeerThatForgotThisMemberNumbersFromOneAgain() {
         hello(FIFTH, 1);
-        assertThat(hello(FIFTH, 2)).isEqualTo(Met.FORGETFUL);
+        assertThat(hello(FIFTH, 2)).isEqualTo(Result.LINK_RESET);
     }
 
     @Test
     void anEarlierLifeOfTheSameAgentIsRefused() {
         hello(FIFTH, 1);
-        Parts.empty(out);
-        assertThat(hello(new Session(4, 44), 1)).isEqualTo(Met.REFUSED);
+        MemberFixtures.empty(out);
+        assertThat(hello(new Session(4, 44), 1)).isEqualTo(Result.REFUSED);
         assertThat(b().greeted()).isFalse();
         assertThat(b().session()).contains(FIFTH);
-        assertThat(Parts.empty(out)).contains(new Effect.Drop(B));
+        assertThat(MemberFixtures.empty(out)).contains(new Effect.Drop(B));
     }
 
     /** Its disk was lost since: it counts from 1 again. */
     @Test
     void aFirstStartIsNoEarlierLife() {
         hello(FIFTH, 1);
-        assertThat(hello(new Session(1, 99), 1)).isEqualTo(Met.ANEW);
+        assertThat(hello(new Session(1, 99), 1)).isEqualTo(Result.NEW_SESSION);
     }
 
     @Test
-    void whoeverIsNotMeantOrSpeaksNoCommonProtocolIsRefused() {
+    void aWrongAddresseeOrProtocolIsRefused() {
         int version = Peers.PROTOCOL_VERSION;
-        assertThat(hello(new Hello(version, B, B, FIFTH, 0, 1))).isEqualTo(Met.REFUSED);
-        assertThat(hello(new Hello(version, A, A, FIFTH, 0, 1))).isEqualTo(Met.REFUSED);
-        assertThat(hello(new Hello(version - 1, B, A, FIFTH, 0, 1))).isEqualTo(Met.REFUSED);
-        assertThat(hello(new Hello(version + 1, B, A, FIFTH, 0, 1))).isEqualTo(Met.FIRST);
+        assertThat(hello(new Hello(version, B, B, FIFTH, 0, 1))).isEqualTo(Result.REFUSED);
+        assertThat(hello(new Hello(version, A, A, FIFTH, 0, 1))).isEqualTo(Result.REFUSED);
+        assertThat(hello(new Hello(version - 1, B, A, FIFTH, 0, 1))).isEqualTo(Result.REFUSED);
+        assertThat(hello(new Hello(version + 1, B, A, FIFTH, 0, 1))).isEqualTo(Result.FIRST_CONTACT);
     }
 
     /** What it acknowledged is known to its old life only; what it did not is sent to the new one from number 1. */
@@ -91,9 +91,9 @@ class HandshakeTest {
         burn(1);
         burn(2);
         peers.acknowledged(b(), 1, 0);
-        Parts.empty(out);
+        MemberFixtures.empty(out);
         hello(new Session(6, 66), 1);
-        assertThat(Parts.empty(out))
+        assertThat(MemberFixtures.empty(out))
                 .filteredOn(effect -> effect instanceof Effect.Send)
                 .containsExactly(new Effect.Send(B, new Reliable(1, 1, payload(2))));
     }

@@ -15,15 +15,15 @@ class HeartbeatScheduleTest {
     private static final long INTERVAL = 200 * MS;
 
     private final Random random = new Random(3);
-    private final HeartbeatSchedule cadence = new HeartbeatSchedule();
+    private final HeartbeatSchedule schedule = new HeartbeatSchedule();
 
     private boolean due(long milliseconds) {
-        return cadence.due(INTERVAL, random, milliseconds * MS);
+        return schedule.due(INTERVAL, random, milliseconds * MS);
     }
 
     @Test
     void comesEarlyWhereTheLoopRunsAnywayByAQuarterAtMost() {
-        cadence.start(1_000 * MS);
+        schedule.start(1_000 * MS);
         assertThat(due(949)).isFalse();
         assertThat(due(950)).isTrue();
         assertThat(due(950)).isFalse();
@@ -31,19 +31,19 @@ class HeartbeatScheduleTest {
 
     @Test
     void theNextComesAnIntervalAfterTheLastHoweverLateThatWas() {
-        cadence.start(1_000 * MS);
+        schedule.start(1_000 * MS);
         assertThat(due(1_700)).isTrue();
-        assertThat(cadence.nextNanos() / MS).isBetween(1_890L, 1_910L);
+        assertThat(schedule.nextNanos() / MS).isBetween(1_890L, 1_910L);
     }
 
     @Test
     void hasALittleJitter() {
-        cadence.start(0);
+        schedule.start(0);
         List<Long> periods = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
-            long now = cadence.nextNanos();
-            assertThat(cadence.due(INTERVAL, random, now)).isTrue();
-            periods.add((cadence.nextNanos() - now) / MS);
+            long now = schedule.nextNanos();
+            assertThat(schedule.due(INTERVAL, random, now)).isTrue();
+            periods.add((schedule.nextNanos() - now) / MS);
         }
         assertThat(periods).allMatch(period -> period >= 190 && period <= 210);
         assertThat(periods.stream().distinct()).hasSizeGreaterThan(15);
@@ -51,9 +51,9 @@ class HeartbeatScheduleTest {
 
     @Test
     void whatIsNotPlannedNeverComes() {
-        cadence.start(Nanos.NEVER);
+        schedule.start(Nanos.NEVER);
         assertThat(due(1_000_000)).isFalse();
-        assertThat(cadence.exceeds(INTERVAL, 0)).isTrue();
+        assertThat(schedule.exceeds(INTERVAL, 0)).isTrue();
     }
 
     /** Each heartbeat wakes those who hear it half a millisecond later, and they send theirs at once, if it is nearly time. */

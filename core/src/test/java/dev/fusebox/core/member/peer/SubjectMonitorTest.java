@@ -3,7 +3,7 @@ package dev.fusebox.core.member.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.detect.FixedTimeout;
-import dev.fusebox.core.member.peer.SubjectMonitor.Sight;
+import dev.fusebox.core.member.peer.SubjectMonitor.Reachability;
 import dev.fusebox.core.message.Message.HelpResult;
 import dev.fusebox.core.message.Message.HelpResult.Outcome;
 import dev.fusebox.core.probe.ProbeRound;
@@ -27,7 +27,7 @@ class SubjectMonitorTest {
 
     private final List<String> asked = new ArrayList<>();
     private final List<String> questions = new ArrayList<>();
-    private final SubjectMonitor watch = watch(true);
+    private final SubjectMonitor monitor = monitor(true);
     private long now = 1_000;
     private long nonces;
     private long beats;
@@ -36,7 +36,7 @@ class SubjectMonitorTest {
         beat();
     }
 
-    private SubjectMonitor watch(boolean hearsHeartbeats) {
+    private SubjectMonitor monitor(boolean usesHeartbeats) {
         SubjectMonitor.Prober prober = new SubjectMonitor.Prober() {
             @Override
             public ProbeRound newRound(MemberId subject, long nowNanos) {
@@ -45,7 +45,7 @@ class SubjectMonitorTest {
             }
 
             @Override
-            public void touch(MemberId subject, long nonce, long timeoutNanos, long nowNanos) {
+            public void connectProbe(MemberId subject, long nonce, long timeoutNanos, long nowNanos) {
                 questions.add("host");
             }
 
@@ -57,12 +57,12 @@ class SubjectMonitorTest {
             @Override
             public void ask(MemberId helper, MemberId subject, ProbeRound round, long nowNanos) {}
         };
-        SubjectMonitor.Settings settings = new SubjectMonitor.Settings(200 * MS, 3, 2_000 * MS, hearsHeartbeats);
+        SubjectMonitor.Settings settings = new SubjectMonitor.Settings(200 * MS, 3, 2_000 * MS, usesHeartbeats);
         return new SubjectMonitor(prober, SUBJECT, FixedTimeout.rounds(200 * MS, 800 * MS), settings, 800 * MS);
     }
 
     private void beat() {
-        watch.heartbeat(++beats, now * MS);
+        monitor.heartbeat(++beats, now * MS);
     }
 
     private void until(long milliseconds) {
@@ -72,37 +72,37 @@ class SubjectMonitorTest {
     /** Runs by its own deadlines, and lets something happen after each. */
     private void until(long milliseconds, Runnable then) {
         Deadline next = new Deadline();
-        watch.advance(now * MS, next);
+        monitor.advance(now * MS, next);
         then.run();
         while (next.nanos() <= milliseconds * MS) {
             now = Math.max(now + 1, (next.nanos() + MS - 1) / MS);
             next = new Deadline();
-            watch.advance(now * MS, next);
+            monitor.advance(now * MS, next);
             then.run();
         }
         now = milliseconds;
     }
 
-    private void helped(MemberId helper, Outcome outcome) {
-        if (watch.wasHelpRequested(helper, nonces)) {
-            watch.helped(new HelpResult(nonces, SUBJECT, outcome, Optional.empty()));
+    private void onHelpResult(MemberId helper, Outcome outcome) {
+        if (monitor.wasHelpRequested(helper, nonces)) {
+            monitor.onHelpResult(new HelpResult(nonces, SUBJECT, outcome, Optional.empty()));
         }
     }
 
     // ---- when it asks ----
 
     @Test
-    void whoIsHeardIsNotAsked() {
+    void aMemberThatIsHeardIsNotAsked() {
         for (int i = 0; i < 100; i++) {
             until(now + 200);
             beat();
         }
         assertThat(asked).isEmpty();
-        assertThat(watch.sight()).isEqualTo(Sight.WELL);
+        assertThat(monitor.reachability()).isEqualTo(Reachability.REACHABLE);
     }
 
     @Test
-    void whoIsSilentIsAskedOncePerIntervalAndAfterFiveOfTheSameOutcomeOncePerSecond() {
+    void aMemberThatIsSilentIsAskedOncePerIntervalAndAfterFiveOfTheSameOutcomeOncePerSecond() {
         until(4_500);
         assertThat(asked)
                 .containsExactly(
@@ -113,12 +113,12 @@ class SubjectMonitorTest {
                         "2400 round",
                         "3400 round",
                         "4400 round");
-        assertThat(watch.failedRounds()).isEqualTo(7);
+        assertThat(monitor.failedRounds()).isEqualTo(7);
     }
 
     @Test
     void aBrokenStreamIsAskedAboutAtOnce() {
-        watch.streamBroken(now * MS);
+        monitor.streamBroken(now * MS);
         until(1_000);
         assertThat(asked).containsExactly("1000 round");
     }
@@ -126,26 +126,26 @@ class SubjectMonitorTest {
     /** Its word comes on the stream as soon as its process runs; a question would only give that more to do. */
     @Test
     void theProcessIsAskedWhereThereIsNoOtherWayAndBeforeItIsGivenUp() {
-        until(2_700, () -> watch.accepted(nonces, now * MS));
+        until(2_700, () -> monitor.accepted(nonces, now * MS));
         assertThat(questions).isNotEmpty().containsOnly("host");
-        until(3_000, () -> watch.accepted(nonces, now * MS));
+        until(3_000, () -> monitor.accepted(nonces, now * MS));
         assertThat(questions).endsWith("word");
         questions.clear();
-        watch.answered(now * MS);
-        watch.streamBroken(now * MS);
+        monitor.answered(now * MS);
+        monitor.streamBroken(now * MS);
         until(3_001);
         assertThat(questions).containsExactly("word");
     }
 
     @Test
-    void whoeverWantsALookGetsOnePerInterval() {
+    void requestedProbesAreSentOncePerInterval() {
         until(2_000, () -> {
-            watch.check();
-            watch.answered(now * MS);
+            monitor.check();
+            monitor.answered(now * MS);
         });
         for (long end = 2_000; end < 3_000; end += 10) {
-            watch.check();
-            until(end, () -> watch.answered(now * MS));
+            monitor.check();
+            until(end, () -> monitor.answered(now * MS));
         }
         assertThat(asked).hasSizeBetween(5, 11);
     }
@@ -153,20 +153,20 @@ class SubjectMonitorTest {
     // ---- what comes of it ----
 
     @Test
-    void nobodyGetsAWord() {
+    void aRoundWithoutAnyReplyMeansSilent() {
         until(1_699);
-        assertThat(watch.sight()).isEqualTo(Sight.WELL);
+        assertThat(monitor.reachability()).isEqualTo(Reachability.REACHABLE);
         until(1_700);
-        assertThat(watch.sight()).isEqualTo(Sight.SILENT);
+        assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
     @Test
     void itAnswers() {
         until(1_750);
-        watch.answered(now * MS);
-        assertThat(watch.sight()).isEqualTo(Sight.WELL);
-        assertThat(watch.failedRounds()).isZero();
-        assertThat(watch.lastLifeNanos()).isEqualTo(1_750 * MS);
+        monitor.answered(now * MS);
+        assertThat(monitor.reachability()).isEqualTo(Reachability.REACHABLE);
+        assertThat(monitor.failedRounds()).isZero();
+        assertThat(monitor.lastAliveNanos()).isEqualTo(1_750 * MS);
     }
 
     /** Whoever sends heartbeats is not dead, though it may be deaf. */
@@ -175,135 +175,135 @@ class SubjectMonitorTest {
         until(1_650);
         beat();
         until(1_710);
-        assertThat(watch.sight()).isEqualTo(Sight.WELL);
+        assertThat(monitor.reachability()).isEqualTo(Reachability.REACHABLE);
     }
 
     @Test
     void aHeartbeatThatWasOvertakenProvesNothing() {
         until(1_710);
-        watch.heartbeat(beats, now * MS);
-        assertThat(watch.sight()).isEqualTo(Sight.SILENT);
+        monitor.heartbeat(beats, now * MS);
+        assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
     @Test
     void onlyAHelperGetsThrough() {
         until(1_650);
-        helped(H1, Outcome.ANSWERED);
+        onHelpResult(H1, Outcome.ANSWERED);
         until(1_660);
-        assertThat(watch.sight()).isEqualTo(Sight.THROUGH_OTHERS);
-        assertThat(watch.lastLifeNanos())
+        assertThat(monitor.reachability()).isEqualTo(Reachability.INDIRECT_ONLY);
+        assertThat(monitor.lastAliveNanos())
                 .as("who hears of it is not cut off from it")
                 .isEqualTo(1_650 * MS);
-        assertThat(watch.isFresh(now * MS)).as("but cannot vouch for it").isFalse();
+        assertThat(monitor.isFresh(now * MS)).as("but cannot vouch for it").isFalse();
     }
 
     @Test
-    void whoWasNotAskedHelpsNobody() {
+    void aHelperThatWasNotAskedIsIgnored() {
         until(1_650);
-        helped(new MemberId("x"), Outcome.ANSWERED);
+        onHelpResult(new MemberId("x"), Outcome.ANSWERED);
         until(1_710);
-        assertThat(watch.sight()).isEqualTo(Sight.SILENT);
+        assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
     @Test
     void itsHostRefusesEverybodySoThatTheProcessIsGone() {
         until(1_630);
-        watch.refused(nonces);
-        helped(H1, Outcome.REFUSED);
-        helped(H2, Outcome.REFUSED);
+        monitor.refused(nonces);
+        onHelpResult(H1, Outcome.REFUSED);
+        onHelpResult(H2, Outcome.REFUSED);
         until(1_631);
-        assertThat(watch.sight()).isEqualTo(Sight.SILENT);
+        assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
     /** It waits for a processor, or is frozen. */
     @Test
     void aHostThatTakesConnectionsGetsTwoSecondsSinceTheLastWord() {
-        until(2_999, () -> watch.accepted(nonces, now * MS));
-        assertThat(watch.sight()).isEqualTo(Sight.UNRESPONSIVE);
-        assertThat(watch.failedRounds()).isZero();
-        until(3_050, () -> watch.accepted(nonces, now * MS));
-        assertThat(watch.sight()).isEqualTo(Sight.SILENT);
+        until(2_999, () -> monitor.accepted(nonces, now * MS));
+        assertThat(monitor.reachability()).isEqualTo(Reachability.UNRESPONSIVE);
+        assertThat(monitor.failedRounds()).isZero();
+        until(3_050, () -> monitor.accepted(nonces, now * MS));
+        assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
     /** Then it is the network that fails now and then. */
     @Test
     void aHostThatWasSilentGetsNoPatienceBeforeItsProcessSaysAWord() {
         until(1_700);
-        until(2_000, () -> watch.accepted(nonces, now * MS));
-        assertThat(watch.sight()).isEqualTo(Sight.SILENT);
+        until(2_000, () -> monitor.accepted(nonces, now * MS));
+        assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
     /** One helper that lies would delay each verdict by that time. */
     @Test
     void aHelperThatSaysThatTheHostTakesConnectionsBuysTheSubjectNoTime() {
         until(1_650);
-        helped(H1, Outcome.ACCEPTED);
-        helped(H2, Outcome.ACCEPTED);
+        onHelpResult(H1, Outcome.ACCEPTED);
+        onHelpResult(H2, Outcome.ACCEPTED);
         until(1_710);
-        assertThat(watch.sight()).isEqualTo(Sight.SILENT);
+        assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
     @Test
-    void whoKnowsOfTheHostIsNotCutOffFromIt() {
+    void aMemberThatKnowsOfTheHostIsNotCutOffFromIt() {
         until(1_650);
-        watch.accepted(nonces, now * MS);
-        assertThat(watch.heardOfNanos()).isEqualTo(1_650 * MS);
-        assertThat(watch.lastLifeNanos()).isEqualTo(1_000 * MS);
+        monitor.accepted(nonces, now * MS);
+        assertThat(monitor.lastHostContactNanos()).isEqualTo(1_650 * MS);
+        assertThat(monitor.lastAliveNanos()).isEqualTo(1_000 * MS);
     }
 
     /** Its kernel took in what came meanwhile, and nothing did. */
     @Test
-    void silenceIsAsLongAsTheClockSaysAlsoToWhoDidNotRun() {
-        watch.late(300 * MS, now * MS);
-        watch.late(3 * MS, now * MS);
-        assertThat(watch.heardOfNanos()).isEqualTo(697 * MS);
+    void silenceIncludesTheObserversOwnStall() {
+        monitor.onStall(300 * MS, now * MS);
+        monitor.onStall(3 * MS, now * MS);
+        assertThat(monitor.lastHostContactNanos()).isEqualTo(697 * MS);
         until(1_100);
         beat();
-        assertThat(watch.heardOfNanos()).isEqualTo(1_100 * MS);
+        assertThat(monitor.lastHostContactNanos()).isEqualTo(1_100 * MS);
     }
 
     // ---- what it is worth to others ----
 
     @Test
     void aWordIsFreshForAnIntervalAndAQuarter() {
-        assertThat(watch.isFresh(1_250 * MS)).isTrue();
-        assertThat(watch.isFresh(1_251 * MS)).isFalse();
+        assertThat(monitor.isFresh(1_250 * MS)).isTrue();
+        assertThat(monitor.isFresh(1_251 * MS)).isFalse();
     }
 
     @Test
     void noWordIsFreshWhereTheStreamBrokeSince() {
-        watch.streamBroken(now * MS);
-        assertThat(watch.isFresh(now * MS)).isFalse();
-        watch.streamRestored();
-        assertThat(watch.isFresh(now * MS)).isTrue();
+        monitor.streamBroken(now * MS);
+        assertThat(monitor.isFresh(now * MS)).isFalse();
+        monitor.streamRestored();
+        assertThat(monitor.isFresh(now * MS)).isTrue();
     }
 
     /** Its own time does not show how old the word is, and what it reads at first had been waiting as long as it had. */
     @Test
-    void noWordIsFreshToWhoStoodStillSince() {
-        watch.late(99 * MS, now * MS);
-        assertThat(watch.isFresh(now * MS)).isTrue();
-        watch.late(100 * MS, now * MS);
-        assertThat(watch.isFresh(now * MS)).isFalse();
-        watch.heartbeat(101, (now + 20) * MS);
-        assertThat(watch.isFresh((now + 20) * MS)).isFalse();
-        watch.heartbeat(102, (now + 21) * MS);
-        assertThat(watch.isFresh((now + 21) * MS)).isTrue();
+    void messagesFromBeforeAStallAreNotFresh() {
+        monitor.onStall(99 * MS, now * MS);
+        assertThat(monitor.isFresh(now * MS)).isTrue();
+        monitor.onStall(100 * MS, now * MS);
+        assertThat(monitor.isFresh(now * MS)).isFalse();
+        monitor.heartbeat(101, (now + 20) * MS);
+        assertThat(monitor.isFresh((now + 20) * MS)).isFalse();
+        monitor.heartbeat(102, (now + 21) * MS);
+        assertThat(monitor.isFresh((now + 21) * MS)).isTrue();
     }
 
     @Test
     void aNewSessionNumbersFromOne() {
         beat();
-        watch.senderRestarted();
+        monitor.senderRestarted();
         now = 1_500;
-        watch.heartbeat(1, now * MS);
-        assertThat(watch.lastLifeNanos()).isEqualTo(1_500 * MS);
+        monitor.heartbeat(1, now * MS);
+        assertThat(monitor.lastAliveNanos()).isEqualTo(1_500 * MS);
     }
 
     /** Somebody passed on a counter that grew: that is a reason to look, and no proof. */
     @Test
     void aCounterThatGrewIsNoWordOfTheSubject() {
-        SubjectMonitor counted = watch(false);
+        SubjectMonitor counted = monitor(false);
         counted.grown(now * MS);
         assertThat(counted.isFresh(now * MS)).isFalse();
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Random;
 
 /** Gives the tests of the packages below what only a member makes, and what it would have done. */
-public final class Parts {
-    private Parts() {}
+public final class MemberFixtures {
+    private MemberFixtures() {}
 
     /** A member at its first start. */
     public static OwnState self(MemberId id) {
@@ -33,7 +33,7 @@ public final class Parts {
     }
 
     /** Who was sent a statement, reliably or not. */
-    public static List<MemberId> toldWords(List<Effect> effects) {
+    public static List<MemberId> evidenceReceivers(List<Effect> effects) {
         List<MemberId> receivers = new ArrayList<>();
         for (Effect effect : effects) {
             if (effect instanceof Effect.Send send) {

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  * node; members of the asker's own node last, because they share its fate. Only where there is nobody else, those of the subject's own
  * node: without them, a bad link between two nodes would convict.
  */
-public record HelperChoice(MemberId asker, MemberId subject, Map<MemberId, String> nodes) {
+public record ProbeHelperSelector(MemberId asker, MemberId subject, Map<MemberId, String> nodes) {
     /** At most so many of these, in the order in which to ask them. */
     public List<MemberId> among(List<MemberId> others, Set<MemberId> distrusted, int wanted, RandomGenerator random) {
         String subjectNode = nodes.getOrDefault(subject, "");

@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** The rules of the protocol's section 2 once more, sentence by sentence and without a thought for speed. */
-final class PlainGraph {
+final class ReferenceWatchGraph {
     private final Map<MemberId, Set<MemberId>> observers = new TreeMap<>();
     private final Map<MemberId, String> nodes = new HashMap<>();
     private final boolean oneNode;
 
-    PlainGraph(GroupEpoch groupEpoch, Collection<RosterMember> members, int rings) {
+    ReferenceWatchGraph(GroupEpoch groupEpoch, Collection<RosterMember> members, int rings) {
         members.forEach(m -> nodes.put(m.id(), m.node()));
         members.forEach(m -> observers.put(m.id(), new LinkedHashSet<>()));
         oneNode = Set.copyOf(nodes.values()).size() <= 1;

@@ -1,15 +1,15 @@
 package dev.fusebox.core.member.group;
 
-import static dev.fusebox.core.member.group.Scene.EPOCH;
-import static dev.fusebox.core.member.group.Scene.SELF;
-import static dev.fusebox.core.member.group.Scene.m;
+import static dev.fusebox.core.member.group.GroupFixture.EPOCH;
+import static dev.fusebox.core.member.group.GroupFixture.SELF;
+import static dev.fusebox.core.member.group.GroupFixture.m;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.fuse.FuseEffect;
 import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.EffectCollector;
+import dev.fusebox.core.member.MemberFixtures;
 import dev.fusebox.core.member.Notice;
-import dev.fusebox.core.member.Parts;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.time.Deadline;
 import dev.fusebox.core.time.Nanos;
@@ -18,18 +18,18 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Member 0 of three calls the others; their grace is 30 s. */
-class AcknowledgementsTest {
-    private final FuseTable book = new FuseTable(SELF);
+class JoinTrackerTest {
+    private final FuseTable fuseTable = new FuseTable(SELF);
     private final EffectCollector out = new EffectCollector();
-    private final List<String> shown = new ArrayList<>();
+    private final List<String> advertised = new ArrayList<>();
     private final Members members;
-    private final Acknowledgements call;
+    private final JoinTracker call;
     private long now;
 
-    AcknowledgementsTest() {
-        book.rosterReceived(Scene.roster(1, 3), 0);
-        members = new Members(SELF, book.page(EPOCH).orElseThrow(), 0);
-        call = new Acknowledgements(members, out, new Listener(), 0);
+    JoinTrackerTest() {
+        fuseTable.rosterReceived(GroupFixture.roster(1, 3), 0);
+        members = new Members(SELF, fuseTable.page(EPOCH).orElseThrow(), 0);
+        call = new JoinTracker(members, out, new Listener(), 0);
     }
 
     private final class Listener implements GroupHost {
@@ -40,7 +40,7 @@ class AcknowledgementsTest {
 
         @Override
         public void advertise(MemberId to, boolean reply, long nonce, long nowNanos) {
-            shown.add(Nanos.toMillis(nowNanos) + (reply ? " ask " : " tell ") + to);
+            advertised.add(Nanos.toMillis(nowNanos) + (reply ? " ask " : " tell ") + to);
         }
     }
 
@@ -56,22 +56,22 @@ class AcknowledgementsTest {
     }
 
     private List<Notice.MemberMissing> missing() {
-        return Parts.told(Parts.empty(out), Notice.MemberMissing.class);
+        return MemberFixtures.told(MemberFixtures.empty(out), Notice.MemberMissing.class);
     }
 
     @Test
-    void whoIsBehindIsAskedTwiceASecondAndAfterTenSecondsNowAndThen() {
+    void aMemberThatIsBehindIsAskedTwiceASecondAndAfterTenSecondsNowAndThen() {
         members.acknowledge(m(1), 1);
         until(1_000);
-        assertThat(shown).containsExactly("0 ask m2", "500 ask m2", "1000 ask m2");
+        assertThat(advertised).containsExactly("0 ask m2", "500 ask m2", "1000 ask m2");
         until(10_000);
-        shown.clear();
+        advertised.clear();
         until(21_000);
-        assertThat(shown).containsExactly("15000 ask m2", "20000 ask m2");
+        assertThat(advertised).containsExactly("15000 ask m2", "20000 ask m2");
         members.acknowledge(m(2), 1);
-        shown.clear();
+        advertised.clear();
         until(60_000);
-        assertThat(shown).isEmpty();
+        assertThat(advertised).isEmpty();
     }
 
     @Test
@@ -79,16 +79,16 @@ class AcknowledgementsTest {
         members.acknowledge(m(1), 1);
         members.acknowledge(m(2), 1);
         until(60_000);
-        book.rosterReceived(Scene.roster(2, 3), now);
+        fuseTable.rosterReceived(GroupFixture.roster(2, 3), now);
         members.revised(now);
         call.revised(now);
         until(60_001);
-        assertThat(shown).containsExactly("60000 ask m1", "60000 ask m2");
+        assertThat(advertised).containsExactly("60000 ask m1", "60000 ask m2");
     }
 
     /** It may wait for a node: that is no failure. */
     @Test
-    void whoDoesNotComeWithinItsGraceIsNamedOnce() {
+    void aMemberThatDoesNotComeWithinItsGraceIsNamedOnce() {
         members.acknowledge(m(1), 1);
         until(29_999);
         assertThat(missing()).isEmpty();
@@ -99,13 +99,13 @@ class AcknowledgementsTest {
     }
 
     @Test
-    void theNeighboursHearWhoHasComeInOneWord() {
+    void neighboursLearnOfJoinsInOneMessage() {
         members.acknowledge(m(1), 1);
         members.acknowledge(m(2), 1);
-        call.news(now);
+        call.onJoin(now);
         until(50);
-        call.news(now);
+        call.onJoin(now);
         until(1_000);
-        assertThat(shown).containsExactly("100 tell m1", "100 tell m2");
+        assertThat(advertised).containsExactly("100 tell m1", "100 tell m2");
     }
 }

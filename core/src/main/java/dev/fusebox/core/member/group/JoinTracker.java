@@ -13,69 +13,69 @@ import java.util.Set;
  * Gets a roster acknowledged: shows the epoch to those that are behind, tells the neighbours who has come, and names, once, who has not
  * come within its grace. Nobody is accused. Not thread-safe.
  */
-final class Acknowledgements {
-    private static final long SHOW_PERIOD_NANOS = Nanos.ofMillis(500);
+final class JoinTracker {
+    private static final long ADVERTISE_PERIOD_NANOS = Nanos.ofMillis(500);
 
     /** From then on it waits for members that have not started: whoever comes shows its epochs by itself. */
-    private static final long PATIENT_FROM_NANOS = Nanos.ofMillis(10_000);
+    private static final long SLOW_AFTER_NANOS = Nanos.ofMillis(10_000);
 
-    private static final long PATIENT_PERIOD_NANOS = Nanos.ofMillis(5_000);
+    private static final long SLOW_PERIOD_NANOS = Nanos.ofMillis(5_000);
 
     /** News of who has come wait so long for more of them. */
-    private static final long NEWS_DELAY_NANOS = Nanos.ofMillis(100);
+    private static final long JOIN_BATCH_NANOS = Nanos.ofMillis(100);
 
     private final Members members;
     private final EffectCollector out;
-    private final GroupHost owner;
-    private final Set<MemberId> missingTold = new HashSet<>();
+    private final GroupHost host;
+    private final Set<MemberId> reportedMissing = new HashSet<>();
     private long revisedNanos;
-    private long showNanos;
-    private long newsNanos = Nanos.NEVER;
+    private long advertiseAtNanos;
+    private long announceAtNanos = Nanos.NEVER;
 
     /** Begins with a new epoch. */
-    Acknowledgements(Members members, EffectCollector out, GroupHost owner, long nowNanos) {
+    JoinTracker(Members members, EffectCollector out, GroupHost host, long nowNanos) {
         this.members = members;
         this.out = out;
-        this.owner = owner;
+        this.host = host;
         revised(nowNanos);
     }
 
     void revised(long nowNanos) {
         revisedNanos = nowNanos;
-        showNanos = nowNanos;
+        advertiseAtNanos = nowNanos;
     }
 
     /** Somebody has come. */
-    void news(long nowNanos) {
-        newsNanos = Math.min(newsNanos, nowNanos + NEWS_DELAY_NANOS);
+    void onJoin(long nowNanos) {
+        announceAtNanos = Math.min(announceAtNanos, nowNanos + JOIN_BATCH_NANOS);
     }
 
     void advance(long nowNanos, Deadline next) {
-        if (nowNanos >= newsNanos) {
-            newsNanos = Nanos.NEVER;
-            members.neighbours().forEach(other -> owner.advertise(other, false, 0, nowNanos));
+        if (nowNanos >= announceAtNanos) {
+            announceAtNanos = Nanos.NEVER;
+            members.neighbours().forEach(other -> host.advertise(other, false, 0, nowNanos));
         }
-        next.at(newsNanos);
+        next.at(announceAtNanos);
         List<MemberId> behind = members.behind();
         if (behind.isEmpty()) {
             return;
         }
-        if (nowNanos >= showNanos) {
-            boolean patient = nowNanos - revisedNanos >= PATIENT_FROM_NANOS;
-            showNanos = nowNanos + (patient ? PATIENT_PERIOD_NANOS : SHOW_PERIOD_NANOS);
-            (members.isMesh() ? behind : members.contacts()).forEach(other -> owner.advertise(other, true, 0, nowNanos));
+        if (nowNanos >= advertiseAtNanos) {
+            boolean slow = nowNanos - revisedNanos >= SLOW_AFTER_NANOS;
+            advertiseAtNanos = nowNanos + (slow ? SLOW_PERIOD_NANOS : ADVERTISE_PERIOD_NANOS);
+            (members.isMesh() ? behind : members.contacts()).forEach(other -> host.advertise(other, true, 0, nowNanos));
         }
-        next.at(showNanos);
-        tellMissing(nowNanos, next);
+        next.at(advertiseAtNanos);
+        publishMissing(nowNanos, next);
     }
 
-    private void tellMissing(long nowNanos, Deadline next) {
+    private void publishMissing(long nowNanos, Deadline next) {
         long graceNanos = members.roster().detection().startupGraceNanos();
         for (MemberId other : members.absent()) {
             long endsNanos = members.sinceNanos(other) + graceNanos;
             if (nowNanos < endsNanos) {
                 next.at(endsNanos);
-            } else if (missingTold.add(other)) {
+            } else if (reportedMissing.add(other)) {
                 out.publish(new Notice.MemberMissing(members.roster().groupEpoch(), other));
             }
         }

@@ -13,26 +13,26 @@ import java.util.List;
 import java.util.Map;
 
 /** Sends this member's heartbeats: to each observer at the shortest interval of the groups they share. */
-public final class Heartbeats {
+public final class HeartbeatSender {
     private final OwnState self;
     private final Peers peers;
-    private final FuseTable book;
+    private final FuseTable fuseTable;
     private final EffectCollector out;
-    private List<Beat> beats = List.of();
+    private List<HeartbeatTarget> targets = List.of();
 
-    private record Beat(Peer observer, long intervalNanos) {}
+    private record HeartbeatTarget(Peer observer, long intervalNanos) {}
 
-    public Heartbeats(OwnState self, Peers peers, FuseTable book, EffectCollector out) {
+    public HeartbeatSender(OwnState self, Peers peers, FuseTable fuseTable, EffectCollector out) {
         this.self = self;
         this.peers = peers;
-        this.book = book;
+        this.fuseTable = fuseTable;
         this.out = out;
     }
 
     /** These observe this member, each at that interval. */
     public void reschedule(Map<MemberId, Long> intervals, long nowNanos) {
         long firstNanos = nowNanos;
-        List<Beat> rescheduled = new ArrayList<>();
+        List<HeartbeatTarget> rescheduled = new ArrayList<>();
         for (Peer peer : peers.all()) {
             Long interval = intervals.get(peer.id);
             if (interval == null) {
@@ -43,9 +43,9 @@ public final class Heartbeats {
                 firstNanos = firstNanos == nowNanos ? nowNanos + self.random().nextLong(interval) : firstNanos;
                 peer.heartbeats.start(firstNanos);
             }
-            rescheduled.add(new Beat(peer, interval));
+            rescheduled.add(new HeartbeatTarget(peer, interval));
         }
-        beats = rescheduled;
+        targets = rescheduled;
     }
 
     /**
@@ -53,13 +53,13 @@ public final class Heartbeats {
      *
      * @param strain how starved this process is, 0 to 8
      */
-    public void advance(int strain, long nowNanos, Deadline next) {
-        for (Beat beat : beats) {
-            Peer observer = beat.observer;
-            if (book.inDoubtWith(observer.id)) {
+    public void advance(int lagScore, long nowNanos, Deadline next) {
+        for (HeartbeatTarget target : targets) {
+            Peer observer = target.observer;
+            if (fuseTable.inDoubtWith(observer.id)) {
                 continue;
             }
-            if (observer.heartbeats.due(beat.intervalNanos, self.random(), nowNanos) && observer.greeted()) {
+            if (observer.heartbeats.due(target.intervalNanos, self.random(), nowNanos) && observer.greeted()) {
                 long sequence = peers.nextHeartbeat(observer);
                 out.count(Counter.HEARTBEATS_SENT);
                 peers.send(
@@ -67,9 +67,9 @@ public final class Heartbeats {
                         new Heartbeat(
                                 sequence,
                                 self.incarnation(),
-                                strain,
+                                lagScore,
                                 self.failure().isPresent(),
-                                book.digestFor(observer.id)));
+                                fuseTable.digestFor(observer.id)));
             }
             next.at(observer.heartbeats.nextNanos());
         }

@@ -14,20 +14,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Makes pictures of a group for people. */
-record Views(EpochFuse page, Members members, Verdicts judgement, Map<MemberId, SubjectMonitor> watches) {
+record GroupViewBuilder(
+        EpochFuse fuse, Members members, VerdictEvaluator verdicts, Map<MemberId, SubjectMonitor> monitors) {
     GroupView at(long nowNanos) {
         List<MemberView> all = members.roster().members().stream()
                 .map(member -> view(member, nowNanos))
                 .toList();
-        return new GroupView(page.groupEpoch(), members.roster().revision(), page.state(), page.cause(), all);
+        return new GroupView(fuse.groupEpoch(), members.roster().revision(), fuse.state(), fuse.cause(), all);
     }
 
     private MemberView view(RosterMember member, long nowNanos) {
         MemberId id = member.id();
-        Optional<Verdict> verdict = judgement.verdict(id);
-        int votes = judgement.find(id).map(s -> s.count.votes()).orElse(0);
-        int level = Optional.ofNullable(watches.get(id))
-                .map(watch -> watch.levelMilli(nowNanos))
+        Optional<Verdict> verdict = verdicts.verdict(id);
+        int votes = verdicts.find(id).map(s -> s.count.votes()).orElse(0);
+        int level = Optional.ofNullable(monitors.get(id))
+                .map(monitor -> monitor.levelMilli(nowNanos))
                 .orElse(0);
         return new MemberView(
                 member,
@@ -45,7 +46,7 @@ record Views(EpochFuse page, Members members, Verdicts judgement, Map<MemberId, 
         if (verdict.filter(v -> v.kind() != VerdictKind.LEFT).isPresent()) {
             return MemberState.FAILED;
         }
-        if (!members.hasCome(id)) {
+        if (!members.hasJoined(id)) {
             long graceNanos = members.roster().detection().startupGraceNanos();
             return nowNanos - members.sinceNanos(id) >= graceNanos ? MemberState.MISSING : MemberState.FORMING;
         }

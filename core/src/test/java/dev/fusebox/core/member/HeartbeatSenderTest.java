@@ -15,7 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** An interval of 200 ms. */
-class HeartbeatsTest {
+class HeartbeatSenderTest {
     private static final long MS = 1_000_000L;
 
     private static List<Long> timesMillis(LoneMember lone, MemberId to) {

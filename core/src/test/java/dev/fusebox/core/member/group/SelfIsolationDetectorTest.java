@@ -1,7 +1,7 @@
 package dev.fusebox.core.member.group;
 
-import static dev.fusebox.core.member.group.Scene.SELF;
-import static dev.fusebox.core.member.group.Scene.m;
+import static dev.fusebox.core.member.group.GroupFixture.SELF;
+import static dev.fusebox.core.member.group.GroupFixture.m;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.Verdict;
@@ -16,12 +16,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Member 0 watches 1, 2 and 3, and has heard them last at 0 ms: it is isolated at 1150 ms. */
-class SelfIsolationTest {
-    private final Scene scene = new Scene(4);
+class SelfIsolationDetectorTest {
+    private final GroupFixture fixture = new GroupFixture(4);
     private final List<Long> calls = new ArrayList<>();
-    private final SelfIsolation isolation =
-            new SelfIsolation(SELF, scene.watches, scene.judgement, scene.relapses, calls::add, scene.now);
-    private final long start = scene.now;
+    private final SelfIsolationDetector isolation = new SelfIsolationDetector(
+            SELF, fixture.monitors, fixture.verdicts, fixture.flapDamping, calls::add, fixture.now);
+    private final long start = fixture.now;
 
     @BeforeEach
     void hearAll() {
@@ -29,10 +29,10 @@ class SelfIsolationTest {
     }
 
     private void hearAt(long milliseconds, int... subjects) {
-        scene.now = start + Nanos.ofMillis(milliseconds);
+        fixture.now = start + Nanos.ofMillis(milliseconds);
         for (int subject : subjects) {
-            scene.heard(subject);
-            isolation.onContact(scene.now);
+            fixture.heard(subject);
+            isolation.onContact(fixture.now);
         }
     }
 
@@ -47,20 +47,20 @@ class SelfIsolationTest {
     }
 
     @Test
-    void whoHearsNobodyForItsTimeoutIsIsolated() {
+    void aMemberThatHearsNoMemberForItsTimeoutIsIsolated() {
         assertThat(at(1_110)).isEmpty();
         assertThat(at(1_149)).isEmpty();
         assertThat(at(1_150)).contains(new Verdict(SELF, VerdictKind.ISOLATED, true, "nobody answers"));
     }
 
     @Test
-    void whoHearsLessThanHalfOfItsSubjectsIsToo() {
+    void aMemberThatHearsLessThanHalfOfItsSubjectsIsIsolated() {
         hearAt(1_000, 1);
         assertThat(isolatedAt(1_150)).isTrue();
     }
 
     @Test
-    void whoHearsHalfOfThemIsNot() {
+    void aMemberThatHearsHalfOfItsSubjectsIsNotIsolated() {
         hearAt(1_000, 1, 2);
         assertThat(isolatedAt(1_150)).isFalse();
         assertThat(isolatedAt(2_150)).isTrue();
@@ -70,7 +70,7 @@ class SelfIsolationTest {
     @Test
     void aHostThatTakesAConnectionIsCompany() {
         for (int subject : new int[] {1, 2}) {
-            scene.watch(subject).accepted(1, start + Nanos.ofMillis(1_100));
+            fixture.monitor(subject).accepted(1, start + Nanos.ofMillis(1_100));
         }
         isolation.onContact(start + Nanos.ofMillis(1_100));
         assertThat(isolatedAt(1_200)).isFalse();
@@ -80,8 +80,8 @@ class SelfIsolationTest {
     /** Their silence is known and explained. */
     @Test
     void theDeadDoNotIsolateTheLiving() {
-        scene.judgement.record(new Verdict(m(2), VerdictKind.UNREACHABLE, false, ""), 0, start);
-        scene.judgement.record(new Verdict(m(3), VerdictKind.UNREACHABLE, false, ""), 0, start);
+        fixture.verdicts.record(new Verdict(m(2), VerdictKind.UNREACHABLE, false, ""), 0, start);
+        fixture.verdicts.record(new Verdict(m(3), VerdictKind.UNREACHABLE, false, ""), 0, start);
         hearAt(1_000, 1);
         assertThat(isolatedAt(1_150)).isFalse();
     }
@@ -101,7 +101,7 @@ class SelfIsolationTest {
 
     /** Its kernel listened while it waited for a processor; but nobody is isolated without having asked. */
     @Test
-    void silenceCountsByTheClockAlsoForWhoDidNotRun() {
+    void silenceDuringAShortStallCounts() {
         at(600);
         late(700);
         assertThat(at(610)).isEmpty();
@@ -125,23 +125,23 @@ class SelfIsolationTest {
 
     /** Its machine may have stood still with it: then no kernel listened. */
     @Test
-    void whoStoodStillForLongBeginsAnew() {
+    void aLongStallRestartsTheTimeout() {
         late(5_000);
-        isolation.stoodStill(start + Nanos.ofMillis(1_000));
+        isolation.onLongStall(start + Nanos.ofMillis(1_000));
         assertThat(at(1_000)).isEmpty();
         assertThat(calls).isEmpty();
         assertThat(isolatedAt(2_150)).isTrue();
     }
 
     private void late(long stoodMilliseconds) {
-        scene.watches.values().forEach(watch -> watch.late(Nanos.ofMillis(stoodMilliseconds), start));
+        fixture.monitors.values().forEach(monitor -> monitor.onStall(Nanos.ofMillis(stoodMilliseconds), start));
     }
 
     /** It was cut off for a moment, and all others paid for it. */
     @Test
-    void whoWasBackAtOnceIsMorePatientWithItselfTheNextTime() {
-        scene.relapses.convicted(SELF, start);
-        scene.relapses.onContact(SELF, start);
+    void aMemberThatWasBackAtOnceIsMorePatientWithItselfTheNextTime() {
+        fixture.flapDamping.declaredFailed(SELF, start);
+        fixture.flapDamping.onContact(SELF, start);
         at(1_860);
         assertThat(at(1_899)).isEmpty();
         assertThat(at(1_900)).isPresent();
@@ -150,7 +150,7 @@ class SelfIsolationTest {
     @Test
     void itSaysSoOnceAndKnowsForHowLongItIsSo() {
         at(1_110);
-        scene.judgement.record(at(1_150).orElseThrow(), 0, start);
+        fixture.verdicts.record(at(1_150).orElseThrow(), 0, start);
         assertThat(at(1_160)).isEmpty();
         assertThat(isolation.cutOff(DetectionSettings.DEFAULTS, start + Nanos.ofMillis(1_160)))
                 .isTrue();

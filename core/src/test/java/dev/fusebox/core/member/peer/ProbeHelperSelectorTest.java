@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Asker a on node 1 wants to reach subject x on node 2. */
-class HelperChoiceTest {
+class ProbeHelperSelectorTest {
     private final Map<MemberId, String> nodes = new HashMap<>();
 
     private static MemberId id(String name) {
@@ -29,7 +29,7 @@ class HelperChoiceTest {
         Stream.of(atNodes).forEach(m -> nodes.put(id(m.substring(0, 1)), m.substring(2)));
         List<MemberId> others =
                 nodes.keySet().stream().filter(m -> !m.equals(id("a"))).sorted().toList();
-        return new HelperChoice(id("a"), id("x"), nodes)
+        return new ProbeHelperSelector(id("a"), id("x"), nodes)
                 .among(others, distrusted, wanted, new Random(seed * 0x9E3779B97F4A7C15L));
     }
 
@@ -64,22 +64,22 @@ class HelperChoiceTest {
     @Test
     void theOrderOfTheRosterAndTheSeedAloneDecide() {
         List<MemberId> others = Stream.of("b", "c", "d", "e", "f", "g", "h", "i")
-                .map(HelperChoiceTest::id)
+                .map(ProbeHelperSelectorTest::id)
                 .toList();
         List<MemberId> shuffled = new ArrayList<>(others);
         Collections.shuffle(shuffled, new Random(7));
-        assertThat(new HelperChoice(id("a"), id("x"), Map.of(id("a"), "1", id("x"), "2"))
+        assertThat(new ProbeHelperSelector(id("a"), id("x"), Map.of(id("a"), "1", id("x"), "2"))
                         .among(others, Set.of(), 8, new Random(7)))
                 .isEqualTo(shuffled);
     }
 
     @Test
-    void nobodyIfNobodyIsWanted() {
+    void noHelperIfNoneIsWanted() {
         assertThat(choose(0, 1, Set.of(), "b@3")).isEmpty();
     }
 
     @Test
-    void someoneBesideTheSubjectWhereThereIsNobodyElse() {
+    void aHelperOnTheSubjectsNodeIfThereIsNoOther() {
         assertThat(choose(3, 1, Set.of(), "b@2", "c@2")).containsExactlyInAnyOrder(id("b"), id("c"));
         assertThat(choose(3, 1, Set.of(), "b@2", "c@3")).containsExactly(id("c"));
     }
@@ -93,7 +93,7 @@ class HelperChoiceTest {
         others.forEach(other -> nodes.put(other, "node of " + other));
         List<MemberId> expected = new ArrayList<>(others);
         Collections.shuffle(expected, new Random(7));
-        assertThat(new HelperChoice(new MemberId("asker"), new MemberId("subject"), nodes)
+        assertThat(new ProbeHelperSelector(new MemberId("asker"), new MemberId("subject"), nodes)
                         .among(others, Set.of(), 30, new Random(7)))
                 .containsExactlyElementsOf(expected);
     }

@@ -5,8 +5,8 @@ import dev.fusebox.core.detect.Detectors;
 import dev.fusebox.core.fuse.EpochFuse;
 import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.EffectCollector;
+import dev.fusebox.core.member.MemberFixtures;
 import dev.fusebox.core.member.OwnState;
-import dev.fusebox.core.member.Parts;
 import dev.fusebox.core.member.peer.Handshake;
 import dev.fusebox.core.member.peer.Peers;
 import dev.fusebox.core.member.peer.SubjectMonitor;
@@ -34,42 +34,42 @@ import java.util.TreeMap;
  * What member m0 has of a group in which all others are there, each on a node of its own: everything but the {@link Group} itself. What
  * it sees and hears is up to the test.
  */
-final class Scene {
+final class GroupFixture {
     static final GroupEpoch EPOCH = new GroupEpoch("g", 1);
     static final MemberId SELF = m(0);
     private static final long ROUND_NANOS = Nanos.ofMillis(50);
 
     final EffectCollector out = new EffectCollector();
-    final OwnState self = Parts.self(SELF);
+    final OwnState self = MemberFixtures.self(SELF);
     final Peers peers = new Peers(self, out);
-    final FuseTable book = new FuseTable(SELF);
-    final Map<MemberId, SubjectMonitor> watches = new TreeMap<>();
+    final FuseTable fuseTable = new FuseTable(SELF);
+    final Map<MemberId, SubjectMonitor> monitors = new TreeMap<>();
     final List<MemberId> asked = new ArrayList<>();
     final Set<Integer> lively = new HashSet<>();
-    final FlapDamping relapses = new FlapDamping();
+    final FlapDamping flapDamping = new FlapDamping();
     final Members members;
-    final Verdicts judgement;
-    final OwnVotes words;
+    final VerdictEvaluator verdicts;
+    final OwnVotes ownVotes;
     Deadline next = new Deadline();
     long now = Nanos.ofMillis(1_000);
     boolean evaluatorSilent;
     private long statements;
 
-    Scene(int size) {
+    GroupFixture(int size) {
         Roster roster = roster(1, size);
-        book.rosterReceived(roster, now);
+        fuseTable.rosterReceived(roster, now);
         peers.retain(roster.members(), now);
-        Handshake greeting = new Handshake(SELF, peers, out);
-        EpochFuse page = book.page(EPOCH).orElseThrow();
-        members = new Members(SELF, page, now);
+        Handshake handshake = new Handshake(SELF, peers, out);
+        EpochFuse fuse = fuseTable.page(EPOCH).orElseThrow();
+        members = new Members(SELF, fuse, now);
         for (int i = 1; i < size; i++) {
             Hello hello = new Hello(Peers.PROTOCOL_VERSION, m(i), SELF, new Session(1, 1), 0, 1);
-            greeting.hello(peers.find(m(i)).orElseThrow(), hello, now);
+            handshake.hello(peers.find(m(i)).orElseThrow(), hello, now);
             members.acknowledge(m(i), 1);
         }
-        judgement = new Verdicts(EPOCH, members, relapses, out);
-        words = new OwnVotes(EPOCH, self, members, peers, out);
-        Parts.empty(out);
+        verdicts = new VerdictEvaluator(EPOCH, members, flapDamping, out);
+        ownVotes = new OwnVotes(EPOCH, self, members, peers, out);
+        MemberFixtures.empty(out);
     }
 
     static MemberId m(int number) {
@@ -86,8 +86,8 @@ final class Scene {
 
     // ---- what m0 sees ----
 
-    SubjectMonitor watch(int subject) {
-        return watches.computeIfAbsent(m(subject), s -> {
+    SubjectMonitor monitor(int subject) {
+        return monitors.computeIfAbsent(m(subject), s -> {
             DetectionSettings detection = DetectionSettings.DEFAULTS;
             SubjectMonitor.Settings settings =
                     new SubjectMonitor.Settings(detection.intervalNanos(), Detectors.threshold(detection), 0, true);
@@ -98,17 +98,17 @@ final class Scene {
 
     /** The subject says something now. */
     void heard(int subject) {
-        watch(subject).answered(now);
+        monitor(subject).answered(now);
     }
 
     /** So many rounds end now in which nobody gets a word from the subject. */
     void silent(int subject, int rounds) {
-        SubjectMonitor watch = watch(subject);
+        SubjectMonitor monitor = monitor(subject);
         for (int i = rounds; i > 0; i--) {
-            watch.streamRestored();
-            watch.streamBroken(now - i * ROUND_NANOS);
-            watch.advance(now - i * ROUND_NANOS, new Deadline());
-            watch.advance(now - (i - 1) * ROUND_NANOS, new Deadline());
+            monitor.streamRestored();
+            monitor.streamBroken(now - i * ROUND_NANOS);
+            monitor.advance(now - i * ROUND_NANOS, new Deadline());
+            monitor.advance(now - (i - 1) * ROUND_NANOS, new Deadline());
         }
     }
 
@@ -120,7 +120,7 @@ final class Scene {
         }
 
         @Override
-        public void touch(MemberId subject, long nonce, long timeoutNanos, long nowNanos) {}
+        public void connectProbe(MemberId subject, long nonce, long timeoutNanos, long nowNanos) {}
 
         @Override
         public void probe(MemberId subject, long nonce, long timeoutNanos) {
@@ -151,7 +151,7 @@ final class Scene {
 
     private void hear(int subject, int observer, Evidence.Statement statement) {
         Evidence evidence = new Evidence(EPOCH, m(observer), m(subject), ++statements, 0, statement);
-        judgement.of(m(subject)).words.record(evidence, now);
+        verdicts.of(m(subject)).votes.record(evidence, now);
     }
 
     // ---- what m0 says ----
@@ -162,7 +162,7 @@ final class Scene {
     }
 
     void speak(int subject, boolean cutOff) {
-        words.update(judgement.of(m(subject)), watch(subject), cutOff, now, next);
+        ownVotes.update(verdicts.of(m(subject)), monitor(subject), cutOff, now, next);
     }
 
     /** Judges now, and whenever it wants to until so many milliseconds have passed; the lively are heard all the time. */
@@ -180,7 +180,9 @@ final class Scene {
     private List<Verdict> judge() {
         lively.forEach(this::heard);
         next = new Deadline();
-        return judgement.judge(
-                new Verdicts.Moment(evaluatorSilent, SELF, Optional.empty(), Map.of(), watches, false, now), next);
+        return verdicts.judge(
+                new VerdictEvaluator.EvaluationContext(
+                        evaluatorSilent, SELF, Optional.empty(), Map.of(), monitors, false, now),
+                next);
     }
 }

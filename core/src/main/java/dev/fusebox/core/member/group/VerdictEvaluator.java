@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Judges members of one group epoch by the verdict table, and remembers what came of it. It burns nothing by itself. Not thread-safe. */
-final class Verdicts {
+final class VerdictEvaluator {
     /** So many failed rounds of one's own void what others vouch, unless one is alone with that: then it is one's own link. */
     private static final int FAILED_ROUNDS_VOID_VOUCHES = 5;
 
@@ -39,26 +39,26 @@ final class Verdicts {
 
     private final GroupEpoch groupEpoch;
     private final Members members;
-    private final FlapDamping relapses;
+    private final FlapDamping flapDamping;
     private final EffectCollector out;
     private final Map<MemberId, Suspicion> suspicions = new TreeMap<>();
     private final FailedTogether together = new FailedTogether();
-    private List<MemberId> acquitted = new ArrayList<>();
+    private List<MemberId> recovered = new ArrayList<>();
 
     /** What judging needs of the moment. */
-    record Moment(
+    record EvaluationContext(
             boolean evaluatorSilent,
             MemberId evaluator,
             Optional<String> selfReport,
             Map<MemberId, String> reported,
-            Map<MemberId, SubjectMonitor> watches,
+            Map<MemberId, SubjectMonitor> monitors,
             boolean cutOff,
             long nowNanos) {}
 
-    Verdicts(GroupEpoch groupEpoch, Members members, FlapDamping relapses, EffectCollector out) {
+    VerdictEvaluator(GroupEpoch groupEpoch, Members members, FlapDamping flapDamping, EffectCollector out) {
         this.groupEpoch = groupEpoch;
         this.members = members;
-        this.relapses = relapses;
+        this.flapDamping = flapDamping;
         this.out = out;
     }
 
@@ -107,91 +107,93 @@ final class Verdicts {
      *
      * @return verdicts that are new, to burn the fuse with
      */
-    List<Verdict> judge(Moment moment, Deadline next) {
+    List<Verdict> judge(EvaluationContext context, Deadline next) {
         List<Verdict> fresh = new ArrayList<>();
         if (!suspicions.isEmpty()) {
             Set<MemberId> unreachable = unreachable();
             for (Suspicion suspicion : List.copyOf(suspicions.values())) {
-                judge(suspicion, unreachable, moment, next).ifPresent(fresh::add);
+                judge(suspicion, unreachable, context, next).ifPresent(fresh::add);
             }
-            suspicions.values().removeIf(s -> s.isOver(moment.nowNanos));
+            suspicions.values().removeIf(s -> s.isOver(context.nowNanos));
         }
-        together.poll(moment.nowNanos)
+        together.poll(context.nowNanos)
                 .ifPresent(set -> out.publish(new Notice.MembersReported(groupEpoch, List.copyOf(set))));
         next.at(together.nextDeadlineNanos());
         return fresh;
     }
 
-    private Optional<Verdict> judge(Suspicion suspicion, Set<MemberId> unreachable, Moment moment, Deadline next) {
+    private Optional<Verdict> judge(
+            Suspicion suspicion, Set<MemberId> unreachable, EvaluationContext context, Deadline next) {
         MemberId subject = suspicion.subject;
-        long now = moment.nowNanos;
-        Optional<SubjectMonitor> watch = Optional.ofNullable(moment.watches.get(subject));
+        long now = context.nowNanos;
+        Optional<SubjectMonitor> monitor = Optional.ofNullable(context.monitors.get(subject));
         VoteCount count =
-                suspicion.words.count(members.observersOf(subject), quorum(subject), unreachable, members.nodes(), now);
+                suspicion.votes.count(members.observersOf(subject), quorum(subject), unreachable, members.nodes(), now);
         boolean vouchesVoid = count.votes() > 1
-                && watch.filter(w -> w.failedRounds() >= FAILED_ROUNDS_VOID_VOUCHES)
+                && monitor.filter(w -> w.failedRounds() >= FAILED_ROUNDS_VOID_VOUCHES)
                         .isPresent();
-        suspicion.counted(count, vouchesVoid, now);
-        tellSuspicion(suspicion, watch, moment);
-        tellLink(suspicion, watch, moment);
-        if (suspicion.heard.isPresent() && suspicion.verdict.isEmpty()) {
-            next.at(suspicion.heardHoldsNanos);
-            if (now >= suspicion.heardHoldsNanos) {
-                suspicion.heard.filter(this::isCredible).ifPresent(verdict -> record(verdict, 0, now));
-                suspicion.heard = Optional.empty();
+        suspicion.updateCount(count, vouchesVoid, now);
+        publishSuspicion(suspicion, monitor, context);
+        publishLinkState(suspicion, monitor, context);
+        if (suspicion.peerVerdict.isPresent() && suspicion.verdict.isEmpty()) {
+            next.at(suspicion.peerVerdictDueNanos);
+            if (now >= suspicion.peerVerdictDueNanos) {
+                suspicion.peerVerdict.filter(this::isCredible).ifPresent(verdict -> record(verdict, 0, now));
+                suspicion.peerVerdict = Optional.empty();
             }
         }
         if (suspicion.verdict.isPresent()) {
-            recover(suspicion, watch, moment, next);
+            recover(suspicion, monitor, context, next);
             return Optional.empty();
         }
-        long patience =
-                relapses.patienceNanos(subject, members.roster().detection().suspicionTimeoutNanos(), now);
-        boolean self = subject.equals(moment.evaluator);
-        VerdictInput situation = new VerdictInput(
-                moment.evaluatorSilent,
+        long timeout = flapDamping.dampedTimeoutNanos(
+                subject, members.roster().detection().suspicionTimeoutNanos(), now);
+        boolean self = subject.equals(context.evaluator);
+        VerdictInput input = new VerdictInput(
+                context.evaluatorSilent,
                 members.hasLeft(subject),
-                self ? moment.selfReport : Optional.empty(),
-                Optional.ofNullable(moment.reported.get(subject)),
-                watch.filter(w -> w.sight() == SubjectMonitor.Sight.SILENT).isPresent(),
+                self ? context.selfReport : Optional.empty(),
+                Optional.ofNullable(context.reported.get(subject)),
+                monitor.filter(w -> w.reachability() == SubjectMonitor.Reachability.SILENT)
+                        .isPresent(),
                 suspicion.count,
                 vouchesVoid,
-                Suspicion.standsNanos(suspicion.quorumSinceNanos, now),
-                Suspicion.standsNanos(suspicion.unansweredSinceNanos, now),
-                patience);
+                Suspicion.elapsedNanos(suspicion.quorumSinceNanos, now),
+                Suspicion.elapsedNanos(suspicion.unansweredSinceNanos, now),
+                timeout);
         Optional<Verdict> verdict =
-                VerdictTable.judge(situation).flatMap(ruling -> conclude(suspicion, ruling, watch, now));
+                VerdictTable.judge(input).flatMap(ruling -> conclude(suspicion, ruling, monitor, now));
         if (verdict.isEmpty()) {
-            wakeForDwells(suspicion, patience, now, next);
+            wakeForDwells(suspicion, timeout, now, next);
         }
         return verdict;
     }
 
     /** The word of one observer alone is believed where it is the last that is left. */
-    private boolean isCredible(Verdict heard) {
-        long left = members.observersOf(heard.subject()).stream()
+    private boolean isCredible(Verdict peerVerdict) {
+        long left = members.observersOf(peerVerdict.subject()).stream()
                 .filter(observer -> !isUnreachable(observer))
                 .count();
-        return !heard.uncorroborated() || left < 2;
+        return !peerVerdict.uncorroborated() || left < 2;
     }
 
-    private static void wakeForDwells(Suspicion suspicion, long patience, long now, Deadline next) {
-        long slowly = Math.max(patience, VerdictTable.UNSTABLE_TIMEOUT_NANOS);
+    private static void wakeForDwells(Suspicion suspicion, long timeout, long now, Deadline next) {
+        long slowly = Math.max(timeout, VerdictTable.UNSTABLE_TIMEOUT_NANOS);
         for (long since : List.of(suspicion.quorumSinceNanos, suspicion.unansweredSinceNanos)) {
             if (since != Nanos.NEVER) {
-                next.at(since + patience > now ? since + patience : Nanos.NEVER);
+                next.at(since + timeout > now ? since + timeout : Nanos.NEVER);
                 next.at(since + slowly > now ? since + slowly : Nanos.NEVER);
             }
         }
-        next.at(suspicion.words.vouchEndsNanos(now));
+        next.at(suspicion.votes.vouchEndsNanos(now));
     }
 
     private Optional<Verdict> conclude(
-            Suspicion suspicion, Ruling ruling, Optional<SubjectMonitor> watch, long nowNanos) {
+            Suspicion suspicion, Ruling ruling, Optional<SubjectMonitor> monitor, long nowNanos) {
         Optional<VerdictKind> kind = ruling.verdict().filter(k -> k != VerdictKind.LINK_DEGRADED);
         kind.ifPresent(k -> record(
                 new Verdict(suspicion.subject, k, ruling.uncorroborated(), ruling.detail()),
-                watch.map(w -> w.levelMilli(nowNanos)).orElse(0),
+                monitor.map(w -> w.levelMilli(nowNanos)).orElse(0),
                 nowNanos));
         return kind.flatMap(k -> suspicion.verdict);
     }
@@ -209,7 +211,7 @@ final class Verdicts {
             out.count(Counter.SUSPICIONS_CONFIRMED);
         }
         if (verdict.kind() == VerdictKind.UNREACHABLE || verdict.kind() == VerdictKind.ISOLATED) {
-            relapses.convicted(verdict.subject(), nowNanos);
+            flapDamping.declaredFailed(verdict.subject(), nowNanos);
         }
         int observers = suspicion.count.quorum().size();
         out.publish(new Notice.MemberFailed(groupEpoch, verdict, suspicion.count.votes(), observers, levelMilli));
@@ -217,53 +219,54 @@ final class Verdicts {
 
     // ---- what people are told ----
 
-    private void tellSuspicion(Suspicion suspicion, Optional<SubjectMonitor> watch, Moment moment) {
-        Set<MemberId> voters = suspicion.words.voters();
-        if (suspicion.verdict.isPresent() || suspicion.told != voters.isEmpty()) {
+    private void publishSuspicion(Suspicion suspicion, Optional<SubjectMonitor> monitor, EvaluationContext context) {
+        Set<MemberId> voters = suspicion.votes.voters();
+        if (suspicion.verdict.isPresent() || suspicion.published != voters.isEmpty()) {
             return;
         }
-        suspicion.told = !voters.isEmpty();
-        if (suspicion.told) {
-            suspicion.sinceNanos = moment.nowNanos;
+        suspicion.published = !voters.isEmpty();
+        if (suspicion.published) {
+            suspicion.sinceNanos = context.nowNanos;
             out.count(Counter.SUSPICIONS_RAISED);
             int observers = members.observersOf(suspicion.subject).size();
-            int level = watch.map(w -> w.levelMilli(moment.nowNanos)).orElse(0);
+            int level = monitor.map(w -> w.levelMilli(context.nowNanos)).orElse(0);
             out.publish(new Notice.MemberSuspected(groupEpoch, suspicion.subject, voters.size(), observers, level));
         } else {
             suspicion.sinceNanos = Nanos.NEVER;
-            relapses.spared(suspicion.subject, moment.nowNanos);
+            flapDamping.onSuspicionCleared(suspicion.subject, context.nowNanos);
             out.count(Counter.SUSPICIONS_REFUTED);
             out.publish(new Notice.MemberRefuted(groupEpoch, suspicion.subject));
         }
     }
 
-    private void tellLink(Suspicion suspicion, Optional<SubjectMonitor> watch, Moment moment) {
-        Set<MemberId> blind = new TreeSet<>();
-        if (suspicion.verdict.isEmpty() && !moment.evaluatorSilent) {
+    private void publishLinkState(Suspicion suspicion, Optional<SubjectMonitor> monitor, EvaluationContext context) {
+        Set<MemberId> blindObservers = new TreeSet<>();
+        if (suspicion.verdict.isEmpty() && !context.evaluatorSilent) {
             if (suspicion.count.atLeastLow() && !suspicion.count.vouchers().isEmpty()) {
-                blind.addAll(suspicion.words.voters());
+                blindObservers.addAll(suspicion.votes.voters());
             }
-            if (watch.filter(w -> w.sight() == SubjectMonitor.Sight.THROUGH_OTHERS)
+            if (monitor.filter(w -> w.reachability() == SubjectMonitor.Reachability.INDIRECT_ONLY)
                     .isPresent()) {
-                blind.add(moment.evaluator);
+                blindObservers.add(context.evaluator);
             }
         }
-        if (!blind.equals(suspicion.blind)) {
-            suspicion.blind = blind;
-            out.publish(new Notice.LinkDegraded(groupEpoch, suspicion.subject, List.copyOf(blind)));
+        if (!blindObservers.equals(suspicion.blindObservers)) {
+            suspicion.blindObservers = blindObservers;
+            out.publish(new Notice.LinkDegraded(groupEpoch, suspicion.subject, List.copyOf(blindObservers)));
         }
     }
 
     /** A verdict is taken back once its subject has lived long enough, with too few votes against it. */
-    private void recover(Suspicion suspicion, Optional<SubjectMonitor> watch, Moment moment, Deadline next) {
-        long now = moment.nowNanos;
+    private void recover(
+            Suspicion suspicion, Optional<SubjectMonitor> monitor, EvaluationContext context, Deadline next) {
+        long now = context.nowNanos;
         boolean isolated = verdict(suspicion.subject)
                 .filter(v -> v.kind() == VerdictKind.ISOLATED)
                 .isPresent();
         boolean lives = isolated
-                ? !moment.cutOff
+                ? !context.cutOff
                 : isUnreachable(suspicion.subject)
-                        && watch.filter(w -> lives(w, now)).isPresent()
+                        && monitor.filter(w -> lives(w, now)).isPresent()
                         && !suspicion.count.atLeastLow();
         suspicion.provenSinceNanos = lives ? Math.min(suspicion.provenSinceNanos, now) : Nanos.NEVER;
         if (!lives) {
@@ -271,7 +274,7 @@ final class Verdicts {
         }
         long due = suspicion.provenSinceNanos + HOLD_DOWN_NANOS;
         if (now >= due) {
-            acquitted.add(suspicion.subject);
+            recovered.add(suspicion.subject);
             suspicions.remove(suspicion.subject);
             out.publish(new Notice.MemberRecovered(groupEpoch, suspicion.subject));
         } else {
@@ -279,9 +282,9 @@ final class Verdicts {
         }
     }
 
-    private static boolean lives(SubjectMonitor watch, long nowNanos) {
-        return watch.sight() == SubjectMonitor.Sight.WELL
-                && nowNanos - watch.lastLifeNanos() <= VerdictTable.UNSTABLE_TIMEOUT_NANOS;
+    private static boolean lives(SubjectMonitor monitor, long nowNanos) {
+        return monitor.reachability() == SubjectMonitor.Reachability.REACHABLE
+                && nowNanos - monitor.lastAliveNanos() <= VerdictTable.UNSTABLE_TIMEOUT_NANOS;
     }
 
     /**
@@ -290,16 +293,16 @@ final class Verdicts {
      * @return whether it is news
      */
     boolean onVerdict(Verdict verdict, long nowNanos) {
-        relapses.convicted(verdict.subject(), nowNanos);
+        flapDamping.declaredFailed(verdict.subject(), nowNanos);
         Suspicion suspicion = of(verdict.subject());
-        boolean news = suspicion.verdict.isEmpty()
-                && suspicion.heard.isEmpty()
+        boolean isNew = suspicion.verdict.isEmpty()
+                && suspicion.peerVerdict.isEmpty()
                 && nowNanos - suspicion.objectedNanos >= Suspicion.OBJECTION_LIFE_NANOS;
-        if (news) {
-            suspicion.heard = Optional.of(verdict);
-            suspicion.heardHoldsNanos = nowNanos + OBJECTION_NANOS;
+        if (isNew) {
+            suspicion.peerVerdict = Optional.of(verdict);
+            suspicion.peerVerdictDueNanos = nowNanos + OBJECTION_NANOS;
         }
-        return news;
+        return isNew;
     }
 
     /** Whether this member may say that the subject lives: it need not say so again and again. */
@@ -311,22 +314,22 @@ final class Verdicts {
     }
 
     /** Somebody who watches the subject says that it lives; whether that is news. */
-    boolean objected(MemberId subject, long nowNanos) {
+    boolean onObjection(MemberId subject, long nowNanos) {
         Suspicion suspicion = of(subject);
-        boolean news = nowNanos - suspicion.objectedNanos >= Suspicion.OBJECTION_LIFE_NANOS;
-        suspicion.heard = Optional.empty();
+        boolean isNew = nowNanos - suspicion.objectedNanos >= Suspicion.OBJECTION_LIFE_NANOS;
+        suspicion.peerVerdict = Optional.empty();
         suspicion.objectedNanos = nowNanos;
         if (isUnreachable(subject)) {
             suspicion.verdict = Optional.empty();
             out.publish(new Notice.MemberRecovered(groupEpoch, subject));
         }
-        return news;
+        return isNew;
     }
 
     /** Whose verdict was taken back since this was asked last: everyone else must hear of it. */
-    List<MemberId> takeAcquitted() {
-        List<MemberId> taken = acquitted;
-        acquitted = new ArrayList<>();
+    List<MemberId> drainRecovered() {
+        List<MemberId> taken = recovered;
+        recovered = new ArrayList<>();
         return taken;
     }
 

@@ -7,13 +7,13 @@ import java.util.Arrays;
  * Row 9 of the verdict table, about oneself: cut off if nobody was heard for the isolation timeout, or more than half of the own
  * subjects were silent that long. (Total silence alone would miss small components that still hear each other.)
  */
-public final class Isolation {
+public final class IsolationRule {
     /** Silence until observers vote, and time for a network that comes back to be heard again. */
     private static final long DETECTION_NANOS = Nanos.ofMillis(700);
 
     private static final int INTERVALS = 4;
 
-    private Isolation() {}
+    private IsolationRule() {}
 
     /** How long silence must last: longer than others need for a verdict, counted from when the next heartbeat was due. */
     public static long timeoutNanos(long intervalNanos, long suspicionTimeoutNanos) {
@@ -26,12 +26,12 @@ public final class Isolation {
      * @param anyoneHeardNanos when anyone at all was heard last
      * @param subjectsHeardNanos when each subject without a verdict was heard last, or was added
      */
-    public static long isolatedAtNanos(long anyoneHeardNanos, long[] subjectsHeardNanos, long timeoutNanos) {
-        long byTotalSilence = anyoneHeardNanos + timeoutNanos;
-        if (subjectsHeardNanos.length == 0) {
+    public static long isolatedAtNanos(long lastContactNanos, long[] subjectContactsNanos, long timeoutNanos) {
+        long byTotalSilence = lastContactNanos + timeoutNanos;
+        if (subjectContactsNanos.length == 0) {
             return byTotalSilence;
         }
-        long[] oldestFirst = subjectsHeardNanos.clone();
+        long[] oldestFirst = subjectContactsNanos.clone();
         Arrays.sort(oldestFirst);
         long byMajority = oldestFirst[oldestFirst.length / 2] + timeoutNanos;
         return Math.min(byTotalSilence, byMajority);

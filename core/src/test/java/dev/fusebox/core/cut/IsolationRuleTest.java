@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class IsolationTest {
+class IsolationRuleTest {
     private static final long MS = 1_000_000L;
     private static final long TIMEOUT = 1_000 * MS;
 
@@ -16,13 +16,13 @@ class IsolationTest {
     @CsvSource({"50, 250, 1000", "200, 250, 1150", "200, 5000, 5900", "1000, 1000, 5000", "10000, 10000, 50000"})
     void theTimeoutIsLongerThanAVerdictAboutAnotherTakes(
             long intervalMillis, long suspicionMillis, long timeoutMillis) {
-        assertThat(Isolation.timeoutNanos(intervalMillis * MS, suspicionMillis * MS))
+        assertThat(IsolationRule.timeoutNanos(intervalMillis * MS, suspicionMillis * MS))
                 .isEqualTo(timeoutMillis * MS);
     }
 
     @Test
-    void whoWatchesNobodyIsIsolatedByTotalSilenceOnly() {
-        assertThat(Isolation.isolatedAtNanos(70, new long[] {}, TIMEOUT)).isEqualTo(70 + TIMEOUT);
+    void aMemberThatWatchesNoMemberIsIsolatedByTotalSilenceOnly() {
+        assertThat(IsolationRule.isolatedAtNanos(70, new long[] {}, TIMEOUT)).isEqualTo(70 + TIMEOUT);
     }
 
     /** Times at which each subject was heard last; the last column: since when more than half of them are silent. */
@@ -39,12 +39,12 @@ class IsolationTest {
     void silenceOfMoreThanHalfOfTheSubjectsIsolates(String heard, long since) {
         long[] subjects =
                 Arrays.stream(heard.split(" ")).mapToLong(Long::parseLong).toArray();
-        assertThat(Isolation.isolatedAtNanos(1_000, subjects, TIMEOUT)).isEqualTo(since + TIMEOUT);
+        assertThat(IsolationRule.isolatedAtNanos(1_000, subjects, TIMEOUT)).isEqualTo(since + TIMEOUT);
     }
 
     @Test
     void totalSilenceIsolatesEvenWhereSubjectsWereAddedLater() {
-        assertThat(Isolation.isolatedAtNanos(70, new long[] {500L, 600L}, TIMEOUT))
+        assertThat(IsolationRule.isolatedAtNanos(70, new long[] {500L, 600L}, TIMEOUT))
                 .isEqualTo(70 + TIMEOUT);
     }
 }
