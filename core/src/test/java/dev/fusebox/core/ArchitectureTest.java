@@ -33,7 +33,7 @@ import java.util.TreeSet;
 class ArchitectureTest {
     private static final int LARGEST_CIRCLE = 4;
 
-    /** Pure parts of the platform, by package, not with what lies below it. */
+    /** Allowed JDK packages, without their subpackages. */
     private static final List<String> PACKAGES = List.of(
             "java.lang",
             "java.lang.runtime",
@@ -86,7 +86,7 @@ class ArchitectureTest {
     static final ArchRule PACKAGES_ARE_FREE_OF_CYCLES =
             slices().matching("dev.fusebox.core.(*)..").should().beFreeOfCycles();
 
-    /** What two pods know of each other does not depend on what a group makes of it. */
+    /** The state of a peer does not depend on any group. */
     @ArchTest
     static final ArchRule PEERS_KNOW_NO_GROUPS = noClasses()
             .that()
@@ -103,7 +103,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .haveNameMatching("dev\\.fusebox\\.core\\.member\\.(Member|Reception)");
 
-    /** Classes that all lead to each other can only be understood together; nested ones count with their outer one. */
+    /** Classes in a dependency cycle can only be understood together. Nested classes count with their outer class. */
     @ArchTest
     static void circlesOfClassesAreSmall(JavaClasses classes) {
         Map<String, Set<String>> references = new TreeMap<>();

@@ -8,29 +8,29 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Which verdicts belong together: members that fail at once are reported as one set, though verdicts are reached one by one. A verdict
- * burns the fuse at once; the report waits until no other has come for a while. (After the multi-node cut detection of Rapid: Suresh et
- * al., Stable and Consistent Membership at Scale with Rapid, ATC 2018, section 4.2.) Not thread-safe.
+ * Batches verdicts, so that members that fail at the same time are reported as one set. A verdict burns the fuse at
+ * once; only the report waits, until no further verdict has arrived for a while. (After the multi-node cut detection of
+ * Rapid: Suresh et al., Stable and Consistent Membership at Scale with Rapid, ATC 2018, section 4.2.) Not thread-safe.
  */
 public final class FailedTogether {
-    /** So long no other verdict may come. */
+    /** A batch is complete after this long without a new verdict. */
     static final long QUIET_NANOS = Nanos.ofMillis(500);
 
-    /** The longest that a report waits from its first verdict on. */
+    /** Maximum delay of a report, counted from the first verdict of the batch. */
     static final long LONGEST_NANOS = Nanos.ofMillis(1_500);
 
     private SortedSet<MemberId> waiting = new TreeSet<>();
     private long quietAtNanos = Nanos.NEVER;
     private long latestNanos = Nanos.NEVER;
 
-    /** A verdict about that member was reached. */
+    /** Adds a member that was declared failed to the current batch. */
     public void convict(MemberId member, long nowNanos) {
         waiting.add(member);
         latestNanos = Math.min(latestNanos, nowNanos + LONGEST_NANOS);
         quietAtNanos = Math.min(latestNanos, nowNanos + QUIET_NANOS);
     }
 
-    /** The set, sorted, once it is final; each verdict is in one set. */
+    /** Returns the sorted batch once it is complete. Each verdict is in exactly one batch. */
     public Optional<SortedSet<MemberId>> poll(long nowNanos) {
         if (nowNanos < quietAtNanos) {
             return Optional.empty();
@@ -42,7 +42,7 @@ public final class FailedTogether {
         return Optional.of(reported);
     }
 
-    /** When {@link #poll} gives something. */
+    /** Returns the time at which {@link #poll} returns the current batch. */
     public long nextDeadlineNanos() {
         return quietAtNanos;
     }

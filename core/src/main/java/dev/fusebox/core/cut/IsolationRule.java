@@ -4,27 +4,31 @@ import dev.fusebox.core.time.Nanos;
 import java.util.Arrays;
 
 /**
- * Row 9 of the verdict table, about oneself: cut off if nobody was heard for the isolation timeout, or more than half of the own
- * subjects were silent that long. (Total silence alone would miss small components that still hear each other.)
+ * Row 9 of the verdict table: a member considers itself cut off if all peers, or more than half of its subjects, were
+ * silent for the isolation timeout. (Total silence alone would miss a small partition in which the members still hear
+ * each other.)
  */
 public final class IsolationRule {
-    /** Silence until observers vote, and time for a network that comes back to be heard again. */
+    /** Covers the silence before observers vote, plus the time for traffic to resume on a recovered network. */
     private static final long DETECTION_NANOS = Nanos.ofMillis(700);
 
     private static final int INTERVALS = 4;
 
     private IsolationRule() {}
 
-    /** How long silence must last: longer than others need for a verdict, counted from when the next heartbeat was due. */
+    /**
+     * Returns the isolation timeout: one interval until the next heartbeat is due, plus more time than other members
+     * need for a verdict.
+     */
     public static long timeoutNanos(long intervalNanos, long suspicionTimeoutNanos) {
         return intervalNanos + Math.max(INTERVALS * intervalNanos, DETECTION_NANOS + suspicionTimeoutNanos);
     }
 
     /**
-     * When a member will be isolated if nothing is heard from now on.
+     * Returns the time at which a member is isolated if nothing more arrives.
      *
-     * @param anyoneHeardNanos when anyone at all was heard last
-     * @param subjectsHeardNanos when each subject without a verdict was heard last, or was added
+     * @param lastContactNanos time of the last contact with any peer
+     * @param subjectContactsNanos for each subject without a verdict, when it was last heard or was added
      */
     public static long isolatedAtNanos(long lastContactNanos, long[] subjectContactsNanos, long timeoutNanos) {
         long byTotalSilence = lastContactNanos + timeoutNanos;

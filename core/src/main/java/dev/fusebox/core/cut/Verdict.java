@@ -5,9 +5,10 @@ import dev.fusebox.core.roster.MemberId;
 /**
  * A conclusion about one member.
  *
- * @param subject whom it is about
- * @param kind what it says
- * @param uncorroborated without two unsuspected explicit voters: a burn, never a ground for action
- * @param detail for people, at most 256 characters
+ * @param subject the member concerned
+ * @param kind the conclusion
+ * @param uncorroborated whether it lacks two trusted explicit voters or a full quorum; such a verdict burns the fuse
+ *     but never justifies a repair
+ * @param detail human-readable text, at most 256 characters
  */
 public record Verdict(MemberId subject, VerdictKind kind, boolean uncorroborated, String detail) {}

@@ -3,18 +3,18 @@ package dev.fusebox.core.cut;
 import java.util.Optional;
 
 /**
- * All that the verdict table looks at for one subject at one time.
+ * The input of the verdict table for one subject at one time. The evaluator is the member that applies the table.
  *
- * @param evaluatorSilent the evaluator is leaving, its fuse has not formed, or it is not sure of its epoch
- * @param left the subject, or the operator on its behalf, said leave
- * @param selfReport what failed, if the subject is the evaluator itself and says so
+ * @param evaluatorSilent the evaluator is leaving, its fuse has not formed, or it is revalidating its epoch
+ * @param left the subject, or the operator on its behalf, announced a leave
+ * @param selfReport the failure, if the subject is the evaluator itself and has failed
  * @param reported what the operator reports about the subject
- * @param silentToMe the evaluator itself cannot reach the subject: nobody is convicted on the word of others alone
- * @param count the votes about it
- * @param vouchesVoid whether the evaluator's own rounds have failed often enough to void vouches
- * @param quorumNanos how long H votes have stood at the same time, with no valid vouch
- * @param unansweredNanos how long L votes have
- * @param suspicionTimeoutNanos the dwell of a full quorum
+ * @param silentToMe the evaluator itself cannot reach the subject; votes of other observers alone are never enough
+ * @param count the votes about the subject
+ * @param vouchesVoid whether enough of the evaluator's own probe rounds have failed to ignore vouches
+ * @param quorumNanos how long H votes have been active together, with no valid vouch
+ * @param unansweredNanos the same for L votes
+ * @param suspicionTimeoutNanos how long H votes must be active for a verdict
  */
 public record VerdictInput(
         boolean evaluatorSilent,

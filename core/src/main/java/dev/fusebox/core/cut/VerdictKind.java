@@ -1,17 +1,17 @@
 package dev.fusebox.core.cut;
 
-/** What a member concludes about a subject, in the words of the protocol's verdict table. */
+/** The conclusions of the verdict table about a subject. */
 public enum VerdictKind {
-    /** A planned end: not a failure. */
+    /** A planned exit, not a failure. */
     LEFT,
-    /** The subject says so about itself. */
+    /** The subject reports that its own application failed. */
     APPLICATION_FAILED,
     /** The operator reports what only Kubernetes knows. */
     REPORTED,
-    /** Some reach the subject and others do not: a fact about links, not about the subject. */
+    /** Only some observers reach the subject. This is a fault of links, not of the subject. */
     LINK_DEGRADED,
-    /** Enough observers cannot reach the subject and nobody proves that it lives. */
+    /** Enough observers cannot reach the subject, and there is no valid vouch for it. */
     UNREACHABLE,
-    /** About oneself: cut off from the others. */
+    /** This member itself is cut off from the others. */
     ISOLATED
 }

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The verdict table of the protocol (docs/concepts/protocol.md), rows 1 to 8 in its order, one method a row: the first row that
- * applies decides. Row 9 is about oneself and stands in {@link Isolation}.
+ * Rows 1 to 8 of the protocol's verdict table (docs/concepts/protocol.md), one method per row. The first row that
+ * applies decides. Row 9 concerns the evaluator itself and is in {@link IsolationRule}.
  */
 public final class VerdictTable {
-    /** How long a small quorum must stand before it convicts, at least. */
+    /** Minimum time that L votes must be active before they declare a member failed. */
     public static final long UNSTABLE_TIMEOUT_NANOS = Nanos.ofMillis(1_500);
 
     private static final List<Function<VerdictInput, Optional<Ruling>>> ROWS = List.of(
@@ -26,11 +26,11 @@ public final class VerdictTable {
     private VerdictTable() {}
 
     /**
-     * What the table says.
+     * The result of the row that applies.
      *
-     * @param verdict the conclusion; none for row 1
-     * @param uncorroborated without two explicit voters or without a full quorum, where voters matter at all
-     * @param detail for people
+     * @param verdict the conclusion; empty for row 1
+     * @param uncorroborated whether a verdict based on votes lacks two explicit voters or a full quorum
+     * @param detail human-readable text
      */
     public record Ruling(Optional<VerdictKind> verdict, boolean uncorroborated, String detail) {
         private static Ruling none() {
@@ -49,7 +49,7 @@ public final class VerdictTable {
         }
     }
 
-    /** The first row that applies; empty if none does. */
+    /** Returns the result of the first row that applies; empty if none does. */
     public static Optional<Ruling> judge(VerdictInput input) {
         return ROWS.stream().flatMap(row -> row.apply(input).stream()).findFirst();
     }

@@ -1,25 +1,27 @@
 package dev.fusebox.core.detect;
 
 /**
- * NFD-E (Chen, Toueg, Aguilera: On the quality of service of failure detectors, IEEE Transactions on Computers 51(5), 2002, section
- * 6.3). The subject sends heartbeat s at its s-th interval, so A - interval * s is when its schedule began plus the delay; the mean of
- * that over the latest arrivals gives the expected arrival of the next one, EA. Lost heartbeats do not disturb it: their numbers are
- * missing. The subject is suspected from EA + alpha on; the level is (now - EA) / alpha, so that 1 is the paper's rule and any
- * threshold t the paper's rule with margin t * alpha.
+ * NFD-E (Chen, Toueg, Aguilera: On the quality of service of failure detectors, IEEE Transactions on Computers 51(5),
+ * 2002, section 6.3). The subject sends heartbeat s at its s-th interval, so A - interval * s is when its schedule
+ * began plus the delay; the mean of this value over the latest arrivals gives the expected arrival of the next one, EA.
+ * Lost heartbeats do not disturb the estimate, because it uses sequence numbers. The subject is suspected from EA +
+ * alpha on; the level is (now - EA) / alpha, so that 1 is the paper's rule and any threshold t the paper's rule with
+ * margin t * alpha.
  *
- * <p>The paper's senders keep one schedule for ever. Ours pause, do not make up for a late heartbeat, and send at a shorter interval
- * where another group wants it. So the estimate starts anew from a heartbeat that ends a suspected silence and is late by more than half
- * an interval, and from one that is early by as much, which no delay explains. Not thread-safe.
+ * <p>The paper's senders keep one schedule for ever. Ours pause, do not make up for a late heartbeat, and send at a
+ * shorter interval if another group requires one. So the estimate restarts at a heartbeat that ends a suspected silence
+ * and is late by more than half an interval, and at one that is early by as much, which no delay explains. Not
+ * thread-safe.
  */
 public final class ChenEstimate implements Detector {
-    /** Arrivals that a group's detector keeps. */
+    /** Number of arrivals that a group's detector keeps. */
     public static final int WINDOW_SIZE = 32;
 
     private final double threshold;
     private final long intervalNanos;
     private final long alphaNanos;
 
-    /** How much later than the first of the schedule each heartbeat was, by its number. */
+    /** Delay of each heartbeat against the schedule, relative to the first heartbeat. */
     private final SampleWindow delays;
 
     private double lastDelay;
@@ -28,11 +30,11 @@ public final class ChenEstimate implements Detector {
     private long expectedNanos;
 
     /**
-     * A detector that behaves as if a heartbeat had arrived one interval after now.
+     * Creates a detector that behaves as if a heartbeat arrived one interval from now.
      *
-     * @param threshold from this level on a silence is suspicious
-     * @param intervalNanos at which the subject sends
-     * @param windowSize arrivals that the estimate is made of
+     * @param threshold the level at which the subject is suspected
+     * @param intervalNanos the subject's heartbeat interval
+     * @param windowSize number of arrivals in the estimate
      * @param alphaNanos safety margin
      */
     public ChenEstimate(double threshold, long intervalNanos, int windowSize, long alphaNanos, long nowNanos) {

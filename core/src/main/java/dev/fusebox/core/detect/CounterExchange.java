@@ -7,40 +7,41 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * One member's part in a detector that counts instead of timing heartbeats: once per interval it sends something of its own, and what
- * arrives shows whose counter grew. Pure: what is to be sent is returned, chance is handed in.
+ * One member's side of a detector that counts heartbeats instead of timing them. The member sends once per interval,
+ * and received messages show which members' counters grew. Does no I/O: messages to send are returned, and randomness
+ * is passed in.
  */
 public interface CounterExchange {
-    /** What travels. */
+    /** The content of a message. */
     sealed interface Payload permits PathHeartbeat, GossipTable {}
 
-    /** Something for one member. */
+    /** A message to send to one member. */
     record Send(MemberId to, Payload payload) {}
 
-    /** The group as it is now. */
+    /** The current state of the group. */
     interface Group {
-        /** Whether that member, or oneself, is in the roster. */
+        /** Returns whether the given member, which may be this one, is in the roster. */
         boolean contains(MemberId member);
 
-        /** The others to whom something can be sent, in a fixed order: neighbours for paths, anybody for tables. */
+        /** Returns the possible receivers in a fixed order: neighbours for paths, all connected members for tables. */
         Collection<MemberId> reachable();
     }
 
-    /** Why something was dropped, or a part of it. */
+    /** Why a message, or a part of it, was dropped. */
     enum Fault {
-        /** It belongs to another detector. */
+        /** The message belongs to another kind of detector. */
         STALE,
-        /** It names members that are not in the roster, or comes from another than it says. */
+        /** The message names members outside the roster, or the wrong sender. */
         STRANGER,
-        /** A path too long or with a loop; a counter that cannot be. */
+        /** A path is too long or has a loop, or a counter is implausible. */
         OUT_OF_RANGE
     }
 
     /**
-     * What became of a message.
+     * The result of processing a message.
      *
-     * @param grown whose counters grew
-     * @param onwards what to pass on
+     * @param grown members with a counter that grew
+     * @param onwards messages to forward
      */
     record Heard(Collection<MemberId> grown, List<Send> onwards, Set<Fault> faults) {
         static Heard dropped(Fault fault) {
@@ -48,9 +49,9 @@ public interface CounterExchange {
         }
     }
 
-    /** One interval passed: what to send. */
+    /** Returns the messages to send for one interval. */
     List<Send> round(Group group, RandomGenerator random);
 
-    /** A message arrived from that member. */
+    /** Processes a message from the given member. */
     Heard receive(MemberId from, Payload payload, Group group);
 }

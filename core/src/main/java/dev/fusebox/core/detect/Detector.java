@@ -1,29 +1,29 @@
 package dev.fusebox.core.detect;
 
 /**
- * Watches one subject and gives a level of suspicion; whoever reads the level compares it with a threshold. Not thread-safe. Times are
- * monotonic nanoseconds of the observer.
+ * Computes the suspicion level of one subject; the caller compares it with a threshold. Times are monotonic nanoseconds
+ * of the observer. Not thread-safe.
  */
 public interface Detector {
-    /** The highest level that is ever given. */
+    /** Upper limit of the suspicion level. */
     double MAX_LEVEL = 300.0;
 
     /**
-     * A heartbeat arrived. Sequences not above the highest so far are ignored.
+     * Records a heartbeat. Ignores a sequence number that is not above the highest so far.
      *
-     * @return whether it was new
+     * @return whether the heartbeat was new
      */
     boolean heartbeat(long sequence, long nowNanos);
 
-    /** The subject began a new session: its sequences start again. */
+    /** Resets the expected sequence number, because the subject began a new session. */
     void senderRestarted();
 
-    /** Life was shown in another way, or the observer itself stood still: silence counts from now, statistics stay. */
+    /** Counts silence from now and keeps the statistics. Called on a sign of life other than a heartbeat. */
     void restart(long nowNanos);
 
-    /** The level of suspicion, 0 to {@link #MAX_LEVEL}; does not fall while nothing arrives. */
+    /** Returns the suspicion level, 0 to {@link #MAX_LEVEL}. The level never falls while nothing arrives. */
     double level(long nowNanos);
 
-    /** When the level will reach the threshold if nothing arrives. */
+    /** Returns when the level will reach the threshold if nothing arrives. */
     long reachesAtNanos(double threshold);
 }

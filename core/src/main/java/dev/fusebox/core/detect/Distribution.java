@@ -1,11 +1,14 @@
 package dev.fusebox.core.detect;
 
-/** How inter-arrival times are distributed around their mean: what makes a level of a silence. */
+/** The distribution of inter-arrival times around their mean. Converts a silence to a suspicion level. */
 public interface Distribution {
-    /** -log10 of the probability of an interval that is so many spreads longer than the mean. Never falls. */
+    /**
+     * Returns -log10 of the probability that an interval exceeds the mean by more than {@code spreads}. Never falls as
+     * the argument grows.
+     */
     double level(double spreads);
 
-    /** What a silence beyond the mean is measured by: the deviation, if not said otherwise. */
+    /** Returns the unit in which silence beyond the mean is measured; by default the standard deviation. */
     default double spread(double mean, double deviation) {
         return deviation;
     }

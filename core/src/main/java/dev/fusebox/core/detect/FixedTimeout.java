@@ -1,8 +1,8 @@
 package dev.fusebox.core.detect;
 
 /**
- * Counts a subject's silence in fixed steps and learns nothing: the detector behind {@code HeartbeatDeadline}, {@code Ping}, {@code
- * HeartbeatPath} and {@code GossipCounter}, which differ in what ends a silence. Not thread-safe.
+ * Measures a subject's silence in fixed steps, without adapting. Implements {@code HeartbeatDeadline}, {@code Ping},
+ * {@code HeartbeatPath} and {@code GossipCounter}, which differ in what ends a silence. Not thread-safe.
  */
 public final class FixedTimeout implements Detector {
     private final long graceNanos;
@@ -19,24 +19,25 @@ public final class FixedTimeout implements Detector {
     }
 
     /**
-     * FixedTimeout divided by a timeout, the simplest detector of the push kind (Chandra, Toueg: Unreliable failure detectors for reliable
-     * distributed systems, JACM 1996, section 3, without the growing timeout).
+     * Creates the simplest push detector: the level is the silence divided by a timeout (Chandra, Toueg: Unreliable
+     * failure detectors for reliable distributed systems, JACM 1996, section 3, without the growing timeout).
      *
-     * @param intervalNanos at which the subject sends; the first heartbeat is expected after it
+     * @param intervalNanos the subject's heartbeat interval; the first heartbeat is expected after one interval
      */
     public static FixedTimeout deadline(long intervalNanos, long timeoutNanos, long nowNanos) {
         return new FixedTimeout(0, timeoutNanos, false, nowNanos + intervalNanos);
     }
 
     /**
-     * Replies missed in a row (Petrov: Database Internals, chapter 9). Requests are counted from the latest reply on, one interval
-     * apart; each is missed when its timeout has passed. A heartbeat here is a reply, its sequence that of the request.
+     * Creates a detector that counts replies missed in a row (Petrov: Database Internals, chapter 9). Requests are
+     * counted from the latest reply on, one interval apart; each is missed when its timeout has passed. A reply acts as
+     * a heartbeat with the sequence number of its request.
      */
     public static FixedTimeout ping(long intervalNanos, long timeoutNanos, long nowNanos) {
         return new FixedTimeout(timeoutNanos, intervalNanos, true, nowNanos + intervalNanos);
     }
 
-    /** The observer's own rounds, one per interval, since the subject's counter grew. */
+    /** Creates a detector that counts the observer's rounds, one per interval, since the subject's counter grew. */
     public static FixedTimeout rounds(long intervalNanos, long nowNanos) {
         return new FixedTimeout(0, intervalNanos, true, nowNanos + intervalNanos);
     }

@@ -11,20 +11,23 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * The gossip-style failure detection service (van Renesse, Minsky, Hayden: A gossip-style failure detection service, Middleware 1998,
- * section 2). Each round a member raises its own counter and sends its table of counters to one random live member; what arrives is
- * merged by maximum. A member whose counter has not grown for {@code failAfter} rounds is failed: it is gossiped about and to no longer.
- * Its entry is kept for as long again, so that a late table does not bring a dead one back to life. A counter that grows revives it at
- * any time.
+ * The gossip-style failure detection service (van Renesse, Minsky, Hayden: A gossip-style failure detection service,
+ * Middleware 1998, section 2). Each round a member raises its own counter and sends its table of counters to one random
+ * live member; received tables are merged by maximum. If a counter has not grown for {@code failAfter} rounds, its
+ * member counts as failed: it is left out of tables and is not chosen as a receiver. Its entry is kept for as long
+ * again, so that a late table does not revive a dead member. A counter that grows revives the member at any time.
  *
- * <p>Load is one message per member and round whatever the group's size, detection grows with its logarithm. Every {@value
- * #ANYBODY_EVERY}th round the table goes to any member, also a failed one, so that two halves of a healed partition find each other
- * again (the paper broadcasts for that). Not thread-safe.
+ * <p>Load is one message per member and round at any group size; detection time grows with the logarithm of the size.
+ * Every {@value #ANY_MEMBER_EVERY}th round the table goes to any member, even a failed one, so that two halves of a
+ * healed partition find each other again (the paper broadcasts for that). Not thread-safe.
  */
 public final class GossipCounter implements CounterExchange {
     private static final int ANY_MEMBER_EVERY = 10;
 
-    /** A counter ahead of ours by more than the rounds that passed could explain is not believed: it would never be overtaken. */
+    /**
+     * How far a counter may jump beyond what the elapsed rounds explain. A larger value is rejected, because the true
+     * counter would never overtake it.
+     */
     private static final long CREDIBLE_LEAP = 1_000;
 
     private final MemberId self;
@@ -33,14 +36,14 @@ public final class GossipCounter implements CounterExchange {
     private final Map<MemberId, CounterState> table = new TreeMap<>();
     private long round;
 
-    /** A member's latest session and counter, 0 if there is none, and the own round in which it grew. */
+    /** A member's latest session and counter (0 if unknown), and the local round in which the counter last grew. */
     private record CounterState(long session, long counter, long round) {}
 
     /**
-     * Nobody was heard yet; everybody counts as grown when it is first seen.
+     * Creates an empty table. A member's timeout starts when the member is first seen.
      *
-     * @param session of this member, later than any before
-     * @param failAfter own rounds without growth after which a member counts as failed
+     * @param session this member's session, higher than any earlier one
+     * @param failAfter local rounds without growth after which a member counts as failed
      */
     public GossipCounter(MemberId self, long session, int failAfter) {
         this.self = self;
@@ -98,7 +101,7 @@ public final class GossipCounter implements CounterExchange {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         for (Entry entry : entries) {
             if (!group.contains(entry.member())) {
-                // Of no use, and no reason to drop the rest: revisions of the roster overlap.
+                // Skip only this entry: the sender may have another revision of the roster.
                 faults.add(Fault.STRANGER);
             } else if (!entry.member().equals(self) && isNewer(entry, known(entry.member()))) {
                 if (isCredible(entry, known(entry.member()))) {
@@ -112,7 +115,7 @@ public final class GossipCounter implements CounterExchange {
         return new Heard(grown, List.of(), faults);
     }
 
-    /** Whether it knows more of this member than this member does. */
+    /** Returns whether the entry claims a later session or counter for this member than the real one. */
     private boolean isForged(Entry entry) {
         return entry.member().equals(self)
                 && (entry.session() > session || entry.session() == session && entry.counter() > round);

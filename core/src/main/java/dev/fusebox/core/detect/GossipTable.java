@@ -5,12 +5,12 @@ import dev.fusebox.core.roster.Roster;
 import java.util.List;
 
 /**
- * What one member knows of the counters of all.
+ * The heartbeat counters of all members, as one member knows them.
  *
  * @param entries at most {@value #MAX_ENTRIES}; failed members are left out
  */
 public record GossipTable(List<Entry> entries) implements CounterExchange.Payload {
-    /** As many as a group has members: with pods' ids such a table fits a frame. */
+    /** The maximum group size. With pod UIDs as ids, a full table still fits in one frame. */
     public static final int MAX_ENTRIES = Roster.MAX_MEMBERS;
 
     public GossipTable {
@@ -24,7 +24,7 @@ public record GossipTable(List<Entry> entries) implements CounterExchange.Payloa
     /**
      * One member's counter.
      *
-     * @param session the member's own: a restarted member counts from 1 again, under a later session
+     * @param session the member's session; a restarted member counts from 1 again, under a later session
      * @param counter 1 or more
      */
     public record Entry(MemberId member, long session, long counter) {

@@ -6,18 +6,19 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Heartbeat, the failure detector without timeouts (Aguilera, Chen, Toueg: Heartbeat: a timeout-free failure detector for quiescent
- * reliable communication, WDAG 1997, section 5; general networks: TCS 220, 1999). Each round a member sends its neighbours a heartbeat
- * with a path of itself alone. A receipt raises the counter of everyone on the path: they were all alive when they passed it on. Then
- * the heartbeat, with the receiver added, goes on to the neighbours that are not on its path.
+ * Heartbeat, the failure detector without timeouts (Aguilera, Chen, Toueg: Heartbeat: a timeout-free failure detector
+ * for quiescent reliable communication, WDAG 1997, section 5; general networks: TCS 220, 1999). Each round a member
+ * sends its neighbours a heartbeat with only itself on the path. The receiver raises the counter of each member on the
+ * path, since each was alive when it sent the heartbeat. Then the heartbeat, with the receiver added, goes on to the
+ * neighbours that are not on its path.
  *
- * <p>A link that fails is bridged by every other path. With k neighbours this costs up to k^L messages per round and member at a path
- * length of L, which is therefore limited.
+ * <p>A link that fails is bridged by every other path. With k neighbours this costs up to k^L messages per round and
+ * member at a path length of L, which is therefore limited.
  *
- * @param maxLength members on a path that is sent: 1 is no forwarding at all
+ * @param maxLength maximum number of members on a path; 1 disables forwarding
  */
 public record HeartbeatPath(MemberId self, int maxLength) implements CounterExchange {
-    /** Members on a path in a group: its sender, and one that passes it on. */
+    /** The path length that groups use: the sender and one forwarder. */
     public static final int PATH_LENGTH = 2;
 
     @Override

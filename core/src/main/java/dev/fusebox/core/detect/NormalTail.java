@@ -1,8 +1,8 @@
 package dev.fusebox.core.detect;
 
 /**
- * The upper tail of the standard normal distribution on a logarithmic scale, without cancellation: Laplace's continued fraction
- * (Abramowitz and Stegun, 26.2.14) from z = 2 on, the series 26.2.11 below.
+ * The upper tail of the standard normal distribution on a logarithmic scale, without cancellation: Laplace's continued
+ * fraction (Abramowitz and Stegun, 26.2.14) from z = 2 on, the series 26.2.11 below.
  */
 public record NormalTail() implements Distribution {
     private static final double LOG10_E = 0.4342944819032518;
@@ -11,14 +11,14 @@ public record NormalTail() implements Distribution {
     private static final int FRACTION_TERMS = 80;
     private static final int SERIES_TERMS = 60;
 
-    /** Beyond this the tail is below 10^-300 by far. */
+    /** Beyond this value the tail is far below 10^-300. */
     private static final double FARTHEST_Z = 40.0;
 
-    /** -log10(P(Z > z)); 0 or more, rises with z up to 40 deviations, finite. */
+    /** Returns -log10(P(Z > z)). The result is finite, at least 0, and rises with z up to 40 deviations. */
     @Override
     public double level(double z) {
         if (z < 0) {
-            // The series would need ever more terms: P(Z > z) = 1 - P(Z > -z) is exact where that is small.
+            // The series would need more and more terms. P(Z > z) = 1 - P(Z > -z) is exact for a small P(Z > -z).
             return -Math.log1p(-Math.pow(10, -level(-z))) * LOG10_E;
         }
         if (z > FARTHEST_Z) {

@@ -8,10 +8,10 @@ import java.util.List;
 /**
  * A heartbeat that carries the path it took.
  *
- * @param path who passed it on, the sender first, the latest last; 1 to {@value #MAX_LENGTH} members, none twice
+ * @param path the original sender, then each forwarder in order; 1 to {@value #MAX_LENGTH} members, none twice
  */
 public record PathHeartbeat(List<MemberId> path) implements CounterExchange.Payload {
-    /** A longer path is refused wherever it comes from. */
+    /** Longer paths are always rejected. */
     public static final int MAX_LENGTH = 16;
 
     public PathHeartbeat {
@@ -24,7 +24,7 @@ public record PathHeartbeat(List<MemberId> path) implements CounterExchange.Payl
         }
     }
 
-    /** The same, passed on by one more. */
+    /** Returns this heartbeat with one more forwarder. */
     PathHeartbeat through(MemberId member) {
         List<MemberId> longer = new ArrayList<>(path);
         longer.add(member);

@@ -1,28 +1,32 @@
 package dev.fusebox.core.detect;
 
 /**
- * The phi accrual failure detector (Hayashibara, Défago, Yared, Katayama: The phi accrual failure detector, SRDS 2004, section 4.3).
- * The level is -log10 of the probability that the next heartbeat comes later than now, inter-arrival times distributed as the latest
- * ones of a window: a level of 8 is a silence that a healthy subject shows once in 10^8 intervals.
+ * The phi accrual failure detector (Hayashibara, Défago, Yared, Katayama: The phi accrual failure detector, SRDS 2004,
+ * section 4.3). The level is -log10 of the probability that the next heartbeat arrives later than now, estimated from a
+ * window of recent inter-arrival times. Level 8 is a silence that a healthy subject shows once in 10^8 intervals.
+ * {@link Settings} describes the trade-off of each parameter.
  *
- * <p>An outage stays out of the statistics: the interval that ends a suspected silence is no sample, nor is one longer than the longest
- * that may be, nor are the queued heartbeats that follow such an interval in a burst. Short intervals that follow no stall are samples
- * like any other. Not thread-safe.
+ * <p>Outages are kept out of the statistics. The detector does not sample an interval that ends a suspected silence,
+ * spans a {@link #restart} or exceeds the maximum, nor the burst of queued heartbeats that follows such an interval.
+ * Other short intervals are sampled as usual. Not thread-safe.
  */
 public final class PhiAccrual implements Detector {
-    /** Samples that a group's detector keeps. */
+    /** Number of samples that a group's detector keeps. */
     public static final int WINDOW_SIZE = 200;
 
-    /** The floor of the deviation in a group is this part of the interval. */
+    /** In a group, the minimum deviation is the interval divided by this value. */
     public static final int DEVIATION_FLOOR_DIVISOR = 5;
 
-    /** The first estimate of the deviation, as a part of the mean. */
+    /** The initial deviation is the initial mean divided by this value. */
     private static final int FIRST_DEVIATION_DIVISOR = 4;
 
-    /** After a stall, heartbeats closer together than this part of the mean were queued somewhere: they tell nothing of the sender. */
+    /**
+     * After a stall, heartbeats closer together than the mean divided by this value were queued on the way, and say
+     * nothing about the sender.
+     */
     private static final int BURST_DIVISOR = 4;
 
-    /** At so many spreads beyond the mean every distribution has reached {@link #MAX_LEVEL}. */
+    /** At this many spreads beyond the mean every distribution has reached {@link #MAX_LEVEL}. */
     private static final double FARTHEST = 1_000;
 
     private final Settings settings;
@@ -36,15 +40,25 @@ public final class PhiAccrual implements Detector {
     private double spreadNanos;
 
     /**
-     * What can be set.
+     * The parameters of the detector.
      *
-     * @param threshold the level from which a silence counts as an outage
-     * @param windowSize samples that are kept, 2 or more
-     * @param distribution of the inter-arrival times
-     * @param firstIntervalNanos mean before anything arrived; its deviation is a quarter of it
-     * @param minDeviationNanos floor of the deviation: a very regular sender is not suspected for one late packet
-     * @param acceptablePauseNanos added to the mean
-     * @param maxIntervalNanos longer intervals are no samples
+     * @param threshold the level at which a silence counts as an outage. Too low: ordinary jitter raises suspicions,
+     *     and is never learnt because it counts as an outage. Too high: failures are detected late, and short outages
+     *     enter the statistics.
+     * @param windowSize number of samples kept, 2 or more. Too low: the estimate jumps with each sample and soon
+     *     forgets rare delays. Too high: the estimate adapts slowly, and each heartbeat costs more CPU, since the whole
+     *     window is summed.
+     * @param distribution the distribution of inter-arrival times. Too light a tail: rare delays raise suspicions. Too
+     *     heavy a tail: failures are detected late.
+     * @param firstIntervalNanos the initial mean; the initial deviation is a quarter of it. Too low: a healthy subject
+     *     is suspected, and if each real interval looks like an outage the mean is never corrected. Too high: failures
+     *     are detected late until real samples outweigh the initial ones.
+     * @param minDeviationNanos lower limit of the deviation. Too low: a very regular sender is suspected for one late
+     *     packet. Too high: the measured jitter no longer matters, and failures are detected late.
+     * @param acceptablePauseNanos added to the mean. Too low: a garbage collection or a retransmission raises a
+     *     suspicion. Too high: every detection is late, by this much with the normal distribution.
+     * @param maxIntervalNanos longer intervals are not sampled. Too low: ordinary delays are not learnt, so the subject
+     *     is suspected too early. Too high: long pauses below the threshold raise the estimate and slow down detection.
      */
     public record Settings(
             double threshold,
@@ -54,7 +68,7 @@ public final class PhiAccrual implements Detector {
             long minDeviationNanos,
             long acceptablePauseNanos,
             long maxIntervalNanos) {
-        /** What a group has whose members send at this interval. */
+        /** Returns the settings for a group with this heartbeat interval. */
         public static Settings of(long intervalNanos, double threshold) {
             return new Settings(
                     threshold,
@@ -67,7 +81,7 @@ public final class PhiAccrual implements Detector {
         }
     }
 
-    /** A detector that behaves as if a heartbeat had arrived one interval after now. */
+    /** Creates a detector that behaves as if a heartbeat arrived one interval from now. */
     public PhiAccrual(Settings settings, long nowNanos) {
         long interval = settings.firstIntervalNanos();
         this.settings = settings;
@@ -132,7 +146,7 @@ public final class PhiAccrual implements Detector {
         return lastAliveNanos + (long) Math.ceil(meanNanos + score * spreadNanos);
     }
 
-    /** How far the silence is beyond the mean, in spreads. */
+    /** Returns how far the silence is beyond the mean, in spreads. */
     private double score(long nowNanos) {
         return (nowNanos - lastAliveNanos - meanNanos) / spreadNanos;
     }
@@ -141,7 +155,7 @@ public final class PhiAccrual implements Detector {
         return Math.clamp(settings.distribution().level(score), 0, MAX_LEVEL);
     }
 
-    /** The score at which the level is reached, found by halving; a level above the highest counts as the highest. */
+    /** Returns the score at which the level is reached, by bisection. The level is capped at {@link #MAX_LEVEL}. */
     private double scoreAt(double level) {
         double wanted = Math.min(level, MAX_LEVEL);
         double low = -FARTHEST;

@@ -1,6 +1,8 @@
 package dev.fusebox.core.detect;
 
-/** The latest samples. Their statistics are computed from all of them each time, so that no error adds up. */
+/**
+ * A ring buffer of the latest samples. Statistics are recomputed on each call, so rounding errors do not accumulate.
+ */
 final class SampleWindow {
     private final double[] samples;
     private int size;
@@ -21,7 +23,7 @@ final class SampleWindow {
         next = 0;
     }
 
-    /** Of a window that is not empty. */
+    /** Returns the oldest sample. The window must not be empty. */
     double oldest() {
         return samples[size < samples.length ? 0 : next];
     }
@@ -34,7 +36,7 @@ final class SampleWindow {
         return sum / size;
     }
 
-    /** The population's. */
+    /** Returns the population standard deviation. */
     double deviation() {
         double mean = mean();
         double squares = 0;

@@ -1,4 +1,4 @@
-/** Failure detectors that give a level of suspicion and leave judging it to others. */
+/** Failure detectors. Each computes a suspicion level and leaves the verdict to the caller. */
 @NullMarked
 package dev.fusebox.core.detect;
 

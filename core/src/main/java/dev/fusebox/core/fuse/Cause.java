@@ -8,12 +8,12 @@ import java.util.Optional;
 /**
  * Why a fuse burnt.
  *
- * @param kind what sort of reason
- * @param verdict for {@link Kind#VERDICT}, which
- * @param subjects whom it is about, at most {@value #MAX_SUBJECTS}
+ * @param kind the category of the cause
+ * @param verdict the kind of verdict, for {@link Kind#VERDICT}
+ * @param subjects the members concerned, at most {@value #MAX_SUBJECTS}
  * @param origin the member that burnt first, as far as known
- * @param detail for people, at most {@value #MAX_DETAIL_LENGTH} characters, cut if longer
- * @param uncorroborated a burn, never a ground for action
+ * @param detail human-readable text, at most {@value #MAX_DETAIL_LENGTH} characters, cut if longer
+ * @param uncorroborated whether the evidence is enough for a burn only, and never for a repair
  */
 public record Cause(
         Kind kind,
@@ -28,13 +28,13 @@ public record Cause(
     /** Enough for a line. */
     public static final int MAX_DETAIL_LENGTH = 256;
 
-    /** The sorts of reasons. */
+    /** The categories of causes. */
     public enum Kind {
         /** A verdict about a member. */
         VERDICT,
-        /** An application asked for it. */
+        /** An application requested the burn. */
         SIGNAL,
-        /** Not everyone acknowledged the roster in time. */
+        /** Not all members acknowledged the roster in time. */
         NOT_FORMED,
         /** A peer no longer knows the epoch. */
         EPOCH_LOST,
@@ -47,7 +47,7 @@ public record Cause(
         detail = detail.length() <= MAX_DETAIL_LENGTH ? detail : detail.substring(0, MAX_DETAIL_LENGTH);
     }
 
-    /** A cause without a verdict. */
+    /** Creates a cause without a verdict. */
     public static Cause of(Kind kind, List<MemberId> subjects, MemberId origin, String detail) {
         return new Cause(kind, Optional.empty(), subjects, origin, detail, false);
     }

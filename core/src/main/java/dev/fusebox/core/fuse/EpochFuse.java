@@ -14,15 +14,15 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
- * One epoch of one group, as one member knows it: its fuse, its roster, who has acknowledged it, and whether it is in doubt. Read by
- * anybody, written by its {@link FuseTable} only. Not thread-safe.
+ * One member's state for one epoch of one group: fuse state, roster, acknowledgements, and whether the epoch is in
+ * doubt (being revalidated). Only the owning {@link FuseTable} modifies it. Not thread-safe.
  */
 public final class EpochFuse {
     private final MemberId self;
     private final boolean kept;
     private final Set<MemberId> left = new TreeSet<>();
 
-    /** By the numbers of the roster in force. */
+    /** Indexed by member number in the current roster. */
     private BitSet acknowledged = new BitSet();
 
     private BitSet awaited = new BitSet();
@@ -31,7 +31,7 @@ public final class EpochFuse {
     private Optional<Cause> cause;
     private RevalidationPoll doubt = RevalidationPoll.NONE;
 
-    /** A fuse goes from forming to intact to burnt, or from forming to burnt, and never back. */
+    /** Creates a fuse. Its state goes from forming to intact to burnt, or from forming to burnt, and never back. */
     EpochFuse(MemberId self, Roster roster, FuseState state, Optional<Cause> cause, boolean kept) {
         this.self = self;
         this.kept = kept;
@@ -53,7 +53,7 @@ public final class EpochFuse {
         return copy;
     }
 
-    // ---- what is read ----
+    // ---- queries ----
 
     public GroupEpoch groupEpoch() {
         return roster.groupEpoch();
@@ -63,62 +63,62 @@ public final class EpochFuse {
         return state;
     }
 
-    /** Whether it is burnt, for ever. */
+    /** Returns whether the fuse is burnt, which is final. */
     public boolean isBurnt() {
         return state == FuseState.BURNT;
     }
 
-    /** Present when burnt. */
+    /** Returns the cause of the burn; empty if the fuse is not burnt. */
     public Optional<Cause> cause() {
         return cause;
     }
 
-    /** The roster in force. */
+    /** Returns the current roster. */
     public Roster roster() {
         return roster;
     }
 
-    /** Whether this epoch was known to an earlier session. */
+    /** Returns whether this epoch was restored from an earlier session. */
     public boolean persisted() {
         return kept;
     }
 
-    /** Whether peers are being asked if this epoch still holds. */
+    /** Returns whether this epoch is being revalidated with peers. */
     public boolean inDoubt() {
         return doubt.open();
     }
 
-    /** The question that they are asked. */
+    /** Returns the state of the revalidation. */
     public RevalidationPoll doubt() {
         return doubt;
     }
 
-    /** Whether that member stands in the roster. */
+    /** Returns whether the member is in the roster. */
     public boolean contains(MemberId member) {
         return roster.contains(member);
     }
 
-    /** Whether that member has acknowledged the epoch; nobody has, once it is burnt. */
+    /** Returns whether the member has acknowledged the epoch; always false after a burn. */
     public boolean hasAcknowledged(MemberId member) {
         return contains(member) && acknowledged.get(roster.numberOf(member));
     }
 
-    /** Whether that member left as planned. */
+    /** Returns whether that member left as planned. */
     public boolean hasLeft(MemberId member) {
         return left.contains(member);
     }
 
-    /** Whether anybody in the roster has. */
+    /** Returns whether any member of the roster left as planned. */
     public boolean anyMemberLeft() {
         return !left.isEmpty();
     }
 
-    /** Whether all who must acknowledge before the fuse is intact have done so: the members of the first revision. */
+    /** Returns whether all members of the first revision have acknowledged or left, so that the fuse can form. */
     public boolean complete() {
         return awaited.isEmpty();
     }
 
-    // ---- what its book writes ----
+    // ---- updates, called by FuseTable ----
 
     void revise(Roster newer) {
         BitSet before = acknowledged;
@@ -152,7 +152,7 @@ public final class EpochFuse {
         }
     }
 
-    /** Whether that is news. */
+    /** Records a leave. Returns whether the member is in the roster and had not left before. */
     boolean leave(MemberId member) {
         if (!contains(member)) {
             return false;
@@ -161,19 +161,22 @@ public final class EpochFuse {
         return left.add(member);
     }
 
-    /** Whether it had left. */
+    /** Cancels a leave. Returns whether the member had left. */
     boolean comeBack(MemberId member) {
         return left.remove(member);
     }
 
-    /** Everyone is there and nothing is in doubt: intact, if it was forming. */
+    /** Makes a forming fuse intact if it is complete and not in doubt. Returns whether the state changed. */
     boolean form() {
         boolean forms = !inDoubt() && state == FuseState.FORMING && complete();
         state = forms ? FuseState.INTACT : state;
         return forms;
     }
 
-    /** Without a fate only what never formed burns. What only matters to the living is forgotten. */
+    /**
+     * Burns the fuse and discards acknowledgements and revalidation. With {@link Fate#NONE}, only a failure to form
+     * burns. Returns whether the state changed.
+     */
     boolean burn(Cause why) {
         boolean matters = roster.fate() != Fate.NONE || why.kind() == Cause.Kind.NOT_FORMED;
         boolean burns = matters && !isBurnt();

@@ -5,54 +5,54 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 
 /**
- * What an {@link FuseTable} wants done. Carried out one after the other, in the order given: {@link Persist} is durable before the next
- * begins, so that nobody is told, and no {@code signal} returns, before the disk knows.
+ * An action requested by a {@link FuseTable}. Effects run one at a time, in order. {@link Persist} is durable before
+ * the next effect begins, so no notification is sent and no {@code signal} returns before the state is on disk.
  */
 public sealed interface FuseEffect {
-    /** Keep this on disk, replacing what was kept before. */
+    /** Write this state to disk, replacing the previous state. */
     record Persist(PersistedEpochs kept) implements FuseEffect {}
 
-    /** This roster took force; a first one of an epoch replaces whatever the group had before. */
+    /** This roster is now current. The first roster of an epoch replaces all earlier state of the group. */
     record InForce(Roster roster, boolean firstOfEpoch) implements FuseEffect {}
 
-    /** The group, or this member in it, is no more: no failure. */
+    /** The group was deleted, or this member was removed from it. Not a failure. */
     record Retired(GroupEpoch groupEpoch, String reason) implements FuseEffect {}
 
-    /** Tell that this member acknowledges the roster. */
+    /** Announce that this member acknowledges the roster. */
     record TellAcknowledged(GroupEpoch groupEpoch, long revision) implements FuseEffect {}
 
-    /** That peer shows an epoch that is in force here, and nothing speaks against it: it acknowledges it. */
+    /** The peer validly advertised a current epoch, which counts as its acknowledgement. */
     record Believed(MemberId peer, AdvertisedEpoch epoch) implements FuseEffect {}
 
-    /** Tell that everyone is there. */
+    /** Announce that the fuse is intact. */
     record TellIntact(GroupEpoch groupEpoch, long revision) implements FuseEffect {}
 
-    /** Tell the local application that the fuse burnt; at most once per epoch. */
+    /** Notify the local application that the fuse burnt; at most once per epoch. */
     record TellBurnt(GroupEpoch groupEpoch, Cause cause) implements FuseEffect {}
 
-    /** Send the burn reliably to those peers that this member passes burns of this epoch on to; at most once per epoch. */
+    /** Forward the burn reliably to this member's peers in the epoch; at most once per epoch. */
     record PassOn(GroupEpoch groupEpoch, Cause cause) implements FuseEffect {}
 
-    /** Send the burn reliably to that peer, unless it is already on its way: it still shows the epoch. */
+    /** Send the burn reliably to a peer that still advertises the epoch, unless the burn is already in flight. */
     record Answer(MemberId to, GroupEpoch groupEpoch, Cause cause) implements FuseEffect {}
 
-    /** Show the epochs to those peers with whom this member shares that epoch, and ask for theirs. */
+    /** Advertise this member's epochs to its peers in the given epoch, and request theirs. */
     record ShowAround(GroupEpoch groupEpoch) implements FuseEffect {}
 
-    /** Show these epochs to that peer. */
+    /** Advertise these epochs to the peer. */
     record Show(MemberId to, EpochAdvertisement list) implements FuseEffect {}
 
-    /** What came does not fit what is known here; nothing changed. */
+    /** The input was rejected and changed nothing. */
     record Refused(Reason reason) implements FuseEffect {
-        /** Why. */
+        /** Why an input was rejected. */
         public enum Reason {
-            /** There is a later word about that group. */
+            /** The roster is not newer than the current one. */
             STALE,
-            /** Another epoch than the one in force, or one that is burnt. */
+            /** The epoch is not the current one, or is burnt. */
             WRONG_EPOCH,
-            /** No such group here. */
+            /** This member is not in the group. */
             UNKNOWN_GROUP,
-            /** Not from a member of the group. */
+            /** The sender is not a member of the group. */
             STRANGER
         }
     }

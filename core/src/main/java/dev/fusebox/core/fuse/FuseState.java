@@ -4,8 +4,8 @@ package dev.fusebox.core.fuse;
 public enum FuseState {
     /** Not every member has acknowledged the roster yet. */
     FORMING,
-    /** Everyone watches everyone; the promise holds. */
+    /** All members are watched, and all will be notified of a failure. */
     INTACT,
-    /** Told, once; never heals. The group re-forms under the next epoch. */
+    /** The application was notified, once. The group can only re-form in the next epoch. */
     BURNT
 }

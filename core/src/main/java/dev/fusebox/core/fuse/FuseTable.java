@@ -19,19 +19,20 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * The fuses of one member, over all epochs of all its groups: when one forms, what burns it, what a peer's list of epochs means, and in
- * which order the disk, the application and the peers hear of it (after FUSE: Dunagan et al., Lightweight Failure Notification for
- * Distributed Systems, OSDI 2004).
+ * The fuses of one member, for all epochs of all its groups. Decides when a fuse forms or burns, interprets the epoch
+ * lists of peers, and orders the effects on the disk, the application and the peers (after FUSE: Dunagan et al.,
+ * Lightweight Failure Notification for Distributed Systems, OSDI 2004).
  *
- * <p>It knows no time-outs, links or detectors: its owner says when a time-out is over, whom it passes burns on to and what a peer
- * showed. So its state is small; {@link #copy} and {@link #equals} make it a value that a model checker can explore. Times serve the
- * tombstones' age only. Not thread-safe.
+ * <p>The table has no timers, links or detectors: the caller reports timeouts and advertisements, and chooses the
+ * receivers of burns. That keeps the state small; {@link #copy} and {@link #equals} make it a value that a model
+ * checker can explore. Times are used only to expire tombstones. Not thread-safe.
  *
- * <p>What is known here of an epoch: in force (a page of it), retired (taken out without a burn, still shown for a while, so that nobody
- * takes its absence for a burn), or burnt lately (a tombstone). Who shows a burnt one is answered with the burn.
+ * <p>A known epoch is current (it has an {@link EpochFuse}), retired (removed without a burn, and still advertised for
+ * a while so that peers do not mistake its absence for a burn), or recently burnt (a tombstone). A peer that advertises
+ * a burnt epoch is sent the burn.
  */
 public final class FuseTable {
-    /** More epochs than any pair of members shares. */
+    /** Maximum number of epochs in an advertisement; more than any two members share. */
     public static final int MAX_SHOWN = 64;
 
     private final MemberId self;
@@ -39,10 +40,10 @@ public final class FuseTable {
     private final Map<String, Roster> retired = new TreeMap<>();
     private final Tombstones tombstones;
 
-    /** The session in which each peer first showed each epoch that is not burnt. */
+    /** For each peer and each epoch that is not burnt, the session in which the peer last advertised the epoch. */
     private final Map<MemberId, Map<GroupEpoch, Session>> advertisedBy = new TreeMap<>();
 
-    /** The last digest, and what it is of: every heartbeat asks for it, and it is nearly always the same. */
+    /** Caches the last digest and its input: every heartbeat needs a digest, and the input rarely changes. */
     private List<GroupEpoch> lastDigested = List.of();
 
     private long lastDigest = StableHash.of();
@@ -52,17 +53,17 @@ public final class FuseTable {
         this.tombstones = tombstones;
     }
 
-    /** The book of a member that knows nothing yet. */
+    /** Creates an empty table. */
     public FuseTable(MemberId self) {
         this(self, new Tombstones());
     }
 
-    /** An independent copy: equal now, changed by nothing that happens to this one. */
+    /** Returns an equal copy that shares no mutable state with this table. */
     public FuseTable copy() {
         return copy(cause -> cause);
     }
 
-    /** A copy in which every cause is replaced, for those to whom it only matters that there is one. */
+    /** Returns a copy with every cause mapped, for callers that only care whether there is a cause. */
     public FuseTable copy(UnaryOperator<Cause> causes) {
         FuseTable copy = new FuseTable(self, tombstones.copy());
         inForce.forEach((group, fuse) -> copy.inForce.put(group, fuse.copy(causes)));
@@ -71,34 +72,34 @@ public final class FuseTable {
         return copy;
     }
 
-    // ---- what is read ----
+    // ---- queries ----
 
-    /** The page of the group's epoch in force. */
+    /** Returns the fuse of the group's current epoch. */
     public Optional<EpochFuse> page(String group) {
         return Optional.ofNullable(inForce.get(group));
     }
 
-    /** The page of that epoch, if it is in force. */
+    /** Returns the fuse of the epoch, if the epoch is current. */
     public Optional<EpochFuse> page(GroupEpoch groupEpoch) {
         return page(groupEpoch.group()).filter(p -> p.groupEpoch().equals(groupEpoch));
     }
 
-    /** Whether anything is in doubt: then nothing may be said as healthy. */
+    /** Returns whether any epoch is being revalidated. If so, advertisements are marked as unsure. */
     public boolean inDoubt() {
         return inForce.values().stream().anyMatch(EpochFuse::inDoubt);
     }
 
-    /** Whether an epoch that both are in is in doubt: then nothing may be said as healthy to that peer. */
+    /** Returns whether an epoch shared with the peer is being revalidated. If so, the peer must get no heartbeats. */
     public boolean inDoubtWith(MemberId peer) {
         return inForce.values().stream().anyMatch(fuse -> fuse.inDoubt() && fuse.contains(peer));
     }
 
-    /** Rosters of groups that were taken out without a burn. */
+    /** Returns the rosters of groups that were removed without a burn. */
     public Collection<Roster> retired() {
         return retired.values();
     }
 
-    /** What must survive a restart. */
+    /** Returns the state that must survive a restart. */
     public PersistedEpochs persisted() {
         List<PersistedEpochs.KeptEpoch> epochs = inForce.values().stream()
                 .map(p -> new PersistedEpochs.KeptEpoch(p.roster(), p.state(), p.cause()))
@@ -106,7 +107,7 @@ public final class FuseTable {
         return new PersistedEpochs(epochs, tombstones.all());
     }
 
-    /** What this member shows to that peer: what both belong to and what is not burnt here. */
+    /** Returns the epochs to advertise to the peer: those that both share and that are not burnt here. */
     public List<AdvertisedEpoch> advertisedTo(MemberId peer) {
         Map<GroupEpoch, AdvertisedEpoch> advertised = new TreeMap<>();
         for (EpochFuse fuse : inForce.values()) {
@@ -124,7 +125,7 @@ public final class FuseTable {
         return advertised.values().stream().limit(MAX_SHOWN).toList();
     }
 
-    /** The same as one number. */
+    /** Returns a hash of the epochs advertised to the peer. */
     public long digestFor(MemberId peer) {
         List<GroupEpoch> advertised = new ArrayList<>(inForce.size());
         for (EpochFuse fuse : inForce.values()) {
@@ -145,9 +146,12 @@ public final class FuseTable {
         return lastDigest;
     }
 
-    // ---- what happens: start, stall, rosters ----
+    // ---- start, stalls and rosters ----
 
-    /** A start with what was kept. It may have missed anything meanwhile: each epoch is in doubt. Once, before anything else. */
+    /**
+     * Restores persisted state. The member may have missed a burn while it was down, so each epoch must be revalidated.
+     * Call once, before any other update.
+     */
     public void restored(PersistedEpochs kept, LongSupplier nonces, long nowNanos) {
         kept.tombstones().forEach(t -> tombstones.add(t, nowNanos));
         for (PersistedEpochs.KeptEpoch epoch : kept.epochs()) {
@@ -158,12 +162,12 @@ public final class FuseTable {
         stalled(nonces);
     }
 
-    /** This member stood still: every epoch that is not burnt is in doubt, each under a fresh nonce that is not 0. */
+    /** Starts revalidation of every epoch that is not burnt, after a stall. Each gets a fresh nonce other than 0. */
     public void stalled(LongSupplier nonces) {
         inForce.values().stream().filter(p -> !p.isBurnt()).forEach(p -> p.doubt(nonces.getAsLong()));
     }
 
-    /** The operator, or a file, says who belongs to a group. A later epoch ends the one before; a burnt one never comes back. */
+    /** Applies a roster from the operator or a file. A later epoch ends the previous one; a burnt epoch is rejected. */
     public List<FuseEffect> rosterReceived(Roster roster, long nowNanos) {
         GroupEpoch groupEpoch = roster.groupEpoch();
         Optional<EpochFuse> known = page(groupEpoch.group());
@@ -200,7 +204,7 @@ public final class FuseTable {
         advertisedBy.values().forEach(advertised -> advertised.keySet().removeIf(e -> page(e).isEmpty()));
     }
 
-    /** The group was deleted: no failure. */
+    /** Retires a deleted group, without a burn. */
     public List<FuseEffect> groupRemoved(String group) {
         return retire(group, "group removed");
     }
@@ -216,43 +220,45 @@ public final class FuseTable {
         return List.of(new FuseEffect.Retired(gone.groupEpoch(), reason), new FuseEffect.Persist(persisted()));
     }
 
-    /** By now everybody has heard that the group, or this member in it, is no more. */
+    /** Stops advertising a retired group. Call when all peers have had time to learn of the removal. */
     public void forgetRetired(String group) {
         retired.remove(group);
     }
 
-    /** Only these are peers from now on; what others showed is forgotten. */
+    /** Forgets the advertisements of all peers except these. */
     public void retainPeers(Set<MemberId> peers) {
         advertisedBy.keySet().retainAll(peers);
     }
 
-    // ---- what happens: peers ----
+    // ---- input from peers ----
 
-    /** That member acknowledged the epoch, whoever says so. */
+    /** Records that the member acknowledged the epoch, as reported by itself or by another peer. */
     public void acknowledged(GroupEpoch groupEpoch, MemberId member) {
         page(groupEpoch).ifPresent(p -> p.acknowledge(member));
     }
 
     /**
-     * That member left as planned: nobody waits for it, and its list may lack the epoch.
+     * Records a planned leave: forming no longer waits for the member, and its advertisements may omit the epoch.
      *
-     * @return whether that is news
+     * @return whether the leave is new
      */
     public boolean left(GroupEpoch groupEpoch, MemberId member) {
         return page(groupEpoch).filter(p -> p.leave(member)).isPresent();
     }
 
-    /** That member is back, or never left as planned. Returns whether it was believed to have. */
+    /**
+     * Cancels a leave, because the member is back or its exit was not planned. Returns whether a leave was recorded.
+     */
     public boolean returned(GroupEpoch groupEpoch, MemberId member) {
         return page(groupEpoch).filter(p -> p.comeBack(member)).isPresent();
     }
 
     /**
-     * A peer showed its epochs. One that it showed before and lacks now, or shows in another session without having kept it, is burnt:
-     * the peer cannot know what it missed. One that burnt here is answered with the burn. What a peer shows of a group that it is not in
-     * changes nothing.
+     * Processes a peer's advertisement. An epoch burns if the peer advertised it before and now omits it, or advertises
+     * it in a new session without having persisted it: the peer cannot know what it missed. An epoch that burnt here is
+     * answered with the burn. Entries for groups that the peer is not in change nothing.
      *
-     * @param session the peer's, as of the stream the list came on
+     * @param session the peer's session on the stream that carried the list
      */
     public List<FuseEffect> onAdvertisement(MemberId peer, Session session, EpochAdvertisement list, long nowNanos) {
         List<FuseEffect> effects = new ArrayList<>();
@@ -284,7 +290,10 @@ public final class FuseTable {
         return effects;
     }
 
-    /** A peer that never showed an epoch is forming it still, and one that left may forget it. */
+    /**
+     * Returns whether omitting the epoch means that the peer lost it. A peer that never advertised the epoch is still
+     * forming, and a peer that left may forget it.
+     */
     private boolean lacks(EpochFuse fuse, MemberId peer) {
         return advertisedSession(fuse, peer).isPresent() && !fuse.hasLeft(peer);
     }
@@ -308,7 +317,7 @@ public final class FuseTable {
         return new FuseEffect.Answer(peer, groupEpoch, why);
     }
 
-    /** A burn came from a peer. Whatever it is about, only what is in force here can burn here. */
+    /** Processes a burn from a peer. Only a current epoch can burn. */
     public List<FuseEffect> burnHeard(MemberId peer, GroupEpoch groupEpoch, Cause cause, long nowNanos) {
         Optional<EpochFuse> fuse = page(groupEpoch.group());
         if (fuse.isEmpty()) {
@@ -317,20 +326,23 @@ public final class FuseTable {
         if (!fuse.get().contains(peer)) {
             return List.of(new FuseEffect.Refused(FuseEffect.Refused.Reason.STRANGER));
         }
-        // A later epoch: the roster is still on its way, and then the exchange of epoch lists tells.
+        // For a later epoch the roster is still in flight; the exchange of epoch lists will reveal the burn.
         return fuse.get().groupEpoch().equals(groupEpoch)
                 ? burn(groupEpoch, cause, nowNanos)
                 : List.of(new FuseEffect.Refused(FuseEffect.Refused.Reason.WRONG_EPOCH));
     }
 
-    /** Shows this member's epochs to that peer. */
+    /** Returns the effect that advertises this member's epochs to the peer. */
     public FuseEffect.Show advertise(MemberId peer, boolean reply, long nonce) {
         return new FuseEffect.Show(peer, new EpochAdvertisement(advertisedTo(peer), reply, inDoubt(), nonce));
     }
 
-    // ---- what happens: the fuse itself ----
+    // ---- changes of the fuse state ----
 
-    /** A verdict, a signal, isolation: burns what is not burnt. Kept, told, passed on, in this order and once. */
+    /**
+     * Burns the fuse after a verdict, a signal or isolation. The burn is persisted, notified and forwarded, in this
+     * order and only once.
+     */
     public List<FuseEffect> burn(GroupEpoch groupEpoch, Cause cause, long nowNanos) {
         if (page(groupEpoch).filter(p -> p.burn(cause)).isEmpty()) {
             return List.of();
@@ -344,7 +356,10 @@ public final class FuseTable {
                 new FuseEffect.PassOn(groupEpoch, cause));
     }
 
-    /** Intact, once everyone has acknowledged and nothing is in doubt. Until then it waits: to wait for a member is no failure. */
+    /**
+     * Makes the fuse intact once all members have acknowledged and the epoch is not in doubt. There is no timeout:
+     * waiting for a member is not a failure.
+     */
     public List<FuseEffect> form(GroupEpoch groupEpoch) {
         return page(groupEpoch)
                 .filter(EpochFuse::form)
@@ -355,10 +370,10 @@ public final class FuseTable {
     }
 
     /**
-     * Ends the doubt about an epoch, if all who could be asked are equally unsure.
+     * Ends the revalidation of an epoch if all peers that can answer are revalidating too.
      *
-     * @param askable peers that could answer: in the roster, not gone, not convicted
-     * @param patienceOver whether those without a word are waited for no longer
+     * @param askable peers in the roster that have not left and were not declared failed
+     * @param timedOut whether to stop waiting for peers that have not answered
      */
     public void settle(GroupEpoch groupEpoch, Collection<MemberId> askable, boolean timedOut) {
         page(groupEpoch).ifPresent(p -> p.settle(askable, timedOut));

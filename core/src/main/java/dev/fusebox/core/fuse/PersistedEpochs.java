@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a restart of the agent must not forget about fuses.
+ * The fuse state that survives a restart of the agent.
  *
- * @param epochs those in force, sorted by group
+ * @param epochs current epochs, sorted by group
  * @param tombstones burnt epochs, oldest first
  */
 public record PersistedEpochs(List<KeptEpoch> epochs, List<GroupEpoch> tombstones) {

@@ -6,28 +6,29 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Whether an epoch still holds: asked after this member stood still or was restarted, because it may have missed a burn. One peer's word
- * is enough if that peer did not stand still itself; otherwise all of them must say so, or all that still say anything: where everybody
- * stood still and one never came back, the others would wait for each other for ever and nobody would notice the death.
+ * A poll that asks peers whether an epoch is still valid, after a stall or restart in which this member may have missed
+ * a burn. One confirmation is enough from a peer that is not revalidating itself. Otherwise all peers must confirm, or,
+ * after a timeout, all that answer. Without that timeout, if all members stalled and one never came back, the rest
+ * would wait for ever and never detect the failure.
  *
- * @param open whether the question is open
- * @param nonce of the question asked last; an answer counts only with it, so that one that was on its way before is worth nothing
- * @param equallyUnsure peers that still know the epoch, and stood still themselves
+ * @param open whether the poll is in progress
+ * @param nonce identifies the latest request, so that answers already in flight do not count
+ * @param equallyUnsure peers that confirmed the epoch while revalidating themselves
  */
 public record RevalidationPoll(boolean open, long nonce, Set<MemberId> equallyUnsure) {
-    /** No question was ever asked. */
+    /** The state before the first poll. */
     public static final RevalidationPoll NONE = new RevalidationPoll(false, 0, Set.of());
 
     public RevalidationPoll {
         equallyUnsure = Set.copyOf(equallyUnsure);
     }
 
-    /** Begins anew; answers to earlier questions are void. */
+    /** Starts a new poll. Answers to earlier polls no longer count. */
     public static RevalidationPoll begun(long nonce) {
         return new RevalidationPoll(true, nonce, Set.of());
     }
 
-    /** A peer answered this question, and shows the epoch. */
+    /** Returns the poll after a peer's answer that contains the epoch. */
     public RevalidationPoll confirmed(MemberId peer, boolean unsureItself, long answeredNonce) {
         if (!open || answeredNonce != nonce) {
             return this;
@@ -41,16 +42,16 @@ public record RevalidationPoll(boolean open, long nonce, Set<MemberId> equallyUn
     }
 
     /**
-     * Closes if every one of these is equally unsure; nobody left to ask is enough, too.
+     * Closes the poll if all given peers are equally unsure, or if there are none to ask.
      *
-     * @param patienceOver whether those that let so much time pass without a word are waited for no longer
+     * @param timedOut whether to stop waiting for silent peers, provided that at least one peer answered
      */
     public RevalidationPoll settled(Collection<MemberId> peers, boolean timedOut) {
         boolean enough = equallyUnsure.containsAll(peers) || (timedOut && !equallyUnsure.isEmpty());
         return open && enough ? closed() : this;
     }
 
-    /** There is nothing left to be unsure about. */
+    /** Returns this poll, closed. */
     public RevalidationPoll closed() {
         return new RevalidationPoll(false, nonce, Set.of());
     }

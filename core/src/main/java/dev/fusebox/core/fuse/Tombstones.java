@@ -6,12 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The epochs that burnt here lately, so that nobody is believed who still shows them. Bounded. Not thread-safe. */
+/** Recently burnt epochs, kept to correct peers that still advertise them. Bounded. Not thread-safe. */
 public final class Tombstones {
-    /** Ten minutes: always longer than twice every bound of the protocol. */
+    /** Ten minutes: more than twice any time bound of the protocol. */
     public static final long LIFE_NANOS = Nanos.ofMillis(600_000);
 
-    /** More than any member's groups burn in ten minutes; beyond it the oldest go first. */
+    /** More burns than a member sees in ten minutes. On overflow the oldest tombstone is dropped. */
     public static final int CAPACITY = 1_024;
 
     private final Map<GroupEpoch, Long> burntAtNanos = new LinkedHashMap<>();
@@ -28,12 +28,12 @@ public final class Tombstones {
         burntAtNanos.put(groupEpoch, nowNanos);
     }
 
-    /** Whether that epoch burnt here. */
+    /** Returns whether that epoch burnt here. */
     public boolean contains(GroupEpoch groupEpoch) {
         return burntAtNanos.containsKey(groupEpoch);
     }
 
-    /** Oldest first. */
+    /** Returns the burnt epochs, oldest first. */
     public List<GroupEpoch> all() {
         return List.copyOf(burntAtNanos.keySet());
     }

@@ -1,4 +1,6 @@
-/** The fuse: one of a group epoch, and the book of all those of one member. It forms, it is intact, it burns once and for ever. */
+/**
+ * The fuse of a group epoch, and the table of all fuses of one member. A fuse forms, is intact, and burns at most once.
+ */
 @NullMarked
 package dev.fusebox.core.fuse;
 

@@ -4,11 +4,11 @@ import dev.fusebox.core.time.Nanos;
 import java.util.random.RandomGenerator;
 
 /**
- * Exponential back-off with full jitter: the n-th wait is uniform in (0, min(cap, base 2^n)] (Brooker: Exponential Backoff and
- * Jitter, 2015).
+ * Exponential back-off with full jitter: the n-th wait is uniform in (0, min(cap, base 2^n)] (Brooker: Exponential
+ * Backoff and Jitter, 2015).
  */
 public final class Backoff {
-    /** The shortest upper bound. */
+    /** Upper bound of the first wait. */
     public static final long BASE_NANOS = Nanos.ofMillis(100);
 
     /** The longest wait. */
@@ -18,14 +18,14 @@ public final class Backoff {
 
     private int attempts;
 
-    /** The next wait in nanoseconds, above 0. */
+    /** Returns the next wait in nanoseconds, above 0. */
     public long nextNanos(RandomGenerator random) {
         long bound = Math.min(CAP_NANOS, BASE_NANOS << Math.min(attempts, MAX_DOUBLINGS));
         attempts++;
         return 1 + random.nextLong(bound);
     }
 
-    /** It worked: begin again with short waits. */
+    /** Returns to short waits, after a success. */
     public void reset() {
         attempts = 0;
     }

@@ -10,21 +10,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Both halves of a perfect link to one peer, made from streams that break: messages are numbered, sent again on each new stream until a
- * cumulative acknowledgement covers them, and processed once each (Cachin, Guerraoui, Rodrigues: Reliable and Secure Distributed
- * Programming, 2011, section 2.4). As long as a stream stands it loses nothing, so there is no timer. Messages are processed as they come:
- * order is not kept, because a burn must not wait.
+ * Both halves of a perfect link to one peer, made from streams that break: messages are numbered, sent again on each
+ * new stream until a cumulative acknowledgement covers them, and processed once each (Cachin, Guerraoui, Rodrigues:
+ * Reliable and Secure Distributed Programming, 2011, section 2.4). An open stream loses nothing, so there is no timer.
+ * Messages are processed as they arrive: order is not kept, because a burn must not wait.
  *
- * <p>A message may have a topic: a newer one with the same topic takes its place, and the older is not sent again. Each message carries
- * the lowest number that still waits, so that the gaps this leaves hold up no acknowledgement. Not thread-safe.
+ * <p>A message may have a topic: a newer one with the same topic takes its place, and the older is not sent again. Each
+ * message carries the lowest unacknowledged number, so that the resulting gaps do not block acknowledgements. Not
+ * thread-safe.
  *
- * @param <P> what it carries
+ * @param <P> the payload type
  */
 public final class ReliableLink<P> {
-    /** Unacknowledged messages at most. Beyond it the oldest makes room, one with a topic first: its like will be said again. */
+    /**
+     * Maximum number of unacknowledged messages. On overflow the oldest is dropped, preferring messages with a topic,
+     * since a newer message on that topic will follow.
+     */
     public static final int WINDOW = 256;
 
-    /** So far apart the highest and the lowest number that waits may be: what the receiver keeps is bounded by it. */
+    /** Maximum range of unacknowledged sequence numbers. Bounds the receiver's memory. */
     public static final int SPAN = 4_096;
 
     private final TreeMap<Long, PendingMessage<P>> unacknowledged = new TreeMap<>();
@@ -35,13 +39,13 @@ public final class ReliableLink<P> {
 
     private record PendingMessage<P>(P payload, Optional<Object> topic) {}
 
-    /** A message with its number, and the lowest number that waits. */
+    /** A message with its sequence number and the lowest unacknowledged number. */
     public record NumberedMessage<P>(long sequence, long floor, P payload) {}
 
     /**
-     * Takes a message to send; the owner sends it at once if there is a stream.
+     * Queues a message. The caller sends it at once if there is a stream.
      *
-     * @param topic what it is about; it replaces an older message about the same
+     * @param topic if present, the message replaces an older one with the same topic
      */
     public NumberedMessage<P> offer(P payload, Optional<Object> topic) {
         topic.map(byTopic::get).ifPresent(this::forget);
@@ -63,7 +67,7 @@ public final class ReliableLink<P> {
                 .ifPresent(byTopic::remove);
     }
 
-    /** The peer has processed everything up to and including this number. */
+    /** Records that the peer processed all messages up to and including this number. */
     public void acknowledged(long sequence) {
         for (Iterator<PendingMessage<P>> covered =
                         unacknowledged.headMap(sequence, true).values().iterator();
@@ -73,7 +77,7 @@ public final class ReliableLink<P> {
         }
     }
 
-    /** Everything unacknowledged, for a stream that has just opened. */
+    /** Returns all unacknowledged messages, to send on a new stream. */
     public List<NumberedMessage<P>> resend() {
         List<NumberedMessage<P>> messages = new ArrayList<>();
         unacknowledged.forEach((sequence, waiting) ->
@@ -81,21 +85,21 @@ public final class ReliableLink<P> {
         return messages;
     }
 
-    /** Whether this very message waits for its acknowledgement. */
+    /** Returns whether a message with an equal payload is unacknowledged. */
     public boolean awaits(P payload) {
         return unacknowledged.values().stream().anyMatch(w -> w.payload.equals(payload));
     }
 
-    /** Whether something waits for its acknowledgement. */
+    /** Returns whether any message is unacknowledged. */
     public boolean hasUnacknowledged() {
         return !unacknowledged.isEmpty();
     }
 
     /**
-     * A numbered message arrived.
+     * Records the arrival of a message.
      *
-     * @param floor what is below is settled, whether it came or not
-     * @return whether it is to be processed: it is new, and inside the window
+     * @param floor lower numbers count as processed, even if they never arrived
+     * @return whether to process the message: it is new and inside the window
      */
     public boolean receive(long sequence, long floor) {
         if (floor - 1 > processedUpTo && floor <= sequence) {
@@ -110,12 +114,15 @@ public final class ReliableLink<P> {
         return true;
     }
 
-    /** What to acknowledge: everything up to this number was processed. */
+    /** Returns the number to acknowledge: all messages up to it were processed. */
     public long processedUpTo() {
         return processedUpTo;
     }
 
-    /** The peer's end of the link is a new one: it numbers from 1, and knows nothing of what it acknowledged before. */
+    /**
+     * Resets the link after the peer lost its end. Both directions number from 1 again, and unacknowledged messages are
+     * renumbered.
+     */
     public void peerRestarted() {
         processedUpTo = 0;
         processedAhead.clear();

@@ -1,6 +1,6 @@
 package dev.fusebox.core.member;
 
-/** What a member counts; each becomes a metric of the same name. */
+/** The counters of a member; each becomes a metric of the same name. */
 public enum Counter {
     HEARTBEATS_SENT,
     HEARTBEATS_RECEIVED,

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A member's picture of one group at one time: for people, the local API and metrics.
+ * A snapshot of one group as a member sees it, for display, the local API and metrics.
  *
  * @param cause present when burnt
  */
@@ -19,11 +19,11 @@ public record GroupView(
         members = List.copyOf(members);
     }
 
-    /** How a member stands. */
+    /** The state of a member. */
     public enum MemberState {
-        /** In the roster, not heard yet in this epoch. */
+        /** In the roster, but has not joined this epoch yet. */
         FORMING,
-        /** The same, and its grace is over. */
+        /** Has not joined within the startup grace period. */
         MISSING,
         HEALTHY,
         SUSPECTED,
@@ -34,9 +34,9 @@ public record GroupView(
     /**
      * One member as this one sees it.
      *
-     * @param levelMilli own detector's level in thousandths; 0 if this member does not observe it
+     * @param levelMilli the local suspicion level in thousandths; 0 if this member does not observe it
      * @param votes distinct observers that vote
-     * @param observers how many observe it
+     * @param observers number of observers
      */
     public record MemberView(
             RosterMember member,

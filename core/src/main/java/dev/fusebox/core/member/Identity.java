@@ -5,28 +5,31 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import java.util.random.RandomGenerator;
 
-/** Who this member is, and whom it believes what they pass on. What others say for themselves, the connection shows. */
+/**
+ * This member's identity, and the checks for forwarded statements. A peer's own statements are authenticated by its
+ * connection.
+ */
 public interface Identity {
-    /** This member's id. */
+    /** Returns this member's id. */
     MemberId self();
 
-    /** Whether that member may pass on what others said, as agents of the first release do. */
+    /** Returns whether the member may forward statements of other members, as agents of the first release do. */
     boolean mayQuote(RosterMember member);
 
-    /** Whether the subject itself gave that answer to this member. */
+    /** Returns whether the subject itself produced this reply for this member. */
     boolean isAnswerOf(RosterMember subject, ProbeReply reply);
 
     /**
-     * Draws a nonce for a question. Where a proof counts, peers must not be able to predict it: a helper would let the subject answer coming
-     * questions, and show these answers once the subject is dead.
+     * Draws a nonce for a request. If proofs are checked, nonces must be unpredictable: otherwise a helper could
+     * collect the subject's replies to future probes and present them after the subject has died.
      *
-     * @param random the member's own generator, which is enough where nothing is proven, and in simulations
+     * @param random the member's own generator, which is sufficient without proofs and in simulations
      */
     default long nonce(RandomGenerator random) {
         return random.nextLong();
     }
 
-    /** Believes everybody, as members without certificates do. */
+    /** Returns an identity that trusts every peer, for members without certificates. */
     static Identity insecure(MemberId self) {
         return new Identity() {
             @Override

@@ -5,44 +5,44 @@ import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 
-/** What can happen to a member. */
+/** An event that a member processes. */
 public sealed interface Input {
-    /** The time that {@link Member#nextDeadlineNanos()} named has come. */
+    /** The time returned by {@link Member#nextDeadlineNanos()} was reached. */
     record TimerFired() implements Input {}
 
     /** A message arrived on the stream with that peer. */
     record Received(MemberId from, Message message) implements Input {}
 
-    /** A message came that could not be decoded; counted, nothing else. */
+    /** A message could not be decoded. It is only counted. */
     record Malformed(MemberId from) implements Input {}
 
-    /** A stream with that peer stands; one that stood before is gone. */
+    /** A stream with the peer was opened, replacing any earlier one. */
     record StreamOpened(MemberId peer) implements Input {}
 
     /** The stream with that peer broke, or could not be opened. */
     record StreamClosed(MemberId peer) implements Input {}
 
-    /** Somebody probes this member on a path of its own; the answer goes out with the same token. */
+    /** A probe of this member arrived on its own connection. The answer carries the same token. */
     record FreshProbeReceived(long callToken, Message.ProbeQuery query) implements Input {}
 
-    /** The subject answered a probe on a fresh path. */
+    /** The subject answered a probe on a new connection. */
     record FreshProbeAnswered(MemberId subject, Message.ProbeReply reply) implements Input {}
 
-    /** The subject's host refused or reset a probe on a fresh path. */
+    /** The subject's host refused or reset the connection of a probe. */
     record FreshProbeRefused(MemberId subject, long nonce) implements Input {}
 
-    /** The subject's host took the connection of a probe on a fresh path: the host is there, whatever its process does. */
+    /** The subject's host accepted the connection of a probe: the host is up, whatever the state of the process. */
     record FreshProbeAccepted(MemberId subject, long nonce) implements Input {}
 
-    /** The operator, or a file, says who belongs to a group. */
+    /** A roster arrived from the operator or a file. */
     record RosterReceived(Roster roster) implements Input {}
 
-    /** The group was deleted: no failure. */
+    /** The group was deleted. Not a failure. */
     record GroupRemoved(String group) implements Input {}
 
     /** The operator reports what only Kubernetes knows. */
     record FactReported(GroupEpoch groupEpoch, MemberId subject, Fact fact, String detail) implements Input {
-        /** What can be reported. */
+        /** The facts that the operator reports. */
         public enum Fact {
             POD_LEFT,
             POD_GONE,
@@ -55,18 +55,20 @@ public sealed interface Input {
     /** The application burns the fuse of a group. */
     record Signalled(String group, String reason) implements Input {}
 
-    /** The application's lifeline closed, or the agent's own look at it found it dead: a failure, unless a leave arrives at once. */
+    /**
+     * The application's lifeline closed, or its health check failed. This is a failure unless a leave follows at once.
+     */
     record ApplicationFailing(String reason) implements Input {}
 
-    /** The application opened a lifeline, or the agent's own look finds it well again. */
+    /** The application opened a lifeline, or its health check passes again. */
     record ApplicationWell() implements Input {}
 
-    /** The application, or its pod's planned termination, says that the end is near. */
+    /** The application announced a leave, or its pod is terminating as planned. */
     record Leaving(String reason) implements Input {}
 
-    /** This agent ends and begins anew, as a consequence of burns: its silence in burnt epochs is no failure. In others it is one. */
+    /** This agent restarts because of a burn. Its silence is a failure only in epochs that are not burnt. */
     record Restarting(String reason) implements Input {}
 
-    /** This agent was told to terminate, and nobody said why. */
+    /** This agent was asked to terminate without a leave. */
     record Terminating() implements Input {}
 }

@@ -21,19 +21,20 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * One member as a state machine: an input and the time it happened go in, effects come out, in order. It has no threads, no I/O, no
- * clock and no randomness of its own. Not thread-safe: one thread, or one simulated entity, calls it.
+ * One member as a state machine: an input and the time it happened go in, effects come out, in order. It has no
+ * threads, no I/O, no clock and no randomness of its own. Not thread-safe: one thread, or one simulated entity, calls
+ * it.
  *
- * <p>The owner gives it all inputs that have arrived, one by one, with {@link #receive}, then calls {@link #advance}, and again when {@link
- * #nextDeadlineNanos()} comes. {@link #handle} does both for a single input. Times never run backwards.
+ * <p>The caller passes each pending input to {@link #receive}, then calls {@link #advance}, and calls it again when
+ * {@link #nextDeadlineNanos()} is reached. {@link #handle} does both for a single input. Times never run backwards.
  */
 public final class Member {
-    /** Wake-ups cost more than messages: never two within a millisecond for the sake of a timer. */
+    /** Minimum delay of a timer wake-up. Wake-ups cost more than messages. */
     private static final long MIN_PAUSE_NANOS = Nanos.ofMillis(1);
 
     /**
-     * Whoever stood still for longer may have missed a burn: peers drop a stream that is silent for two seconds. What came before that
-     * waits in its socket, and is read first.
+     * After a stall this long the member may have missed a burn, because peers drop a stream that is silent for two
+     * seconds. After a shorter stall the messages are still in the socket and are read first.
      */
     private static final long STALL_NANOS = Nanos.ofMillis(1_000);
 
@@ -51,11 +52,11 @@ public final class Member {
     private long nextDeadlineNanos;
 
     /**
-     * A member at its start.
+     * Creates a member.
      *
-     * @param identity who it is
-     * @param kept what an earlier session of it left on disk
-     * @param random its source of randomness, beside the identity's nonces
+     * @param identity the member's identity
+     * @param kept the state persisted by an earlier session
+     * @param random the source of randomness for everything except the identity's nonces
      * @param nowNanos monotonic time of the start
      */
     public Member(Identity identity, PersistedState kept, RandomGenerator random, long nowNanos) {
@@ -72,7 +73,7 @@ public final class Member {
         this.receiver = new MessageReceiver(self, peers, groups, fuseTable, indirectProbes, out);
     }
 
-    /** Effects of starting; call once, before any input. */
+    /** Returns the effects of starting. Call once, before any input. */
     public List<Effect> start() {
         groups.restore(kept, clock.nowNanos());
         advance();
@@ -80,10 +81,10 @@ public final class Member {
     }
 
     /**
-     * Takes one input and looks at every deadline: {@link #receive}, then {@link #advance}.
+     * Processes one input and all deadlines: {@link #receive}, then {@link #advance}.
      *
      * @param atNanos monotonic time of this process
-     * @return what to do, in this order
+     * @return the effects, in order
      */
     public List<Effect> handle(Input input, long atNanos) {
         List<Effect> effects = new ArrayList<>(receive(input, atNanos));
@@ -92,11 +93,11 @@ public final class Member {
     }
 
     /**
-     * Takes one input and concludes nothing from the time yet. Whoever has several inputs waiting gives all of them before it calls
-     * {@link #advance}: what has arrived is read before anybody is judged by a deadline.
+     * Processes one input without checking deadlines. Pass all pending inputs before calling {@link #advance}, so that
+     * no peer times out while its message waits to be read.
      *
      * @param atNanos monotonic time of this process
-     * @return what to do, in this order
+     * @return the effects, in order
      */
     public List<Effect> receive(Input input, long atNanos) {
         wake(atNanos);
@@ -105,10 +106,10 @@ public final class Member {
     }
 
     /**
-     * Looks at every deadline. Call it after the last of the inputs that have arrived, soon and always.
+     * Processes all deadlines. Must be called promptly after the last pending input.
      *
      * @param atNanos monotonic time of this process
-     * @return what to do, in this order
+     * @return the effects, in order
      */
     public List<Effect> advance(long atNanos) {
         wake(atNanos);
@@ -116,53 +117,53 @@ public final class Member {
         return out.drain();
     }
 
-    /** When {@link #advance} is due, in monotonic nanoseconds. Changes with every input. */
+    /** Returns when {@link #advance} is due, in monotonic nanoseconds. Changes with every input. */
     public long nextDeadlineNanos() {
         return nextDeadlineNanos;
     }
 
-    /** Whether all that must arrive at peers that are there has been acknowledged: a good moment to end. */
+    /** Returns whether all connected peers have acknowledged all reliable messages, so that the agent can exit. */
     public boolean settled() {
         return peers.all().stream().allMatch(Peer::settled);
     }
 
-    /** This start of the agent. */
+    /** Returns the agent's current session. */
     public Session session() {
         return self.session();
     }
 
-    /** Whether its application has failed and is not back. */
+    /** Returns whether the application has failed and not recovered. */
     public boolean hasFailed() {
         return self.failure().isPresent();
     }
 
-    /** How starved this process is, 0 (well) to 8. */
+    /** Returns how starved of CPU this process is, from 0 (healthy) to 8. */
     public int localHealth() {
         return clock.lagScore();
     }
 
-    /** The groups this member is in, sorted by name. */
+    /** Returns snapshots of this member's groups, sorted by name. */
     public List<GroupView> views(long atNanos) {
         long now = clock.at(atNanos);
         return groups.all().stream().map(g -> g.view(now)).toList();
     }
 
-    /** Their rosters. */
+    /** Returns the rosters of this member's groups. */
     public List<Roster> rosters() {
         return groups.all().stream().map(g -> g.fuse().roster()).toList();
     }
 
-    /** One of the groups. */
+    /** Returns a snapshot of one group. */
     public Optional<GroupView> view(String group, long atNanos) {
         return groups.find(group).map(g -> g.view(clock.at(atNanos)));
     }
 
-    /** Whether this member tries to connect to that one and cannot. */
+    /** Returns whether this member's attempts to connect to the other member keep failing. */
     public boolean dialsInVain(MemberId other) {
         return peers.find(other).filter(Peer::cannotConnect).isPresent();
     }
 
-    /** This member's own statements that stand: its votes, and its vouches for those whom votes stand against. */
+    /** Returns this member's active votes, and its vouches for subjects that other observers vote against. */
     public List<Evidence> testimony(long atNanos) {
         return groups.all().stream().flatMap(g -> g.ownStatements().stream()).toList();
     }

@@ -30,9 +30,9 @@ import dev.fusebox.core.time.Nanos;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Takes messages from peers: checks each against what is known, counts what does not fit, and hands the rest on. */
+/** Validates messages from peers, counts the rejected ones, and dispatches the rest. */
 final class MessageReceiver {
-    /** Two epochs' worth of observers of one member, each once a second. */
+    /** Probes from unknown members answered per second: enough for one member's observers in two epochs. */
     static final int MAX_STRANGERS = 32;
 
     private static final long STRANGERS_PERIOD_NANOS = Nanos.ofMillis(1_000);
@@ -174,7 +174,7 @@ final class MessageReceiver {
         }
     }
 
-    /** The group of that epoch; counted if there is none. */
+    /** Returns the group if the epoch is current; otherwise counts the message as dropped. */
     private Optional<Group> inForce(GroupEpoch groupEpoch) {
         Optional<Group> group = groups.find(groupEpoch);
         if (group.isEmpty()) {
@@ -184,7 +184,10 @@ final class MessageReceiver {
         return group;
     }
 
-    /** The observer says it itself, or somebody who may pass on some of it; nobody acknowledges for another. */
+    /**
+     * Returns whether the sender is the observer itself or may forward this evidence. An acknowledgement must be about
+     * its own author.
+     */
     private boolean comesFrom(Evidence evidence, MemberId sender, Group group) {
         boolean acknowledgement = evidence.statement() instanceof Evidence.Acknowledgement;
         if (acknowledgement && !evidence.observer().equals(evidence.subject())) {
@@ -203,7 +206,7 @@ final class MessageReceiver {
 
     // ---- probes ----
 
-    /** A probe on a path of its own: answered to everybody who may ask, whoever carries it. */
+    /** Answers a probe on its own connection if the requester may ask, whether directly or through a helper. */
     void freshProbe(long callToken, ProbeQuery query, long nowNanos) {
         boolean known = peers.find(query.asker()).isPresent() || groups.knows(query.asker());
         if (!query.subject().equals(self.id()) || !(known || strangerMayAsk(nowNanos))) {
@@ -213,7 +216,10 @@ final class MessageReceiver {
         out.add(new Effect.AnswerFreshProbe(callToken, self.answer(query)));
     }
 
-    /** Who observed this member in an epoch that is over may still ask if it lives, so often in a second; it changes nothing here. */
+    /**
+     * Rate-limits probes from unknown members. Observers from an earlier epoch may still probe this member; answering
+     * them changes no group state.
+     */
     private boolean strangerMayAsk(long nowNanos) {
         if (nowNanos - strangersSinceNanos >= STRANGERS_PERIOD_NANOS) {
             strangersSinceNanos = nowNanos;
@@ -222,7 +228,7 @@ final class MessageReceiver {
         return ++strangersAnswered <= MAX_STRANGERS;
     }
 
-    /** A peer replied on its stream: only detectors ask there. */
+    /** Handles a reply on a peer's stream. Only the ping detector sends requests there. */
     private void replied(MemberId subject, ProbeReply reply, long nowNanos) {
         boolean asked = false;
         for (Group group : groups.all()) {
@@ -233,7 +239,7 @@ final class MessageReceiver {
         }
     }
 
-    /** The subject answered a probe on a path of its own. */
+    /** Handles the subject's answer to a probe on a new connection. */
     void answered(MemberId subject, ProbeReply reply, long nowNanos) {
         if (indirectProbes.answered(subject, reply)) {
             return;
@@ -243,13 +249,13 @@ final class MessageReceiver {
         forEachMonitor(subject, w -> w.answered(nowNanos));
     }
 
-    /** The subject's host refused a probe. */
+    /** Handles a probe that the subject's host refused. */
     void refused(MemberId subject, long nonce) {
         indirectProbes.refused(subject, nonce);
         forEachMonitor(subject, w -> w.refused(nonce));
     }
 
-    /** The subject's host took the connection of a probe. */
+    /** Handles a probe connection that the subject's host accepted. */
     void accepted(MemberId subject, long nonce, long nowNanos) {
         indirectProbes.accepted(subject, nonce);
         peers.accepted(subject, nonce, nowNanos);

@@ -6,25 +6,25 @@ import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import java.util.List;
 
-/** What an application and the operator are told. */
+/** A notification for the application and the operator. */
 public sealed interface Notice {
-    /** Which life of which group. */
+    /** Returns the group and epoch concerned. */
     GroupEpoch groupEpoch();
 
-    /** The first vote about a member stands. */
+    /** The first vote against a member is active. */
     record MemberSuspected(GroupEpoch groupEpoch, MemberId subject, int votes, int observers, int levelMilli)
             implements Notice {}
 
-    /** No vote about it stands any more, and no verdict was reached. */
+    /** The suspicion was cleared: no vote is active any more, and no verdict was reached. */
     record MemberRefuted(GroupEpoch groupEpoch, MemberId subject) implements Notice {}
 
-    /** A verdict about a member that is a failure. */
+    /** A member was declared failed. */
     record MemberFailed(GroupEpoch groupEpoch, Verdict verdict, int votes, int observers, int levelMilli)
             implements Notice {}
 
     /**
-     * Which members failed together: verdicts of one cause, once no other member is in doubt. Told after their
-     * {@link MemberFailed}.
+     * The members that failed together, reported once no further verdict has followed for a while. Comes after their
+     * {@link MemberFailed} notices.
      */
     record MembersReported(GroupEpoch groupEpoch, List<MemberId> subjects) implements Notice {
         public MembersReported {
@@ -35,32 +35,33 @@ public sealed interface Notice {
     /** A member left as planned. */
     record MemberLeft(GroupEpoch groupEpoch, MemberId subject) implements Notice {}
 
-    /** A failed member has lived long enough to be trusted. */
+    /** A failed member is reachable and trusted again. */
     record MemberRecovered(GroupEpoch groupEpoch, MemberId subject) implements Notice {}
 
     /** A member of the roster was heard for the first time in this epoch. */
     record MemberJoined(GroupEpoch groupEpoch, MemberId subject) implements Notice {}
 
-    /** A member of the roster was never heard, and its grace is over. */
+    /** A member of the roster did not join within the startup grace period. */
     record MemberMissing(GroupEpoch groupEpoch, MemberId subject) implements Notice {}
 
-    /** Who cannot see whom; empty when the links to the subject are well again. */
+    /** Lists the observers that cannot reach the subject; empty when the links have recovered. */
     record LinkDegraded(GroupEpoch groupEpoch, MemberId subject, List<MemberId> blindObservers) implements Notice {
         public LinkDegraded {
             blindObservers = List.copyOf(blindObservers);
         }
     }
 
-    /** The roster in force changed: this acknowledges its revision. */
+    /** This member applied and acknowledges a new revision of the roster. */
     record RosterAcknowledged(GroupEpoch groupEpoch, long revision) implements Notice {}
 
-    /** Everyone is there and watches everyone. */
+    /** All members have joined and are watched. */
     record FuseIntact(GroupEpoch groupEpoch, long revision) implements Notice {}
 
     /**
-     * The fuse burnt. Told once per epoch.
+     * The fuse burnt. Sent once per epoch.
      *
-     * @param detectionNanos from this member's first suspicion of a subject of the cause until now; 0 if it had none
+     * @param detectionNanos time from this member's first suspicion of a subject of the cause until now; 0 if it had
+     *     none
      */
     record FuseBurnt(GroupEpoch groupEpoch, Cause cause, long detectionNanos) implements Notice {}
 }

@@ -10,12 +10,14 @@ import dev.fusebox.core.time.Nanos;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** What a member knows of itself, shared by its groups. Not thread-safe. */
+/** A member's own state, shared by its groups. Not thread-safe. */
 public final class OwnState {
-    /** After a lifeline closed, a leave may still be on its way: the kubelet runs preStop and SIGTERM at one time. */
+    /**
+     * How long to wait for a leave after a lifeline closed: the kubelet runs preStop and sends SIGTERM concurrently.
+     */
     static final long LIFELINE_GRACE_NANOS = Nanos.ofMillis(100);
 
-    /** After SIGTERM, the operator may still report a planned end. */
+    /** How long to wait after SIGTERM for the operator to report a planned exit. */
     static final long TERMINATION_GRACE_NANOS = Nanos.ofMillis(250);
 
     private final Identity identity;
@@ -47,12 +49,12 @@ public final class OwnState {
         return session;
     }
 
-    /** For all but nonces: peers may predict it. */
+    /** Returns the random generator. Not for nonces: peers may predict it. */
     public RandomGenerator random() {
         return random;
     }
 
-    /** Goes with every word, for agents that count it; it does not change while the state file lives. */
+    /** Returns the incarnation, which is sent for agents that still use it. Constant while the state file exists. */
     public long incarnation() {
         return incarnation;
     }
@@ -61,7 +63,7 @@ public final class OwnState {
         return ++lastStatement;
     }
 
-    /** A new nonce, above 0. */
+    /** Returns a new nonce, above 0. */
     public long nonce() {
         return Math.max(1, identity.nonce(random) >>> 1);
     }
@@ -70,7 +72,7 @@ public final class OwnState {
         return new ProbeReply(query.nonce(), incarnation, Proof.NONE);
     }
 
-    /** This member ends as planned: whatever fails here from now on is no failure. */
+    /** Starts a planned exit. Later failures of the application are ignored. */
     void leave() {
         leaving = true;
         failsAtNanos = Nanos.NEVER;
@@ -80,7 +82,7 @@ public final class OwnState {
         return leaving;
     }
 
-    /** The application failed, unless a leave is heard before that time. */
+    /** Marks the application as failed at the given time, unless a leave arrives first. */
     void failUnlessLeaving(String reason, long atNanos) {
         if (!leaving && failure.isEmpty() && failsAtNanos == Nanos.NEVER) {
             pendingFailure = reason;
@@ -93,7 +95,7 @@ public final class OwnState {
         failsAtNanos = Nanos.NEVER;
     }
 
-    /** What failed here, if anything did. */
+    /** Returns the local failure, if any. */
     public Optional<String> failure() {
         return failure;
     }

@@ -6,11 +6,11 @@ import java.util.List;
 /**
  * What a member keeps on disk across restarts of its agent.
  *
- * @param bootCounter of the session that wrote it; the next session has one more
+ * @param bootCounter counter of the session that wrote the state; the next session has one more
  * @param incarnation last own incarnation
- * @param fuses of the groups it is in
+ * @param fuses the fuses of the member's groups
  */
 public record PersistedState(long bootCounter, long incarnation, PersistedEpochs fuses) {
-    /** Nothing kept: a first start, or a file that was corrupt. */
+    /** The empty state, for a first start or after a corrupt file. */
     public static final PersistedState NONE = new PersistedState(0, 0, new PersistedEpochs(List.of(), List.of()));
 }

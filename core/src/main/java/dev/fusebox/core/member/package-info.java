@@ -1,4 +1,7 @@
-/** The one state machine of a member: it composes the others, takes inputs with the time they happened, and returns effects in order. */
+/**
+ * The one state machine of a member: it composes the others, takes inputs with the time they happened, and returns
+ * effects in order.
+ */
 @NullMarked
 package dev.fusebox.core.member;
 

@@ -4,15 +4,16 @@ import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 
 /**
- * What one observer states about one subject. Of its words about reaching the subject, and of those about losses, the newest each wins.
+ * A statement of one observer about one subject. The newest statement about reachability wins, and so does the newest
+ * about losses.
  *
- * @param groupEpoch void in any other epoch
- * @param observer who states it
- * @param subject whom it is about
- * @param sequence rises with each statement of this observer's session
- * @param incarnation the subject's incarnation that is meant
- * @param statement what is stated
- * @param flooded whether whoever hears it passes it on to its own observers and subjects, once
+ * @param groupEpoch the only epoch in which the statement is valid
+ * @param observer the author
+ * @param subject the member concerned
+ * @param sequence rises with each statement of the observer's session
+ * @param incarnation the subject's incarnation that the statement refers to
+ * @param statement the content
+ * @param flooded whether each receiver forwards the statement once to its own observers and subjects
  */
 public record Evidence(
         GroupEpoch groupEpoch,
@@ -24,7 +25,7 @@ public record Evidence(
         boolean flooded)
         implements Message, Message.Payload {
 
-    /** A statement that nobody passes on. */
+    /** Creates evidence that is not forwarded. */
     public Evidence(
             GroupEpoch groupEpoch,
             MemberId observer,
@@ -35,48 +36,48 @@ public record Evidence(
         this(groupEpoch, observer, subject, sequence, incarnation, statement, false);
     }
 
-    /** The same statement, to be passed on. */
+    /** Returns a copy that receivers forward. */
     public Evidence flood() {
         return new Evidence(groupEpoch, observer, subject, sequence, incarnation, statement, true);
     }
 
-    /** Whether this is about lost heartbeats, which stands beside what is said about reaching the subject. */
+    /** Returns whether the statement is about lost heartbeats, which is independent of reachability. */
     public boolean aboutLoss() {
         return statement instanceof LossVote || statement instanceof LossWithdrawal;
     }
 
-    /** What can be stated. */
+    /** The kinds of statements. */
     public sealed interface Statement {}
 
     /**
-     * "I cannot reach it."
+     * The observer cannot reach the subject.
      *
-     * @param weight 1, or 0 from an observer that is starved: shown and not counted
+     * @param weight 1, or 0 from an observer that is starved of CPU; such a vote is displayed but not counted
      * @param levelMilli the detector's level in thousandths, at most 300000
-     * @param nonce tells rounds apart
+     * @param nonce distinguishes rounds
      */
     public record Vote(int weight, int levelMilli, long nonce) implements Statement {}
 
-    /** "It lives: I heard it." */
+    /** The observer has just heard from the subject. */
     public record Vouch() implements Statement {}
 
-    /** Takes back this observer's vote or vouch. */
+    /** Withdraws this observer's vote or vouch. */
     public record Withdrawal() implements Statement {}
 
     /**
-     * "Most of its heartbeats are lost." Counts towards the high quorum only, and no vouch cancels it.
+     * Most of the subject's heartbeats are lost. Counts towards the high quorum only, and no vouch cancels it.
      *
-     * @param weight as of a vote
+     * @param weight as in {@link Vote}
      */
     public record LossVote(int weight) implements Statement {}
 
-    /** Takes back this observer's loss vote. */
+    /** Withdraws this observer's loss vote. */
     public record LossWithdrawal() implements Statement {}
 
     /**
-     * "I take part", about oneself: of agents of the first release: whoever hears it first passes it on.
+     * The author takes part in the epoch. Used by agents of the first release, which forward it on first receipt.
      *
-     * @param revision of the roster that was acknowledged
+     * @param revision the acknowledged revision of the roster
      */
     public record Acknowledgement(long revision) implements Statement {}
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What members say to each other; see {@code proto/fusebox/v1/peer.proto} for each message's meaning on the wire. */
+/** A message between members; see {@code proto/fusebox/v1/peer.proto} for each message's meaning on the wire. */
 public sealed interface Message
         permits Evidence,
                 Message.Hello,
@@ -28,10 +28,10 @@ public sealed interface Message
                 Message.Gossip {
 
     /**
-     * The first message on each stream: who speaks, and since when.
+     * The first message on each stream. Identifies the sender and its session.
      *
-     * @param link tells two lives of the sender's reliable link to the receiver apart within a session: it forgets those it has nothing to do
-     *     with any more
+     * @param link id of the sender's reliable link to the receiver. It changes within a session if the sender drops the
+     *     receiver as a peer and adds it again
      */
     record Hello(int protocolVersion, MemberId member, MemberId addressee, Session session, long incarnation, long link)
             implements Message {}
@@ -40,7 +40,7 @@ public sealed interface Message
      * Proof of life.
      *
      * @param sequence per session and receiver, from 1
-     * @param epochsDigest hash over the epochs that the sender shows to the receiver
+     * @param epochsDigest hash over the epochs that the sender advertises to the receiver
      */
     record Heartbeat(long sequence, long incarnation, int localHealth, boolean applicationFailed, long epochsDigest)
             implements Message {}
@@ -48,14 +48,14 @@ public sealed interface Message
     /**
      * The epochs that the sender has acknowledged, shares with the receiver, and that are not burnt.
      *
-     * @param reply the receiver shall answer with its own
-     * @param validating the sender stood still and asks whether these still hold; its word alone does not count
-     * @param nonce chosen by whoever asks and echoed in the answer; 0 if nothing is asked
-     * @param sequence rises with each list of the sender's session: one that was overtaken says nothing any more
+     * @param reply whether the receiver must answer with its own list
+     * @param validating the sender is revalidating after a stall or restart, so this list alone confirms nothing
+     * @param nonce chosen by the requester and echoed in the answer; 0 outside revalidation
+     * @param sequence rises with each list of the sender's session; older lists are ignored
      */
     record EpochList(List<AdvertisedEpoch> entries, boolean reply, boolean validating, long nonce, long sequence)
             implements Message {
-        /** More epochs than any pair of members shares. */
+        /** Maximum number of entries; more epochs than any two members share. */
         public static final int MAX_ENTRIES = FuseTable.MAX_SHOWN;
 
         public EpochList {
@@ -66,23 +66,24 @@ public sealed interface Message
     /**
      * A message that must arrive; see {@link dev.fusebox.core.link.ReliableLink}.
      *
-     * @param floor the lowest sequence that the sender still wants acknowledged: what is below was, or is out of date
+     * @param floor the lowest sequence that the sender still wants acknowledged; lower ones are acknowledged or
+     *     obsolete
      */
     record Reliable(long sequence, long floor, Payload payload) implements Message {}
 
     /** Everything up to and including this sequence was processed. */
     record Ack(long sequence) implements Message {}
 
-    /** What travels over reliable links. */
+    /** The content of a reliable message. */
     sealed interface Payload permits Burn, Leave, Evidence {}
 
     /** The fuse of this epoch is burnt. */
     record Burn(GroupEpoch groupEpoch, Cause cause) implements Payload {}
 
     /**
-     * The sender ends as planned.
+     * The sender exits as planned.
      *
-     * @param epochs which groups it leaves, in which epochs: a later epoch is not meant
+     * @param epochs the epochs that the sender leaves; later epochs are not affected
      */
     record Leave(List<GroupEpoch> epochs, String reason) implements Payload {
         public Leave {
@@ -91,7 +92,7 @@ public sealed interface Message
     }
 
     /**
-     * "Are you there?"
+     * Asks the subject to show that it is alive.
      *
      * @param suspectedIncarnation the incarnation that is suspected, if any
      */
@@ -99,16 +100,16 @@ public sealed interface Message
             implements Message {}
 
     /**
-     * "I am."
+     * The subject's answer to a probe.
      *
-     * @param proof for whoever asked through a helper
+     * @param proof lets the requester verify a reply forwarded by a helper
      */
     record ProbeReply(long nonce, long incarnation, Proof proof) implements Message {}
 
     /**
-     * "Please probe this member for me."
+     * Asks a helper for an indirect probe.
      *
-     * @param roundMilliseconds what is left of the asker's round: the helper says that it cannot tell at 80 % of it
+     * @param roundMilliseconds the time left in the requester's round; the helper gives up after 80 % of it
      */
     record HelpRequest(
             GroupEpoch groupEpoch,
@@ -118,24 +119,24 @@ public sealed interface Message
             OptionalLong suspectedIncarnation)
             implements Message {}
 
-    /** What the helper found. */
+    /** The result of an indirect probe. */
     record HelpResult(long nonce, MemberId subject, Outcome outcome, Optional<ProbeReply> reply) implements Message {
-        /** What a helper can find. */
+        /** How an indirect probe ended. */
         public enum Outcome {
             ANSWERED,
             REFUSED,
             /**
-             * The subject's host took the connection, and its process has not said a word. For agents of earlier releases, which wait longer
-             * then; it cannot be proven.
+             * The subject's host accepted the connection, but the process did not reply. This cannot be proven, and is
+             * sent only for agents of earlier releases, which then wait longer.
              */
             ACCEPTED,
             CANNOT_TELL
         }
     }
 
-    /** A heartbeat that carries its path, in a group whose detector is HeartbeatPath. */
+    /** A heartbeat that carries its path, for the HeartbeatPath detector. */
     record PathBeat(GroupEpoch groupEpoch, PathHeartbeat heartbeat) implements Message {}
 
-    /** Counters of members, in a group whose detector is GossipCounter. */
+    /** The counters of members, for the GossipCounter detector. */
     record Gossip(GroupEpoch groupEpoch, GossipTable table) implements Message {}
 }

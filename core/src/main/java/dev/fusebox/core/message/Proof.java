@@ -3,12 +3,12 @@ package dev.fusebox.core.message;
 import java.util.HexFormat;
 
 /**
- * Opaque proof that a subject itself answered an asker, as hexadecimal text so that it is a value.
+ * Opaque proof that a subject itself answered a probe, as hexadecimal text so that it is a value.
  *
  * @param hex at most 4096 characters
  */
 public record Proof(String hex) {
-    /** Of a member without a certificate, and where the asker itself heard the answer. */
+    /** No proof: the subject has no certificate, or answered the requester directly. */
     public static final Proof NONE = new Proof("");
 
     private static final int MAX_LENGTH = 4096;
@@ -20,12 +20,12 @@ public record Proof(String hex) {
         }
     }
 
-    /** From the wire. */
+    /** Creates a proof from its wire form. */
     public static Proof of(byte[] bytes) {
         return bytes.length == 0 ? NONE : new Proof(HexFormat.of().formatHex(bytes));
     }
 
-    /** To the wire. */
+    /** Returns the wire form. */
     public byte[] bytes() {
         return HexFormat.of().parseHex(hex);
     }

@@ -1,4 +1,6 @@
-/** What members say to each other, as facts. The wire format maps to these one to one; nothing here knows how it travels. */
+/**
+ * The messages between members, as records. They map one to one to the wire format and do not depend on a transport.
+ */
 @NullMarked
 package dev.fusebox.core.message;
 

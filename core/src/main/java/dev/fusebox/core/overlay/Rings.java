@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The ring orders of a roster's members. Ring i orders them by {@link StableHash} of (group, epoch, i, member), equal hashes by id.
- * Members are numbered by id, nodes by their first member. Immutable.
+ * The ring orders of a roster's members. Ring i orders them by {@link StableHash} of (group, epoch, i, member), equal
+ * hashes by id. Members are numbered by id, nodes by their first member. Immutable.
  */
 final class Rings {
     private final MemberId[] ids;
@@ -22,10 +22,10 @@ final class Rings {
     private final int[][] place;
 
     /**
-     * The orders of these members.
+     * Computes the ring orders of these members.
      *
      * @param members distinct, in any order
-     * @param rings K, 1 or more; at most one ring less than members is used
+     * @param rings K, 1 or more; capped at the number of members minus 1
      */
     Rings(GroupEpoch groupEpoch, Collection<RosterMember> members, int rings) {
         if (rings < 1) {
@@ -65,17 +65,17 @@ final class Rings {
                 .toArray();
     }
 
-    /** How many members. */
+    /** Returns the number of members. */
     int size() {
         return ids.length;
     }
 
-    /** How many rings: K, or one less than there are members. */
+    /** Returns the number of rings: K, capped at the number of members minus 1. */
     int count() {
         return order.length;
     }
 
-    /** The member's number; negative if it is not in the roster. */
+    /** Returns the member's number; negative if it is not in the roster. */
     int numberOf(MemberId id) {
         return Arrays.binarySearch(ids, id);
     }
@@ -88,7 +88,7 @@ final class Rings {
         return nodes[member];
     }
 
-    /** The member so many steps behind that one in the ring, or before it if negative; at most once around. */
+    /** Returns the member {@code steps} places after the given one, or before it if negative. Wraps at most once. */
     int neighbour(int ring, int member, int steps) {
         int at = place[ring][member] + steps;
         return order[ring][at < 0 ? at + ids.length : at < ids.length ? at : at - ids.length];

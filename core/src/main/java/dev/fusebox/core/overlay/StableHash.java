@@ -3,8 +3,8 @@ package dev.fusebox.core.overlay;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A hash that is the same in every process and version: FNV-1a over the bytes, finished by the mixer of SplitMix64 so that similar
- * names land far apart. Part of the wire protocol: members must agree on it.
+ * A hash that is the same in every process and version: FNV-1a over the bytes, finished by the mixer of SplitMix64 so
+ * that similar names land far apart. Part of the wire protocol: members must agree on it.
  */
 public final class StableHash {
     private static final long OFFSET = 0xcbf29ce484222325L;
@@ -12,12 +12,12 @@ public final class StableHash {
 
     private StableHash() {}
 
-    /** The hash of these parts in this order. */
+    /** Returns the hash of these parts in this order. */
     public static long of(Object... parts) {
         return mix(begin(parts));
     }
 
-    /** The state after these parts, so that what many hashes begin with is read once. */
+    /** Returns the hash state after these parts, so that a common prefix is hashed only once. */
     static long begin(Object... parts) {
         long state = OFFSET;
         for (Object part : parts) {
@@ -26,7 +26,7 @@ public final class StableHash {
         return state;
     }
 
-    /** The hash of the parts behind that state and of this one. */
+    /** Appends the last part to a state from {@link #begin} and returns the hash. */
     static long end(long state, String lastPart) {
         return mix(append(state, lastPart));
     }

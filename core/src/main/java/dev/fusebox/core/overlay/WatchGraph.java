@@ -13,16 +13,16 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Who watches whom among those who take part. K rings order the members by hash; in each ring a member is watched by its nearest
- * predecessor on another node, preferring nodes that do not watch it yet (after Rapid: Suresh et al., Stable and Consistent Membership
- * at Scale with Rapid, ATC 2018, section 4.1; nodes are our addition). A member left with fewer than {@value #MIN_SUBJECTS} subjects
- * also watches its next successors in ring 0. Every member computes the same graph from the same members. With at most K others,
- * everyone on another node watches everyone.
+ * Assigns observers to the members that take part. K rings order the members by hash; in each ring a member is watched
+ * by its nearest predecessor on another node, preferring nodes that do not watch it yet (after Rapid: Suresh et al.,
+ * Stable and Consistent Membership at Scale with Rapid, ATC 2018, section 4.1; nodes are our addition). A member left
+ * with fewer than {@value #MIN_SUBJECTS} subjects also watches its next successors in ring 0. Every member computes the
+ * same graph from the same members. With at most K others, each member is watched by all members on other nodes.
  *
  * <p>Immutable and thread-safe.
  */
 public final class WatchGraph {
-    /** Every member watches so many, or all it may watch if they are fewer. */
+    /** Minimum number of subjects per member, if that many are eligible. */
     static final int MIN_SUBJECTS = 2;
 
     private static final int NOT_FOUND = -1;
@@ -32,11 +32,14 @@ public final class WatchGraph {
     private final int size;
     private final int nodes;
 
-    /** By subject: those of the rings in their order, then by number those that would have too few subjects. */
+    /**
+     * The observers of each subject: first in ring order, then, by number, those added because they had too few
+     * subjects.
+     */
     private final int[][] observers;
 
     /**
-     * The graph of these members, all taking part.
+     * Creates the graph of these members, all taking part.
      *
      * @param members distinct, in any order
      * @param rings K, 1 or more
@@ -79,24 +82,32 @@ public final class WatchGraph {
         return present;
     }
 
-    /** The graph in which of the same roster these members take part; this one if they are the same. */
+    /**
+     * Returns the graph of the same roster in which only the matching members take part; this graph if nothing changes.
+     */
     public WatchGraph among(Predicate<MemberId> takesPart) {
         BitSet others = presentOf(rings, takesPart);
         return others.equals(present) ? this : new WatchGraph(rings, others);
     }
 
-    /** Whether that member takes part. */
+    /** Returns whether that member takes part. */
     public boolean contains(MemberId member) {
         int number = rings.numberOf(member);
         return number >= 0 && present.get(number);
     }
 
-    /** Who watches that member: those of the rings in their order, then others by id; empty if it takes no part. Immutable. */
+    /**
+     * Returns the subject's observers in ring order, then additional ones by id; empty if the subject takes no part.
+     * The set is immutable.
+     */
     public Set<MemberId> observersOf(MemberId subject) {
         return contains(subject) ? members(Arrays.stream(observers[rings.numberOf(subject)])) : Set.of();
     }
 
-    /** Whom that member watches, by id; empty if it takes no part. Immutable. Looks through the whole graph. */
+    /**
+     * Returns the observer's subjects, sorted by id; empty if the observer takes no part. The set is immutable. Scans
+     * the whole graph.
+     */
     public Set<MemberId> subjectsOf(MemberId observer) {
         int number = rings.numberOf(observer);
         return members(IntStream.range(0, observers.length).filter(subject -> watches(number, subject)));
@@ -119,7 +130,7 @@ public final class WatchGraph {
         return chosen;
     }
 
-    /** The nearest that is no observer yet, nor on the node of one while there are other nodes. */
+    /** Returns the nearest eligible predecessor that is not yet an observer, on an unused node while one is left. */
     private int nearestPredecessor(int ring, int subject, int[] chosen) {
         boolean nodesLeft = ring < nodes - 1;
         for (int step = 1; step < rings.size(); step++) {
@@ -146,7 +157,7 @@ public final class WatchGraph {
         }
     }
 
-    /** On different nodes, or there is only one. */
+    /** Returns whether the two members are on different nodes, or the group has only one node. */
     private boolean mayWatch(int observer, int subject) {
         return nodes == 1 || rings.node(observer) != rings.node(subject);
     }
@@ -155,7 +166,7 @@ public final class WatchGraph {
         return isAmong(observers[subject], observers[subject].length, observer, false);
     }
 
-    /** Whether the member, or one on its node, is among the first so many of these. */
+    /** Returns whether the first {@code count} entries contain the member or, with {@code byNode}, one on its node. */
     private boolean isAmong(int[] members, int count, int member, boolean byNode) {
         for (int i = 0; i < count; i++) {
             if (members[i] == member || (byNode && rings.node(members[i]) == rings.node(member))) {

@@ -1,4 +1,4 @@
-/** Who watches whom: rings over the members that respect nodes. */
+/** The assignment of observers to subjects: node-aware rings over the members. */
 @NullMarked
 package dev.fusebox.core.overlay;
 

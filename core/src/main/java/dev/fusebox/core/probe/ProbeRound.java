@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One round of probing a suspect: directly, and through helpers on other nodes (SWIM: Das, Gupta, Motivala, DSN 2002, section 3.1).
- * With fewer helpers than wanted the direct probe is repeated. A refusal needs no second opinion: the subject's own host gave it. Not
- * thread-safe; its owner sends what {@link #due} asks for.
+ * One round of probing a suspect: directly, and through helpers on other nodes (SWIM: Das, Gupta, Motivala, DSN 2002,
+ * section 3.1). With fewer helpers than wanted the direct probe is repeated. A refusal ends the round at once, since it
+ * comes from the subject's own host. Not thread-safe; the caller sends the probes that {@link #due} returns.
  */
 public final class ProbeRound {
-    /** The shortest round, whatever the round trip. */
+    /** Minimum length of a round. */
     private static final long MIN_LENGTH_NANOS = Nanos.ofMillis(50);
 
     private static final int ROUND_TRIPS = 10;
@@ -32,29 +32,31 @@ public final class ProbeRound {
     public enum Outcome {
         /** The subject answered this member. */
         DIRECT,
-        /** Only a helper got through: the link is bad, the subject lives. */
+        /** Only a helper got an answer: the subject is alive, and the direct link is bad. */
         INDIRECT,
-        /** The subject's host took this member's connection, and its process said nothing: it waits for a processor, or is frozen. */
+        /**
+         * The subject's host accepted the connection, but the process did not reply: it is starved of CPU or frozen.
+         */
         ACCEPTED,
-        /** Nobody got an answer. */
+        /** Neither this member nor a helper got an answer. */
         SILENT,
         /** The subject's host refused the connection: the process is gone. */
         REFUSED
     }
 
-    /** What to send now. */
+    /** A probe to send now. */
     public sealed interface Action {}
 
     /** Probe the subject. */
     public record DirectProbe() implements Action {}
 
-    /** Ask that helper to probe it. */
+    /** Ask the helper to probe the subject. */
     public record IndirectProbe(MemberId helper) implements Action {}
 
     /**
-     * A round that begins now.
+     * Creates a round that begins now.
      *
-     * @param helpers whom to ask
+     * @param helpers the members to ask for indirect probes
      * @param wantedHelpers how many helpers a full round has
      */
     public ProbeRound(long nonce, long nowNanos, long lengthNanos, List<MemberId> helpers, int wantedHelpers) {
@@ -65,17 +67,20 @@ public final class ProbeRound {
         this.repeatDirect = helpers.size() < wantedHelpers;
     }
 
-    /** How long a round lasts: ten round trips, at least 50 ms. A helper is asked after a quarter, and needs five of them. */
+    /**
+     * Returns the length of a round: ten round trips, at least 50 ms. Helpers are asked after a quarter of the round
+     * and need five round trips.
+     */
     public static long lengthNanos(long roundTripNanos) {
         return Math.max(MIN_LENGTH_NANOS, ROUND_TRIPS * roundTripNanos);
     }
 
-    /** Whether a round at that distance lasts longer than the shortest. */
+    /** Returns whether this round-trip time makes a round longer than the minimum. */
     public static boolean isLong(long roundTripNanos) {
         return lengthNanos(roundTripNanos) > MIN_LENGTH_NANOS;
     }
 
-    /** What is to be sent by now and was not sent yet; closes the round when its time is over. */
+    /** Returns the probes that are due and not yet sent. Ends the round when its time is over. */
     public List<Action> due(long nowNanos) {
         List<Action> actions = new ArrayList<>();
         if (outcome.isPresent()) {
@@ -97,7 +102,7 @@ public final class ProbeRound {
         return actions;
     }
 
-    /** When {@link #due} has something to do. */
+    /** Returns when {@link #due} has something to do. */
     public long nextDeadlineNanos() {
         if (outcome.isPresent()) {
             return Nanos.NEVER;
@@ -109,51 +114,53 @@ public final class ProbeRound {
                 : startNanos + lengthNanos;
     }
 
-    /** A lost segment is the one reason to ask again, and helpers find nothing new: the host is there. */
+    /**
+     * Returns whether to repeat the direct probe. Repeats only cover packet loss, so they stop once the host accepts.
+     */
     private boolean repeatsDirect() {
         return repeatDirect && !accepted;
     }
 
-    /** The subject's answer came through a helper; a direct one may still come, but life is proven. */
+    /** Records an answer through a helper. This proves the subject alive, though a direct answer may still follow. */
     public void answeredThroughHelper() {
         if (outcome.isEmpty()) {
             outcome = Optional.of(Outcome.INDIRECT);
         }
     }
 
-    /** The subject's host took this member's connection. */
+    /** Records that the subject's host accepted this member's connection. */
     public void accepted() {
         accepted = true;
     }
 
-    /** The subject's host refused the direct probe. */
+    /** Records that the subject's host refused the direct probe. */
     public void refused() {
         if (outcome.isEmpty()) {
             outcome = Optional.of(Outcome.REFUSED);
         }
     }
 
-    /** How it ended, once it did. */
+    /** Returns the outcome; empty while the round is in progress. */
     public Optional<Outcome> outcome() {
         return outcome;
     }
 
-    /** The helpers of this round. */
+    /** Returns the helpers of this round. */
     public List<MemberId> helpers() {
         return helpers;
     }
 
-    /** Tells this round's answers from others'. */
+    /** Returns the nonce that identifies answers to this round. */
     public long nonce() {
         return nonce;
     }
 
-    /** When it began. */
+    /** Returns the start time of the round. */
     public long startNanos() {
         return startNanos;
     }
 
-    /** How long it lasts at most. */
+    /** Returns the maximum length of the round. */
     public long lengthNanos() {
         return lengthNanos;
     }

@@ -1,4 +1,4 @@
-/** Probe rounds: a suspicion is checked directly and through helpers before anybody votes. */
+/** Probe rounds: a suspicion is checked directly and through helpers before an observer votes. */
 @NullMarked
 package dev.fusebox.core.probe;
 

@@ -6,16 +6,18 @@ import dev.fusebox.core.time.Nanos;
  * How a group is watched: {@code FailureGroup.spec.detection}, same names and defaults.
  *
  * @param detector which failure detector observers run
- * @param timeoutMilliseconds of Ping and HeartbeatDeadline, 10 to 60000, for the latter at least one interval; longer is calmer and slower
+ * @param timeoutMilliseconds timeout of Ping and HeartbeatDeadline, 10 to 60000, for the latter at least one interval;
+ *     longer means fewer false suspicions and slower detection
  * @param heartbeatIntervalMilliseconds 50 to 10000; shorter finds failures sooner and costs messages
- * @param phiThresholdMilli 1000 to 300000; higher is calmer and slower
+ * @param phiThresholdMilli 1000 to 300000; higher means fewer false suspicions and slower detection
  * @param observersPerMember 1 to 16
  * @param indirectProbes helpers asked in a probe round, 0 to 10
- * @param suspicionTimeoutMilliseconds for how long enough votes must stand at the same time until they are a verdict, one interval to 60000
- * @param startupGraceSeconds before a member that never answered is reported missing, 1 to 3600
- * @param burnOnLinkFailure whether a link that some see broken and others not burns the fuse
- * @param unresponsiveTimeoutMilliseconds how long a member's process may say nothing while its host takes connections, 0 to 60000: it waits
- *     for a processor, or is frozen
+ * @param suspicionTimeoutMilliseconds how long a quorum of votes must be active before the verdict, one interval to
+ *     60000
+ * @param startupGraceSeconds time before a member that never answered is reported missing, 1 to 3600
+ * @param burnOnLinkFailure whether the fuse burns if only some observers reach a member
+ * @param unresponsiveTimeoutMilliseconds how long a member's process may be silent (starved of CPU or frozen) while its
+ *     host accepts connections, 0 to 60000
  */
 public record DetectionSettings(
         DetectorKind detector,
@@ -28,11 +30,11 @@ public record DetectionSettings(
         int startupGraceSeconds,
         boolean burnOnLinkFailure,
         int unresponsiveTimeoutMilliseconds) {
-    /** What a group gets that says nothing. */
+    /** The settings of a group that specifies none. */
     public static final DetectionSettings DEFAULTS =
             new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, 250, 30, false);
 
-    /** Of a member whose host answers. */
+    /** Default timeout for a silent process on a host that accepts connections. */
     public static final int DEFAULT_UNRESPONSIVE_TIMEOUT_MILLISECONDS = 2_000;
 
     public DetectionSettings {
@@ -47,7 +49,7 @@ public record DetectionSettings(
         inRange("unresponsiveTimeoutMilliseconds", unresponsiveTimeoutMilliseconds, 0, 60_000);
     }
 
-    /** With the default patience for members whose host answers. */
+    /** Creates settings with the default unresponsive timeout. */
     public DetectionSettings(
             DetectorKind detector,
             int timeoutMilliseconds,
@@ -71,7 +73,7 @@ public record DetectionSettings(
                 DEFAULT_UNRESPONSIVE_TIMEOUT_MILLISECONDS);
     }
 
-    /** The same group with another detector. */
+    /** Returns a copy with another detector and timeout. */
     public DetectionSettings with(DetectorKind otherDetector, int otherTimeoutMilliseconds) {
         return new DetectionSettings(
                 otherDetector,
@@ -86,32 +88,32 @@ public record DetectionSettings(
                 unresponsiveTimeoutMilliseconds);
     }
 
-    /** Silence or wait that is too long, in nanoseconds; of Ping and HeartbeatDeadline. */
+    /** Returns the timeout of Ping and HeartbeatDeadline in nanoseconds. */
     public long timeoutNanos() {
         return Nanos.ofMillis(timeoutMilliseconds);
     }
 
-    /** The heartbeat interval in nanoseconds. */
+    /** Returns the heartbeat interval in nanoseconds. */
     public long intervalNanos() {
         return Nanos.ofMillis(heartbeatIntervalMilliseconds);
     }
 
-    /** How long a process may say nothing while its host takes connections, in nanoseconds. */
+    /** Returns how long a process may be silent while its host accepts connections, in nanoseconds. */
     public long unresponsiveTimeoutNanos() {
         return Nanos.ofMillis(unresponsiveTimeoutMilliseconds);
     }
 
-    /** For how long enough votes must stand until they are a verdict, in nanoseconds. */
+    /** Returns how long a quorum of votes must be active before the verdict, in nanoseconds. */
     public long suspicionTimeoutNanos() {
         return Nanos.ofMillis(suspicionTimeoutMilliseconds);
     }
 
-    /** Before a member that never answered is reported missing, in nanoseconds. */
+    /** Returns the time before a member that never answered is reported missing, in nanoseconds. */
     public long startupGraceNanos() {
         return Nanos.ofMillis(startupGraceSeconds * 1_000L);
     }
 
-    /** The level at which a subject is suspected. */
+    /** Returns the level at which a subject is suspected. */
     public double phiThreshold() {
         return phiThresholdMilli / 1_000.0;
     }

@@ -2,7 +2,7 @@ package dev.fusebox.core.roster;
 
 /** Which failure detector observers run: {@code spec.detection.detector}. */
 public enum DetectorKind {
-    /** Asks, and counts missed replies. */
+    /** Sends requests and counts missed replies. */
     PING("Ping"),
 
     /** Heartbeats with a fixed deadline. */
@@ -26,7 +26,7 @@ public enum DetectorKind {
         this.specName = specName;
     }
 
-    /** As the spec writes it. */
+    /** Returns the name used in the spec. */
     public String specName() {
         return specName;
     }

@@ -4,6 +4,6 @@ package dev.fusebox.core.roster;
 public enum Fate {
     /** Members are watched and verdicts shown; a fuse that has formed never burns. */
     NONE,
-    /** The fuse burns and every application is told. */
+    /** The fuse burns and every application is notified. */
     NOTIFY
 }

@@ -1,7 +1,7 @@
 package dev.fusebox.core.roster;
 
 /**
- * One life of one group's fuse.
+ * Identifies one epoch of one group.
  *
  * @param group name of the group, 1 to 317 characters ({@code namespace/name} in Kubernetes)
  * @param epoch from 1; a burnt epoch never comes back

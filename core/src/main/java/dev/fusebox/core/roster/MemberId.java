@@ -18,7 +18,10 @@ public record MemberId(String value) implements Comparable<MemberId> {
         }
     }
 
-    /** Written out, like the hash: a record's own are made at run time, at each start, and run through method handles. */
+    /**
+     * Compares by value. Written out, like {@code hashCode}, because a record's default methods are generated at each
+     * JVM start and run through method handles.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof MemberId id && value.equals(id.value);

@@ -10,17 +10,18 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Who belongs to a group epoch, and how it is watched. Joins and planned leaves raise the revision inside an epoch.
+ * The members and settings of one epoch. Joins and planned leaves raise the revision inside an epoch.
  *
- * <p>Members have numbers, from 0 in the order of their ids: what is kept for each member of a large group is kept by number.
+ * <p>Members are numbered from 0 in the order of their ids, so that per-member state of a large group fits in arrays
+ * and bit sets.
  *
  * <p>Immutable and thread-safe: members in one process share it.
  */
 public final class Roster {
-    /** The largest group. */
+    /** Maximum number of members. */
     public static final int MAX_MEMBERS = 1_000;
 
-    /** No member: not in this roster. */
+    /** The number returned for an id that is not in the roster. */
     public static final int NOT_FOUND = -1;
 
     private final GroupEpoch groupEpoch;
@@ -34,9 +35,9 @@ public final class Roster {
     private final Map<MemberId, String> nodes;
 
     /**
-     * A roster.
+     * Creates a roster.
      *
-     * @param groupEpoch which life of which group
+     * @param groupEpoch the group and epoch
      * @param revision from 1
      * @param members distinct, at most {@value #MAX_MEMBERS}
      * @param detection how members are watched
@@ -85,7 +86,7 @@ public final class Roster {
         return revision;
     }
 
-    /** In the order in which they were given. */
+    /** Returns the members in the order given to the constructor. */
     public List<RosterMember> members() {
         return members;
     }
@@ -102,39 +103,39 @@ public final class Roster {
         return burnOnLeave;
     }
 
-    /** How many members. */
+    /** Returns the number of members. */
     public int size() {
         return members.size();
     }
 
-    /** The member's number, or {@link #NOBODY}. */
+    /** Returns the member's number, or {@link #NOT_FOUND}. */
     public int numberOf(MemberId id) {
         Integer number = numbers.get(id);
         return number == null ? NOT_FOUND : number;
     }
 
-    /** The member of that number, from 0 to {@link #size()} - 1. */
+    /** Returns the member with this number, from 0 to {@link #size()} - 1. */
     public RosterMember byNumber(int number) {
         return byNumber.get(number);
     }
 
-    /** The member of that id, if it belongs. */
+    /** Returns the member with this id, if it is in the roster. */
     public Optional<RosterMember> member(MemberId id) {
         int number = numberOf(id);
         return number == NOT_FOUND ? Optional.empty() : Optional.of(byNumber(number));
     }
 
-    /** Whether that member belongs. */
+    /** Returns whether the member is in the roster. */
     public boolean contains(MemberId id) {
         return numbers.containsKey(id);
     }
 
-    /** Each member's node. */
+    /** Returns each member's node. */
     public Map<MemberId, String> nodes() {
         return nodes;
     }
 
-    /** Whether this roster is a later word than the other about the same group. */
+    /** Returns whether this roster has a later epoch or revision than another roster of the same group. */
     public boolean isNewerThan(Roster other) {
         return groupEpoch.epoch() > other.groupEpoch.epoch()
                 || (groupEpoch.epoch() == other.groupEpoch.epoch() && revision > other.revision);

@@ -3,8 +3,8 @@ package dev.fusebox.core.roster;
 /**
  * One member of a roster.
  *
- * @param id who
- * @param name for people
+ * @param id the member's id
+ * @param name display name
  * @param address host:port of its agent
  * @param node failure domain by which votes are counted
  * @param zone wider failure domain, may be empty
@@ -17,7 +17,7 @@ public record RosterMember(MemberId id, String name, String address, String node
         }
     }
 
-    /** Whether it belongs to the first revision: the epoch forms with it, or not at all. */
+    /** Returns whether the member is in the first revision. The epoch waits for these members before it forms. */
     public boolean isFounder() {
         return joinedRevision == 1;
     }

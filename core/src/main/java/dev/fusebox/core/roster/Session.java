@@ -1,10 +1,10 @@
 package dev.fusebox.core.roster;
 
 /**
- * One start of one agent.
+ * One run of an agent process.
  *
  * @param counter persisted boot counter, from 1
- * @param random tells two starts apart whose counter was lost
+ * @param random distinguishes two sessions if the counter was lost
  */
 public record Session(long counter, long random) {
     public Session {
@@ -13,7 +13,7 @@ public record Session(long counter, long random) {
         }
     }
 
-    /** Whether this start came before the other. Starts with equal counters are not ordered. */
+    /** Returns whether this session began before the other. Sessions with equal counters are not ordered. */
     public boolean isBefore(Session other) {
         return counter < other.counter;
     }

@@ -1,4 +1,4 @@
-/** Who belongs to a group and how it is watched: the facts that the operator hands down and every other package reads. */
+/** The members and settings of a group, as the operator sends them. Read by the other packages. */
 @NullMarked
 package dev.fusebox.core.roster;
 

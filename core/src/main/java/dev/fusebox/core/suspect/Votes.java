@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What observers say about one subject: the newest word of each. Bounded by the observers. Not thread-safe. */
+/** The newest statement of each observer about one subject. Bounded by the number of observers. Not thread-safe. */
 public final class Votes {
     /** How long a vouch counts. */
     public static final long VOUCH_LIFE_NANOS = Nanos.ofMillis(600);
@@ -21,9 +21,9 @@ public final class Votes {
     private record ReceivedStatement(Evidence evidence, long receivedNanos) {}
 
     /**
-     * Takes a statement.
+     * Records a statement.
      *
-     * @return whether it is news: an older or repeated one changes nothing
+     * @return whether the statement is new; an older or repeated one changes nothing
      */
     public boolean record(Evidence evidence, long nowNanos) {
         ReceivedStatement before = newest.get(evidence.observer());
@@ -34,17 +34,17 @@ public final class Votes {
         return true;
     }
 
-    /** An observer's session ended: what it stated is void. */
+    /** Discards an observer's statement after its session ended. */
     public void forget(MemberId observer) {
         newest.remove(observer);
     }
 
-    /** The newest word of that observer. */
+    /** Returns the observer's newest statement. */
     public Optional<Evidence> of(MemberId observer) {
         return Optional.ofNullable(newest.get(observer)).map(ReceivedStatement::evidence);
     }
 
-    /** Observers whose vote stands, sorted. One of weight 0 is shown to people and counts nowhere. */
+    /** Returns the observers with an active vote, sorted. Votes of weight 0 are for display only and are left out. */
     public Set<MemberId> voters() {
         Set<MemberId> voters = new TreeSet<>();
         newest.forEach((observer, held) -> {
@@ -55,7 +55,7 @@ public final class Votes {
         return voters;
     }
 
-    /** Observers whose vouch is alive, sorted. */
+    /** Returns the observers with an unexpired vouch, sorted. */
     public Set<MemberId> vouchers(long nowNanos) {
         Set<MemberId> vouchers = new TreeSet<>();
         newest.forEach((observer, held) -> {
@@ -66,7 +66,7 @@ public final class Votes {
         return vouchers;
     }
 
-    /** When the next vouch ends; {@link Nanos#NEVER} if none is alive. */
+    /** Returns when the next vouch expires; {@link Nanos#NEVER} if none is valid. */
     public long vouchEndsNanos(long nowNanos) {
         return newest.values().stream()
                 .filter(Votes::vouches)
@@ -77,11 +77,12 @@ public final class Votes {
     }
 
     /**
-     * Counts what was said. An observer that nobody reaches says nothing that can be trusted: its vote is no explicit one and its vouch is
-     * void. It is probably dead, and then its missing vote must not save its fellow victim: it counts beside an explicit one.
+     * Counts the votes. The statements of an unreachable observer are ignored. That observer is probably dead, and its
+     * missing vote must not protect a subject that failed with it, so it counts as an implicit vote once there is an
+     * explicit one.
      *
-     * @param observers of the subject
-     * @param unreachable members about whom a verdict stands
+     * @param observers the subject's observers
+     * @param unreachable members that are declared unreachable
      * @param nodes the node of each member
      */
     public VoteCount count(

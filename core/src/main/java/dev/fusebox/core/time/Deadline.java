@@ -1,15 +1,15 @@
 package dev.fusebox.core.time;
 
-/** When there is something to do again: the earliest of all times that are named. Not thread-safe. */
+/** Collects requested wake-up times and keeps the earliest. Not thread-safe. */
 public final class Deadline {
     private long nanos = Nanos.NEVER;
 
-    /** Something is to be done at that time. */
+    /** Requests a wake-up at the given time. */
     public void at(long wantedNanos) {
         nanos = Math.min(nanos, wantedNanos);
     }
 
-    /** The earliest so far; {@link Nanos#NEVER} if none was named. */
+    /** Returns the earliest requested time; {@link Nanos#NEVER} if there is none. */
     public long nanos() {
         return nanos;
     }

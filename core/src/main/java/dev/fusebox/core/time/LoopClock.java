@@ -1,18 +1,19 @@
 package dev.fusebox.core.time;
 
 /**
- * A member's own time, which passes only while the member could listen. Where its loop runs later than it asked for, the process waited
- * for a processor, was frozen, or was busy with itself, and what others said meanwhile waits in its sockets: that is no silence of theirs.
- * All that the member measures (silence, rounds, dwells) it measures in this time. Not thread-safe.
+ * A member's loop time: the monotonic clock minus the stalls of the event loop. If the loop wakes up late, the process
+ * was starved of CPU, frozen or busy, and messages from peers are waiting in its sockets. That delay must not count as
+ * silence of the peers, so the member measures silence, probe rounds and suspicion timeouts in loop time. Not
+ * thread-safe.
  */
 public final class LoopClock {
-    /** Timers are never exact: what is later than this was no listening. */
+    /** Tolerance for inexact timers. A later wake-up counts as a stall. */
     static final long SLACK_NANOS = Nanos.ofMillis(5);
 
-    /** A wake-up that is later than this is a sign of strain. */
+    /** A stall of at least this length raises the lag score by one. */
     private static final long LATE_NANOS = Nanos.ofMillis(100);
 
-    /** Each sign of strain is forgotten after so long. */
+    /** The lag score falls by one after this long. */
     private static final long FORGET_NANOS = Nanos.ofMillis(500);
 
     private static final int MAX_LAG_SCORE = 8;
@@ -22,16 +23,16 @@ public final class LoopClock {
     private long nowNanos;
     private long laggingUntilNanos;
 
-    /** A member that starts at that time of its process's monotonic clock. */
+    /** Creates a loop clock that starts at the given time of the monotonic clock. */
     public LoopClock(long clockNanos) {
         this.nowNanos = clockNanos;
         this.laggingUntilNanos = clockNanos;
     }
 
     /**
-     * The loop runs.
+     * Records a wake-up of the loop.
      *
-     * @return for how long it did not, though it was to
+     * @return the length of the stall; 0 if the wake-up was on time
      */
     public long wake(long clockNanos) {
         long late = dueClockNanos == Nanos.NEVER ? 0 : clockNanos - dueClockNanos;
@@ -46,27 +47,27 @@ public final class LoopClock {
         return stallNanos;
     }
 
-    /** The loop asks to run again then, in own time. */
+    /** Sets the loop time at which the next wake-up is due. */
     public void expect(long ownNanos) {
         dueClockNanos = onClock(ownNanos);
     }
 
-    /** The own time of the last wake-up. */
+    /** Returns the loop time of the last wake-up. */
     public long nowNanos() {
         return nowNanos;
     }
 
-    /** The own time at that time of the clock. */
+    /** Converts clock time to loop time. */
     public long at(long clockNanos) {
         return Math.max(nowNanos, clockNanos - lostNanos);
     }
 
-    /** The time of the clock at which that own time comes, if nothing else is lost until then. */
+    /** Converts loop time to clock time, assuming no further stall. */
     public long onClock(long ownNanos) {
         return ownNanos == Nanos.NEVER ? Nanos.NEVER : ownNanos + lostNanos;
     }
 
-    /** How starved this process is: 0 (well) to 8 (it came late again and again just now). */
+    /** Returns how starved of CPU this process is, from 0 (healthy) to 8 (many recent stalls). */
     public int lagScore() {
         long left = laggingUntilNanos - nowNanos;
         return left <= 0 ? 0 : (int) ((left + FORGET_NANOS - 1) / FORGET_NANOS);

@@ -1,8 +1,8 @@
 package dev.fusebox.core.time;
 
 /**
- * Arithmetic on monotonic times and spans in nanoseconds. Times are those of one process, are only compared with each other,
- * and stay below 2^62, so that sums of a time and a span do not overflow.
+ * Arithmetic on monotonic times and spans in nanoseconds. Times are those of one process, are only compared with each
+ * other, and stay below 2^62, so that sums of a time and a span do not overflow.
  */
 public final class Nanos {
     /** A deadline that never comes. */
@@ -12,12 +12,12 @@ public final class Nanos {
 
     private Nanos() {}
 
-    /** The span of so many milliseconds. */
+    /** Converts milliseconds to nanoseconds. */
     public static long ofMillis(long milliseconds) {
         return milliseconds * PER_MILLISECOND;
     }
 
-    /** The span in whole milliseconds, rounded down. */
+    /** Returns the span in whole milliseconds, rounded down. */
     public static long toMillis(long nanos) {
         return nanos / PER_MILLISECOND;
     }

@@ -35,7 +35,7 @@ class FailedTogetherTest {
                 .hasValueSatisfying(set -> assertThat(set).containsExactly(B));
     }
 
-    /** One after the other for ever: people are told nevertheless. */
+    /** An endless series of verdicts must not delay the report for ever. */
     @Test
     void aReportWaitsNoLongerThanItsLongest() {
         for (long now = 0; now < FailedTogether.LONGEST_NANOS; now += QUIET / 2) {

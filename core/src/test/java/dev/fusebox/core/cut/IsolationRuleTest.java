@@ -11,7 +11,7 @@ class IsolationRuleTest {
     private static final long MS = 1_000_000L;
     private static final long TIMEOUT = 1_000 * MS;
 
-    /** One interval until something is due, then 700 ms and the dwell of a verdict, or four intervals. */
+    /** One interval until a heartbeat is due, then 700 ms plus the suspicion timeout, or four intervals. */
     @ParameterizedTest
     @CsvSource({"50, 250, 1000", "200, 250, 1150", "200, 5000, 5900", "1000, 1000, 5000", "10000, 10000, 50000"})
     void theTimeoutIsLongerThanAVerdictAboutAnotherTakes(

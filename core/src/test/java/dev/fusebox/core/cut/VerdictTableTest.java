@@ -274,7 +274,7 @@ class VerdictTableTest {
         assertThat(pair.sinceUnanswered(9_000).verdict()).isEmpty();
     }
 
-    /** Who asks for five seconds gets five seconds, from whatever row. */
+    /** A suspicion timeout of five seconds applies to every row. */
     @ParameterizedTest
     @CsvSource({"2, 5", "4, 5", "1, 1"})
     void theSuspicionTimeoutHoldsForEveryQuorum(int votes, int size) {

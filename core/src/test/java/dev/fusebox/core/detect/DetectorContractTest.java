@@ -6,7 +6,7 @@ import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import java.util.Random;
 
-/** What every detector keeps to, whatever it computes. */
+/** The contract that all detectors share. */
 class DetectorContractTest {
     private static final long MS = 1_000_000L;
     private static final long START = 7_000 * MS;

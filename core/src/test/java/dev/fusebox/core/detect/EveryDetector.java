@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A rule for each of them. */
+/** Runs a test once for each kind of detector. */
 @ParameterizedTest
 @EnumSource(DetectorKind.class)
 @Retention(RetentionPolicy.RUNTIME)

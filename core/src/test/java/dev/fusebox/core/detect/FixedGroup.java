@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/** A group as one member sees it: who is in it, and to whom that member can send. */
+/** A group as one member sees it: the members, and the possible receivers. */
 record FixedGroup(Set<MemberId> members, Collection<MemberId> reachable) implements CounterExchange.Group {
     static FixedGroup of(List<MemberId> members, MemberId... reachable) {
         return new FixedGroup(Set.copyOf(members), List.of(reachable));

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Of a, in a group of a to c, where five rounds without growth are a failure. */
+/** Tests member a in a group of a to c, where five rounds without growth are a failure. */
 class GossipCounterTest {
     private static final MemberId A = new MemberId("a");
     private static final MemberId B = new MemberId("b");

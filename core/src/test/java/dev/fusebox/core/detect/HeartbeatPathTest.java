@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Of a, in a group of a to d, with neighbours b and c. */
+/** Tests member a in a group of a to d, with neighbours b and c. */
 class HeartbeatPathTest {
     private static final MemberId A = new MemberId("a");
     private static final MemberId B = new MemberId("b");

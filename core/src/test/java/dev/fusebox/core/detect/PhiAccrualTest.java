@@ -20,7 +20,7 @@ class PhiAccrualTest {
     private long sequence;
     private PhiAccrual detector = new PhiAccrual(PhiAccrual.Settings.of(INTERVAL, THRESHOLD), START);
 
-    /** Feeds heartbeats, each so many milliseconds after the one before. */
+    /** Feeds heartbeats at the given intervals. */
     private void heartbeats(long... milliseconds) {
         for (long interval : milliseconds) {
             now += interval * MS;

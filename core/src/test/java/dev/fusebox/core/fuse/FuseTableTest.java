@@ -153,7 +153,9 @@ class FuseTableTest {
         assertThat(fuseTable.page(FIRST).orElseThrow().hasLeft(C)).isFalse();
     }
 
-    /** A member that is in doubt about one group is quiet to those who share it, and to no others. */
+    /**
+     * A member that revalidates one group sends no heartbeats to that group's members. Other peers are not affected.
+     */
     @Test
     void doubtConcernsOnlyPeersInThatEpoch() {
         intact();

@@ -79,7 +79,7 @@ class ReliableLinkTest {
         }
     }
 
-    /** However full it is, the newest goes: a burn is never refused. */
+    /** The newest message is sent even if the window is full: a burn is never refused. */
     @Test
     void inAFullWindowTheOldestMakesRoom() {
         for (int i = 1; i <= ReliableLink.WINDOW; i++) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A member that hears nobody, or no longer the one it watches. */
+/** A member that hears no peer, or no longer hears one subject. */
 class CutOffTest {
     private static LoneMember silencedFor(long milliseconds) {
         LoneMember lone = LoneMember.formed(4);
@@ -33,7 +33,7 @@ class CutOffTest {
                 .toList();
     }
 
-    /** One interval, and longer than others need for a verdict about it. */
+    /** The timeout is one interval, plus more time than the other members need for a verdict. */
     @Test
     void itIsIsolatedAfterItsTimeoutAndNotBefore() {
         LoneMember lone = silencedFor(1_140);
@@ -69,7 +69,7 @@ class CutOffTest {
         assertThat(lone.view().fuse()).isEqualTo(FuseState.INTACT);
     }
 
-    /** The network works, and all others wait for a processor. */
+    /** The network works, and all other members are starved of CPU. */
     @Test
     void aHostThatTakesTheConnectionIsCompany() {
         LoneMember lone = silencedFor(1_108);
@@ -78,7 +78,7 @@ class CutOffTest {
         assertThat(lone.view().fuse()).isEqualTo(FuseState.INTACT);
     }
 
-    /** It cannot know whether they are silent or it is deaf. */
+    /** An isolated member cannot know whether its peers are silent or it cannot receive. */
     @Test
     void itTakesBackWhatItSaidOfTheOthers() {
         LoneMember lone = silencedFor(1_140);
@@ -97,7 +97,7 @@ class CutOffTest {
         assertThat(statements(lone)).isEmpty();
     }
 
-    /** One subject is silent; its two fellows are not. */
+    /** Returns a member with one silent subject and two healthy ones. */
     private static LoneMember votingAgainst3() {
         LoneMember lone = LoneMember.formed(4);
         lone.talking.remove(peer(3));

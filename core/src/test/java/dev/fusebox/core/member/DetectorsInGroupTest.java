@@ -27,7 +27,7 @@ class DetectorsInGroupTest {
     private static final GroupEpoch EPOCH = new GroupEpoch(VirtualGroup.GROUP, 1);
     private static final MemberId STRANGER = new MemberId("stranger");
 
-    /** For a process that says nothing while its host takes connections. */
+    /** The timeout for a silent process on a host that accepts connections. */
     private static final long PATIENCE_MILLIS = DetectionSettings.DEFAULT_UNRESPONSIVE_TIMEOUT_MILLISECONDS;
 
     private final VirtualGroup group = new VirtualGroup(MEMBERS, MEMBERS, 21);
@@ -209,7 +209,7 @@ class DetectorsInGroupTest {
         return new Gossip(epoch, new GossipTable(List.of(new GossipTable.Entry(member, session, counter))));
     }
 
-    /** Member 1 says this to member 0. */
+    /** Delivers the message from member 1 to member 0. */
     private void receive(Message message, Counter reason) {
         int before = group.count(0, reason);
         group.give(0, new Input.Received(m(1), message));

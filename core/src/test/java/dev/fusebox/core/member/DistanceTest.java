@@ -8,7 +8,7 @@ import dev.fusebox.core.time.Nanos;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How long a round of questions lasts follows from how far away the subject is, not from how busy this member was when it looked. */
+/** The length of a probe round depends on the round-trip time, not on this member's load during the measurement. */
 class DistanceTest {
     private static final MemberId NEIGHBOUR = peer(1);
 
@@ -29,7 +29,7 @@ class DistanceTest {
         assertThat(roundMillis()).isEqualTo(800);
     }
 
-    /** A new stream stands; the peer's host answers one look after the other, each after so many milliseconds. */
+    /** Opens a stream and lets the peer's host accept successive connect probes after the given delays. */
     private void greetAndAnswerAfter(long... milliseconds) {
         lone.log.clear();
         lone.greet(NEIGHBOUR);
@@ -42,7 +42,7 @@ class DistanceTest {
         }
     }
 
-    /** Of the first round after the neighbour fell silent. */
+    /** Returns the length of the first round after the neighbour fell silent. */
     private long roundMillis() {
         lone.log.clear();
         lone.talking.remove(NEIGHBOUR);

@@ -35,11 +35,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Makes messages of bytes: any that a decoder lets through, most of them nearly right.
+ * Builds messages from fuzzer input: any that the decoder accepts, most of them nearly valid.
  *
- * @param members whom they name
- * @param epochs of which they speak
- * @param askedNonces of questions that are open, lately: nobody could guess them
+ * @param members the members that messages may name
+ * @param epochs the epochs that messages may name
+ * @param askedNonces nonces of recent requests, which the fuzzer could not guess
  */
 record FuzzedMessages(
         FuzzedDataProvider data, List<MemberId> members, List<GroupEpoch> epochs, List<Long> askedNonces) {
@@ -81,7 +81,7 @@ record FuzzedMessages(
         return epochs.get(data.consumeInt(0, epochs.size() - 1));
     }
 
-    /** Mostly small, like what is known; now and then just what is believed still, and anything. */
+    /** Returns mostly small counters, sometimes one at the limit of what is accepted, or an arbitrary one. */
     private long counter() {
         return switch (data.consumeInt(0, 3)) {
             case 0, 1 -> data.consumeLong(0, 3);

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Above 64 members nobody talks to everybody: a group forms, votes and burns over neighbours. */
+/** Above 64 members there is no full mesh: a group forms, votes and burns through neighbours. */
 class LargeGroupTest {
     private static final int MEMBERS = 100;
 
@@ -93,7 +93,7 @@ class LargeGroupTest {
         }
     }
 
-    /** Whom nobody has heard is in nobody's graph, and keeps no stream with anybody: the two sides must look for each other. */
+    /** A new member is in no watch graph and has no streams yet, so both sides must connect to each other. */
     @Test
     void aJoinerBecomesOneOfThem() {
         Roster first = group.roster(1, 1, VirtualGroup.upTo(MEMBERS));

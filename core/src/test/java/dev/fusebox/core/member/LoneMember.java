@@ -46,7 +46,7 @@ final class LoneMember {
     /** An effect and when it came. */
     record Sent(long atNanos, Effect effect) {}
 
-    /** In a formed group of so many members, each on its own node. */
+    /** Returns a member of a formed group of this size, with one member per node. */
     static LoneMember formed(int members) {
         return formed(members, Identity.insecure(SELF));
     }
@@ -91,14 +91,14 @@ final class LoneMember {
         return new Hello(Peers.PROTOCOL_VERSION, from, SELF, new Session(counter, 1), 0, 0);
     }
 
-    /** A stream with that peer stands, and the peer says who it is and what it shows. */
+    /** Opens a stream with the peer and delivers its Hello and epoch list. */
     void greet(MemberId peer) {
         give(new Input.StreamOpened(peer));
         receive(peer, hello(peer, 1));
         receive(peer, list(false, 0, EPOCH));
     }
 
-    /** What a peer shows; where it is asked who acknowledged, of up to 128 members it heard of everyone. */
+    /** Returns a peer's epoch list that reports all members, up to 128, as acknowledged. */
     static EpochList list(boolean validating, long nonce, GroupEpoch... advertised) {
         return new EpochList(
                 List.of(advertised).stream()
@@ -114,7 +114,7 @@ final class LoneMember {
         return new Evidence(EPOCH, observer, subject, sequence, incarnation, new Evidence.Vote(1, 9_000, sequence));
     }
 
-    /** A message of that peer; a list of epochs that has no number yet is its newest. */
+    /** Delivers a message from the peer. An epoch list without a sequence number gets the next one. */
     List<Effect> receive(MemberId from, Message message) {
         if (message instanceof EpochList list && list.sequence() == 0) {
             EpochList newest = new EpochList(list.entries(), list.reply(), list.validating(), list.nonce(), ++lists);
@@ -160,7 +160,7 @@ final class LoneMember {
         now = end;
     }
 
-    /** Lets time pass without anything happening: the loop stands still. */
+    /** Advances the time without running the loop. */
     void stall(long milliseconds) {
         now += Nanos.ofMillis(milliseconds);
         nextBeatNanos = now + INTERVAL;
@@ -175,12 +175,12 @@ final class LoneMember {
         return member.view(EPOCH.group(), now).orElseThrow();
     }
 
-    /** What it sent of that type since the log was cleared. */
+    /** Returns the messages of this type sent since the log was cleared. */
     <M> List<M> sent(Class<M> type) {
         return sentTo(type, Set.of());
     }
 
-    /** The same, to one of these; to anybody if there are none. */
+    /** Returns the messages of this type sent to the given peers, or to any peer if the set is empty. */
     <M> List<M> sentTo(Class<M> type, Set<MemberId> to) {
         List<M> found = new ArrayList<>();
         for (Sent sent : log) {

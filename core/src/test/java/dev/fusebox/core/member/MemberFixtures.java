@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Gives the tests of the packages below what only a member makes, and what it would have done. */
+/** Gives tests in subpackages access to a member's package-private state and effects. */
 public final class MemberFixtures {
     private MemberFixtures() {}
 
@@ -17,12 +17,12 @@ public final class MemberFixtures {
         return new OwnState(Identity.insecure(id), new Session(1, 1), 0, new Random(5));
     }
 
-    /** What has come into that box since it was emptied last. */
+    /** Returns and removes the collected effects. */
     public static List<Effect> empty(EffectCollector box) {
         return box.drain();
     }
 
-    /** What people were told of that kind. */
+    /** Returns the published notices of this kind. */
     public static <N extends Notice> List<N> told(List<Effect> effects, Class<N> kind) {
         return effects.stream()
                 .filter(Effect.Tell.class::isInstance)
@@ -32,7 +32,7 @@ public final class MemberFixtures {
                 .toList();
     }
 
-    /** Who was sent a statement, reliably or not. */
+    /** Returns the receivers of evidence, whether sent reliably or not. */
     public static List<MemberId> evidenceReceivers(List<Effect> effects) {
         List<MemberId> receivers = new ArrayList<>();
         for (Effect effect : effects) {

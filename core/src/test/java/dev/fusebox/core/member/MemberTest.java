@@ -211,7 +211,7 @@ class MemberTest {
         assertThat(group.burns(1).get(0).cause().verdict()).contains(VerdictKind.REPORTED);
     }
 
-    /** Its agent says leave where the pod ends, and only its kubelet knows that the work was not done. */
+    /** The agent announces a leave when the pod ends; only the kubelet knows that the work failed. */
     @Test
     void aPodThatFailedDidNotLeaveAsPlanned() {
         VirtualGroup group = new VirtualGroup(3, 3, 5).formed();

@@ -100,7 +100,7 @@ class OverlappingGroupsTest {
         assertThat(burns(group, 3, RIGHT)).isEmpty();
     }
 
-    /** Its only fellow there is dead, so nobody can say whether that epoch holds. */
+    /** The only peer in that group is dead, so the epoch cannot be revalidated. */
     @Test
     void aQuestionThatNoMemberAnswersInOneGroupSilencesNoMemberInTheOther() {
         VirtualGroup group = new VirtualGroup(4, 4, 2);

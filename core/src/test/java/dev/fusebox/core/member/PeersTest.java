@@ -101,7 +101,7 @@ class PeersTest {
         assertThat(lone.effects(Effect.Dial.class)).contains(new Effect.Dial(peer(2), "m2:1"));
     }
 
-    /** It runs, and its heartbeats go nowhere. */
+    /** The peer is running, but its heartbeats are lost on the stream. */
     @Test
     void aSilentStreamWhosePeerAnswersOnAnotherPathIsOpenedAgainSooner() {
         LoneMember lone = LoneMember.formed(3);
@@ -116,7 +116,7 @@ class PeersTest {
         assertThat(lone.effects(Effect.Drop.class)).containsExactly(new Effect.Drop(peer(2)));
     }
 
-    /** Whom this member does not watch says nothing to it for hours; what it is told then, it has two seconds to acknowledge. */
+    /** A peer that is not a subject may be silent for hours. It still gets two seconds to acknowledge a message. */
     @Test
     void aStreamOnWhichNothingWasDueIsNotSilent() {
         LoneMember lone = LoneMember.formed(16);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** If any live member is told, every live member is told, once; and nobody says Intact after it was told. */
+/** If any live member is notified, every live member is notified, once; and no member reports Intact afterwards. */
 class PromiseTest {
     @Test
     void aBurnIsKeptThenToldThenPassedOnBeforeAnythingElse() {
@@ -232,7 +232,7 @@ class PromiseTest {
         return messages;
     }
 
-    /** Messages are lost at random in a group that has no fault: nobody is removed by ten per cent, and nothing runs hot. */
+    /** Ten per cent random loss in a healthy group removes no member and causes no busy loop. */
     @ParameterizedTest
     @ValueSource(ints = {3, 6})
     void tenPerCentLossRemovesNoMember(int members) {

@@ -8,7 +8,7 @@ import dev.fusebox.core.message.Evidence;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** All that has arrived is read before anybody is judged. Member 0 of four cannot reach 3, and 1 votes against it, too. */
+/** All pending input is read before a verdict. Member 0 of four cannot reach 3, and 1 also votes against 3. */
 class ReadFirstTest {
     private static final long DWELL_NANOS = 250 * 1_000_000L;
 
@@ -50,7 +50,7 @@ class ReadFirstTest {
         assertThat(failed()).isEmpty();
     }
 
-    /** The vote is as old as the wait for a processor, and so is what took it back. */
+    /** Both the vote and its withdrawal were queued while the member waited for CPU. */
     @Test
     void aWithdrawalThatWaitsBehindItsVoteLeavesNothingOfIt() {
         lone.run(1_000);

@@ -24,7 +24,7 @@ import java.util.Set;
  * changes nothing that can be seen. The inputs beside this test run with every build; see docs/reference/fuzzing.md for more.
  */
 class ReceiveFuzzTest {
-    /** Longer stories find nothing that two of these do not. */
+    /** Longer sequences find nothing that two sequences of this length do not. */
     private static final int MAX_EVENTS = 64;
 
     private static final MemberId STRANGER = new MemberId("stranger");
@@ -39,7 +39,7 @@ class ReceiveFuzzTest {
             Counter.DROPPED_OUT_OF_RANGE,
             Counter.DROPPED_UNPROVEN);
 
-    /** Everyone tells everyone. */
+    /** The group is a full mesh. */
     @FuzzTest(maxDuration = "2m")
     void inASmallGroup(FuzzedDataProvider data) {
         tell(data, 4);
@@ -90,14 +90,14 @@ class ReceiveFuzzTest {
         }
     }
 
-    /** Lets happen what time alone brings about, so that only the message is left as a cause. */
+    /** Runs all due timers, so that later effects can only come from the message. */
     private static void settle(LoneMember lone) {
         for (int i = 0; i < MAX_EVENTS && !lone.give(new Input.TimerFired()).isEmpty(); i++) {
-            // Again: what has just ended may begin anew.
+            // Repeat: a round that has just ended may start another.
         }
     }
 
-    /** What the member has asked lately. */
+    /** Returns the nonces of the member's recent requests. */
     private static List<Long> askedNonces(LoneMember lone) {
         List<Long> nonces = new ArrayList<>();
         for (LoneMember.Sent sent : lone.log.subList(Math.max(0, lone.log.size() - MAX_EVENTS), lone.log.size())) {

@@ -8,7 +8,7 @@ import dev.fusebox.core.message.Message.Leave;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A member that ends because its group burnt, to begin anew. */
+/** A member that restarts because its group burnt. */
 class RestartingTest {
     @Test
     void itTakesLeaveOfBurntEpochsFromEverybodyInThem() {

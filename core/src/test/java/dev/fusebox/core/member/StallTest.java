@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member whose loop stood still has missed it knows not what. */
+/** After a stall of its loop, a member cannot know what it missed. */
 class StallTest {
     private static final long MS = 1_000_000L;
 
@@ -89,7 +89,7 @@ class StallTest {
         assertThat(lone.view().fuse()).isEqualTo(FuseState.BURNT);
     }
 
-    /** What the others said meanwhile waits in its sockets: that is no silence of theirs. */
+    /** Messages sent during the stall wait in the sockets, so the peers were not silent. */
     @Test
     void anOwnStallDoesNotCountAsSilenceOfPeers() {
         LoneMember lone = stalled();
@@ -150,7 +150,7 @@ class StallTest {
         }
     }
 
-    /** One slow machine: everybody stood still, and one of them never came back. Nobody could be asked who did not stand still. */
+    /** On one slow machine all members stalled, and one never came back. No peer can confirm the epoch by itself. */
     @ParameterizedTest
     @CsvSource({"3, 3", "4, 4", "6, 3", "6, 6"})
     void whenAllStandStillTogetherAndOneIsDeadTheOthersAreTold(int members, int nodes) {

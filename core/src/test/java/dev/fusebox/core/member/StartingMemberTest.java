@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A member that is not there while its group forms, or comes when all who formed it are gone. */
+/** A member that is absent while its group forms, or joins after all founders are gone. */
 class StartingMemberTest {
     private static final GroupEpoch EPOCH = new GroupEpoch("g", 1);
 
@@ -107,7 +107,7 @@ class StartingMemberTest {
         assertThat(pair.fuse(0)).isEqualTo(FuseState.INTACT);
     }
 
-    /** It knows that others were there: it does not wait for them as for members that start. */
+    /** A restarted member knows that its peers had joined, and gives them no startup grace period. */
     @Test
     void aMemberThatWasRestartedAndIsCutOffLearnsItSoon() {
         VirtualGroup three = new VirtualGroup(3, 3, 1).formed();

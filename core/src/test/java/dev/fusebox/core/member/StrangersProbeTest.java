@@ -8,7 +8,7 @@ import dev.fusebox.core.roster.MemberId;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Who observed a member in an epoch that is over goes on asking whether it lives. */
+/** Observers from an earlier epoch keep probing a member. */
 class StrangersProbeTest {
     private final LoneMember lone = LoneMember.formed(4);
 

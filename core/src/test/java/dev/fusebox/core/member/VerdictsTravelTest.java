@@ -26,8 +26,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Votes stay with those who watch; a verdict goes to everyone, in a burn. Member 0 of a hundred keeps streams with a few of them only;
- * nothing burns here, so that only the verdict is seen.
+ * Votes stay among the observers; a verdict goes to all members, in a burn. Member 0 of a hundred keeps streams with a
+ * few of them only; nothing burns here, so that only the verdict is seen.
  */
 class VerdictsTravelTest {
     private static final Roster ROSTER = withoutFate(100);
@@ -42,7 +42,7 @@ class VerdictsTravelTest {
             .findFirst()
             .orElseThrow();
 
-    /** From whom it hears everything. */
+    /** The peer that delivers all verdicts. */
     private final MemberId sender = graph.observersOf(SELF).stream()
             .filter(id -> !graph.subjectsOf(SELF).contains(id))
             .findFirst()
@@ -68,7 +68,7 @@ class VerdictsTravelTest {
         hear(from, new Burn(EPOCH, new Cause(Cause.Kind.VERDICT, verdict, List.of(subject), from, "", uncorroborated)));
     }
 
-    /** One of those who watch the subject says so. */
+    /** Delivers an objection from one of the subject's observers. */
     private void hearThatItLives(MemberId subject) {
         MemberId observer = graph.observersOf(subject).iterator().next();
         long sequence = 1 + numbers.getOrDefault(sender, 0L);
@@ -79,7 +79,7 @@ class VerdictsTravelTest {
         lone.receive(from, new Reliable(numbers.merge(from, 1L, Long::sum), 1, payload));
     }
 
-    /** This member and all others that watch the subject miss it. */
+    /** Makes all observers of the subject, including this member, vote against it. */
     private void convict(MemberId subject) {
         lone.talking.remove(subject);
         lone.give(new Input.StreamClosed(subject));
@@ -131,7 +131,7 @@ class VerdictsTravelTest {
         assertThat(sentTo(Burn.class)).containsExactlyInAnyOrderElementsOf(neighboursButTeller());
     }
 
-    /** Those who watch it know better, and are the first to know. */
+    /** The subject's observers have the best and earliest information. */
     @Test
     void anObjectionInTimePreventsIt() {
         hearVerdict(far);
@@ -173,7 +173,7 @@ class VerdictsTravelTest {
         assertThat(state(near)).isEqualTo(GroupView.MemberState.HEALTHY);
     }
 
-    /** It judges by what it sees, whatever others say. */
+    /** An observer relies on its own probes. */
     @Test
     void anObserverDoesNotAdoptAPeersVerdict() {
         lone.talking.remove(near);
@@ -183,7 +183,7 @@ class VerdictsTravelTest {
         assertThat(lone.told(Notice.MemberFailed.class)).isEmpty();
     }
 
-    /** Whoever is cut off convicts all others. */
+    /** A member that is cut off declares all others failed. */
     @Test
     void aConvictedMemberIsNotBelieved() {
         hearVerdict(graph.subjectsOf(SELF).iterator().next(), sender, false);
@@ -210,7 +210,7 @@ class VerdictsTravelTest {
         assertThat(state(far)).isEqualTo(GroupView.MemberState.HEALTHY);
     }
 
-    /** Where nothing burns, no burn tells them. */
+    /** The fuse does not burn here, so the verdict needs a broadcast of its own. */
     @Test
     void aMemberThatConvictsAMemberTellsEverybodyOnce() {
         convict(near);
@@ -222,7 +222,7 @@ class VerdictsTravelTest {
                 .allSatisfy(burn -> assertThat(burn.cause().subjects()).containsExactly(near));
     }
 
-    /** Those who do not watch it cannot know. */
+    /** Only observers can see the recovery themselves. */
     @Test
     void aMemberThatTrustsAConvictedMemberAgainTellsEverybody() {
         convict(near);
@@ -246,7 +246,7 @@ class VerdictsTravelTest {
         assertThat(state(SELF)).isEqualTo(GroupView.MemberState.HEALTHY);
     }
 
-    /** What a failed application, a leave or a signal burns is no verdict about who can be reached. */
+    /** A burn caused by a failed application, a leave or a signal says nothing about reachability. */
     @Test
     void otherBurnsConvictNoMember() {
         Cause signal = Cause.of(Cause.Kind.SIGNAL, List.of(far), far, "test");

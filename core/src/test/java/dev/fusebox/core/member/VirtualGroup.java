@@ -27,15 +27,16 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /**
- * Several members in one test, on a virtual clock and a network that can be broken: clock, scheduler and links in one. Runs only when
- * told. Member {@code mI} lives on node {@code nJ}, dealt out round robin. As with TCP, a stream loses nothing: what the network loses
- * comes later, in order, and whoever speaks to a peer that hung up is told so. A host takes connections while its process stands still.
+ * Several members in one test, on a virtual clock and a network that can be broken: clock, scheduler and links in one.
+ * Runs only when told. Member {@code mI} lives on node {@code nJ}, dealt out round robin. As with TCP, a stream loses
+ * nothing: what the network loses comes later, in order, and sending to a peer that hung up closes the stream. A host
+ * accepts connections while its process is stalled.
  */
 final class VirtualGroup {
     static final String GROUP = "g";
     private static final long DELAY_NANOS = 500_000;
 
-    /** What was lost on a stream is sent again after so long. */
+    /** Retransmission delay of a stream. */
     private static final long SENT_AGAIN_NANOS = Nanos.ofMillis(200);
 
     final Map<MemberId, Node> nodes = new TreeMap<>();
@@ -144,7 +145,9 @@ final class VirtualGroup {
             carryOut(member.handle(input, nowNanos));
         }
 
-        /** Whether that member stands in one of its rosters; transports refuse streams of others. */
+        /**
+         * Returns whether the member is in one of this node's rosters. Transports refuse streams from other members.
+         */
         boolean knows(MemberId other) {
             return member.views(nowNanos).stream()
                     .flatMap(view -> view.members().stream())
@@ -170,7 +173,7 @@ final class VirtualGroup {
             }
         }
 
-        /** All that has come is read before anybody is judged. */
+        /** Delivers all pending input before any deadline is checked. */
         private void catchUp() {
             while (!waiting.isEmpty()) {
                 member.receive(waiting.remove(), nowNanos).forEach(effect -> perform(this, effect));
@@ -327,7 +330,7 @@ final class VirtualGroup {
         return node(number).member.view(group, nowNanos).orElseThrow();
     }
 
-    /** The burns that member was told of, with the time in milliseconds since the given one. */
+    /** Returns the burns that the member was notified of. */
     List<Notice.FuseBurnt> burns(int number) {
         return notices(number, Notice.FuseBurnt.class);
     }

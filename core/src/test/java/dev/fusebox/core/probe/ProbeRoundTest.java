@@ -30,7 +30,7 @@ class ProbeRoundTest {
         return round.due(START + milliseconds * MS);
     }
 
-    /** Runs the round by its own deadlines, nobody answering; gives "millis action" for each thing that it does. */
+    /** Runs the round by its deadlines without any answer. Returns "millis action" for each probe. */
     private static List<String> silentRun(ProbeRound round) {
         List<String> log = new ArrayList<>();
         long now = START;

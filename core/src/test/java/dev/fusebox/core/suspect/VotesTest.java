@@ -60,7 +60,7 @@ class VotesTest {
         assertThat(votes.record(evidence(A, 1, vote(1)), 0)).isTrue();
     }
 
-    /** Starved agents of the first release say so. */
+    /** Agents of the first release send weight 0 when starved of CPU. */
     @Test
     void aVoteWithoutWeightCountsNowhere() {
         hear(A, vote(0));
@@ -82,7 +82,7 @@ class VotesTest {
         assertThat(count().votes()).isZero();
     }
 
-    /** It is probably dead, and then its missing vote must not save its fellow victim. */
+    /** The observer is probably dead, and its missing vote must not protect a subject that failed with it. */
     @Test
     void anUnreachableObserverCountsBesideAnExplicitVoteOnly() {
         assertThat(count(C).votes()).isZero();

@@ -10,7 +10,7 @@ class LoopClockTest {
 
     private final LoopClock clock = new LoopClock(1_000 * MS);
 
-    /** It was to run then, and runs so much later; gives what was lost, in milliseconds. */
+    /** Wakes the loop late by {@code byMillis}. Returns the stall in milliseconds. */
     private long late(long clockMillis, long byMillis) {
         clock.expect(clock.at(clockMillis * MS));
         return clock.wake((clockMillis + byMillis) * MS) / MS;
@@ -35,7 +35,7 @@ class LoopClockTest {
         assertThat(clock.onClock(Nanos.NEVER)).isEqualTo(Nanos.NEVER);
     }
 
-    /** What came woke it before it had asked to run. */
+    /** An input woke the loop before its deadline. */
     @Test
     void anEarlyWakeUpLosesNoTime() {
         clock.expect(1_500 * MS);

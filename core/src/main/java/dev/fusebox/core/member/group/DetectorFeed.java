@@ -30,14 +30,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Keeps a group's detectors fed where plain heartbeats do not: with questions, heartbeats that carry their path, or tables of counters,
- * one round per interval. Each reply and each growth goes to the subject's watch, which judges it with its own detector.
+ * Feeds the detectors that do not use plain heartbeats: sends pings, path heartbeats or gossip tables once per
+ * interval. Passes each reply and each counter increase to the subject's {@link SubjectMonitor}.
  */
 public final class DetectorFeed implements CounterExchange.Group {
-    /** Open questions, more than there are while subjects reply; the oldest give way. */
+    /** Limit of pending pings, not reached while subjects reply. On overflow the oldest is dropped. */
     private static final int MAX_PENDING_PINGS = 4_096;
 
-    /** A member that takes up the gossip detector again in the same session counts anew: the revision tells the two apart. */
+    /**
+     * Bits of the gossip session that hold the roster revision. The counter restarts if a group switches back to gossip
+     * within one session, and the revision distinguishes the two runs.
+     */
     private static final int REVISION_BITS = 20;
 
     private final EpochFuse fuse;
@@ -88,15 +91,15 @@ public final class DetectorFeed implements CounterExchange.Group {
         };
     }
 
-    /** Whether heartbeats are all that the detector needs. */
+    /** Returns whether heartbeats are all that the detector needs. */
     private boolean idle() {
         return Detectors.usesHeartbeats(kind);
     }
 
     /**
-     * The settings may have changed.
+     * Applies the settings of a new revision.
      *
-     * @return whether the group has another detector now
+     * @return whether the kind of detector changed
      */
     boolean revised() {
         if (kind == detection().detector()) {
@@ -107,7 +110,7 @@ public final class DetectorFeed implements CounterExchange.Group {
         return true;
     }
 
-    /** Sends what is due; not while this member asks whether the epoch still holds, for it would say that it is well. */
+    /** Sends the messages that are due. Not called during revalidation, since they would signal a healthy member. */
     void advance(long nowNanos, Deadline next) {
         if (idle()) {
             return;
@@ -147,7 +150,7 @@ public final class DetectorFeed implements CounterExchange.Group {
         return nowNanos - ping.askedNanos > detection().timeoutNanos();
     }
 
-    /** Whether that is the reply, in time, to an open question. */
+    /** Processes a reply. Returns whether it answers a pending ping in time. */
     public boolean replied(MemberId subject, ProbeReply reply, long nowNanos) {
         PendingPing ping = pendingPings.get(reply.nonce());
         if (ping == null || !ping.subject.equals(subject)) {
@@ -161,7 +164,7 @@ public final class DetectorFeed implements CounterExchange.Group {
         return true;
     }
 
-    /** Something of another member's exchange arrived. */
+    /** Processes a path heartbeat or a gossip table from another member. */
     public void received(MemberId from, CounterExchange.Payload payload, long nowNanos) {
         if (exchange.isEmpty()) {
             out.count(Counter.DROPPED_STALE);

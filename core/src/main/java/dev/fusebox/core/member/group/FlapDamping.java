@@ -6,28 +6,29 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Members that were convicted and spoke again at once, over all epochs: a little more patience would have spared everybody. So the others
- * are four times as patient with such a member the next time, and one bad node costs them less each time, not the same. Flap damping, as
- * RFC 2439 does it for routes. Who was restarted did fail. Bounded by what forgets. Not thread-safe.
+ * Lengthens the suspicion timeout of members that answered right after they were declared failed, across epochs. A
+ * slightly longer timeout would have avoided that burn, so the next one is four times as long, and one bad node
+ * disrupts the group less each time. RFC 2439 damps routes in this way. A member that restarted really failed and is
+ * not damped. Entries expire, which bounds memory. Not thread-safe.
  */
 public final class FlapDamping {
-    /** Who speaks again within this time of a verdict was there all the while. */
+    /** A member that answers within this time after a verdict was alive all along: a flap. */
     static final long FLAP_WINDOW_NANOS = Nanos.ofMillis(2_000);
 
-    /** Who was well for so long is as good as new. */
+    /** A member's history expires after this long without trouble. */
     static final long FORGET_NANOS = Nanos.ofMillis(100_000);
 
-    /** At most 16 times the patience: a death must still be noticed. */
+    /** Limits the timeout to 16 times its base, so that real failures are still detected. */
     static final int MAX_ESCALATIONS = 2;
 
     private static final int FACTOR = 4;
 
     private final Map<MemberId, FlapHistory> histories = new HashMap<>();
 
-    /** What became of a member: how often it was back at once, and whether the newest verdict is still to be outlived. */
+    /** A member's number of flaps, the time of its last trouble, and whether it is silent since its latest verdict. */
     private record FlapHistory(int times, long lastNanos, boolean declaredFailed) {}
 
-    /** A verdict that nobody reaches it, or that it reaches nobody; others that come soon after are the same trouble. */
+    /** Records an unreachable or isolated verdict. Further verdicts within the flap window count as the same one. */
     void declaredFailed(MemberId member, long nowNanos) {
         histories.values().removeIf(history -> nowNanos - history.lastNanos >= FORGET_NANOS);
         histories.merge(
@@ -38,7 +39,7 @@ public final class FlapDamping {
                         : new FlapHistory(before.times, nowNanos, true));
     }
 
-    /** It said something. */
+    /** Records a message from the member, which is a flap if it closely follows a verdict. */
     void onContact(MemberId member, long nowNanos) {
         histories.computeIfPresent(member, (m, history) -> {
             boolean soon = history.declaredFailed && nowNanos - history.lastNanos <= FLAP_WINDOW_NANOS;
@@ -48,18 +49,18 @@ public final class FlapDamping {
         });
     }
 
-    /** It was suspected again, and was there. */
+    /** Postpones the expiry of the member's history, because it was suspected again. */
     void onSuspicionCleared(MemberId member, long nowNanos) {
         histories.computeIfPresent(
                 member, (m, history) -> new FlapHistory(history.times, nowNanos, history.declaredFailed));
     }
 
-    /** It began anew: what was said about it was true. */
+    /** Forgets a member that restarted: the verdict was correct. */
     void restarted(MemberId member) {
         histories.remove(member);
     }
 
-    /** That patience, or more for a member that needed more. */
+    /** Returns the given timeout, lengthened if the member has flapped. */
     long dampedTimeoutNanos(MemberId member, long firstNanos, long nowNanos) {
         FlapHistory history = histories.get(member);
         long timeout = firstNanos;

@@ -39,8 +39,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * One member in one epoch of one group: watches its subjects, hears what others say about them, judges, and burns the fuse. A new epoch
- * is a new object, so that nothing of an old one is left. Not thread-safe.
+ * One member's protocol for one epoch of one group: monitors subjects, collects votes, reaches verdicts and burns the
+ * fuse. Each epoch gets a new object, so no state carries over. Not thread-safe.
  */
 public final class Group {
     private final GroupHost host;
@@ -60,7 +60,7 @@ public final class Group {
     private final Map<MemberId, SubjectMonitor> monitors = new TreeMap<>();
     private final Map<MemberId, String> reported = new HashMap<>();
 
-    /** Members about which something is known that asks for a verdict whatever anybody votes. */
+    /** Members that need a verdict regardless of votes: they left, failed locally, or were reported by the operator. */
     private final Set<MemberId> toJudge = new HashSet<>();
 
     private long watchedChanges = -1;
@@ -90,23 +90,26 @@ public final class Group {
         this.feed = new DetectorFeed(fuse, members, monitors, self, peers, out, nowNanos);
     }
 
-    // ---- what is read ----
+    // ---- queries ----
 
     public GroupEpoch groupEpoch() {
         return fuse.groupEpoch();
     }
 
-    /** The fuse, and who must acknowledge its epoch still. */
+    /** Returns the fuse of this epoch. */
     public EpochFuse fuse() {
         return fuse;
     }
 
-    /** Who is in it, and who watches whom. */
+    /** Returns the members and their watch graph. */
     public Members members() {
         return members;
     }
 
-    /** From whom something should come at least each interval: whose process is known to be slow is not hurried. */
+    /**
+     * Returns the subjects that should send a message every interval. Omits those known to be unresponsive, so that
+     * their streams are not dropped.
+     */
     Set<MemberId> expected() {
         Set<MemberId> expected = new HashSet<>();
         monitors.forEach((subject, monitor) -> {
@@ -129,7 +132,10 @@ public final class Group {
         return new GroupViewBuilder(fuse, members, verdicts, monitors).at(nowNanos);
     }
 
-    /** What this member holds against others, and for those whom others vote against: all that somebody must hear who knows nothing yet. */
+    /**
+     * Returns this member's active votes, and its vouches for subjects that other observers vote against: all that a
+     * newly connected receiver needs.
+     */
     public List<Evidence> ownStatements() {
         return verdicts.all().stream()
                 .filter(s -> !s.votes.voters().isEmpty())
@@ -138,7 +144,7 @@ public final class Group {
                 .toList();
     }
 
-    /** From this member's first suspicion of the cause's subjects until now; 0 if it had none. */
+    /** Returns the time since this member first suspected one of the cause's subjects; 0 if it did not. */
     long detectionNanos(Cause cause, long nowNanos) {
         return cause.subjects().stream()
                 .flatMap(subject -> verdicts.find(subject).stream())
@@ -147,7 +153,7 @@ public final class Group {
                 .orElse(0);
     }
 
-    // ---- the roster, and who has come ----
+    // ---- roster and joins ----
 
     void revised(long nowNanos) {
         members.revised(nowNanos);
@@ -159,7 +165,7 @@ public final class Group {
         }
     }
 
-    /** That peer shows this epoch, and is believed. */
+    /** Records the acknowledgements in a peer's valid advertisement of this epoch. */
     void onAdvertised(MemberId peer, AdvertisedEpoch advertised, long nowNanos) {
         List<MemberId> first = new ArrayList<>(members.acknowledgeAll(advertised));
         if (members.acknowledge(peer, advertised.revision())) {
@@ -179,12 +185,12 @@ public final class Group {
         }
     }
 
-    /** Everyone is there. */
+    /** Publishes that the fuse is intact. */
     void intact(long revision) {
         out.publish(new Notice.FuseIntact(groupEpoch(), revision));
     }
 
-    /** That member left as planned. */
+    /** Records that the member left as planned. */
     public void left(MemberId memberId) {
         if (fuseTable.left(groupEpoch(), memberId)) {
             members.leftOrReturned();
@@ -192,7 +198,7 @@ public final class Group {
         }
     }
 
-    /** That member is back, or never left as planned, whatever was said. */
+    /** Cancels a leave, because the member is back or its exit was not planned. */
     public void notLeft(MemberId memberId) {
         if (fuseTable.returned(groupEpoch(), memberId)) {
             members.leftOrReturned();
@@ -200,12 +206,12 @@ public final class Group {
         }
     }
 
-    /** That peer shows a later epoch of this group. */
+    /** Records that the peer advertises a later epoch of this group. */
     void movedOn(MemberId memberId) {
         members.moveOn(memberId);
     }
 
-    /** The operator reports what only Kubernetes knows. */
+    /** Records a fact from the operator that only Kubernetes knows. */
     public void reported(MemberId memberId, String fact) {
         if (members.contains(memberId)) {
             reported.putIfAbsent(memberId, fact);
@@ -213,27 +219,27 @@ public final class Group {
         }
     }
 
-    // ---- what is heard of members ----
+    // ---- input from members ----
 
-    /** Something of that member arrived. */
+    /** Records contact with the member. */
     void onContact(MemberId from, long nowNanos) {
         if (members.hasJoined(from) && !members.hasLeft(from)) {
             isolation.onContact(nowNanos);
         }
     }
 
-    /** What this member sees of that one, if it watches it. */
+    /** Returns the monitor of the subject, if this member observes it. */
     public Optional<SubjectMonitor> monitor(MemberId subject) {
         return Optional.ofNullable(monitors.get(subject));
     }
 
-    /** The subject's host took the connection of that probe. */
+    /** Records that the subject's host accepted the connection of a probe. */
     public void accepted(MemberId subject, long nonce, long nowNanos) {
         onContact(subject, nowNanos);
         monitor(subject).ifPresent(w -> w.accepted(nonce, nowNanos));
     }
 
-    /** What a helper found. An answer that it passes on counts if the subject gave it to this very question. */
+    /** Processes a helper's result. A forwarded reply counts only if the subject produced it for this probe. */
     public void onHelpResult(MemberId helper, HelpResult result) {
         monitor(result.subject())
                 .filter(w -> w.wasHelpRequested(helper, result.nonce()))
@@ -250,12 +256,12 @@ public final class Group {
                 });
     }
 
-    /** What keeps detectors fed beside heartbeats. */
+    /** Returns the feed for detectors that do not use plain heartbeats. */
     public DetectorFeed feed() {
         return feed;
     }
 
-    /** That peer's session is a new one: what it said is void, and it knows nothing of what was said. */
+    /** Handles a peer's new session: discards the peer's statements and sends it this member's statements again. */
     void sessionChanged(MemberId memberId, long nowNanos) {
         notLeft(memberId);
         verdicts.all().forEach(s -> s.votes.forget(memberId));
@@ -264,13 +270,13 @@ public final class Group {
                 .forEach(own -> peers.sendReliably(memberId, own, nowNanos));
     }
 
-    /** Somebody's statement; its origin was checked. */
+    /** Processes an observer's statement. The caller has checked its origin. */
     public void onEvidence(Evidence statement, MemberId from, long nowNanos) {
         MemberId subject = statement.subject();
         if (!members.contains(statement.observer()) || !members.contains(subject)) {
             out.count(Counter.DROPPED_STRANGER);
         } else if (statement.statement() instanceof Evidence.Acknowledgement acknowledgement) {
-            // Agents of the first release say so in a statement of its own.
+            // Agents of the first release acknowledge with a separate statement.
             if (members.acknowledge(subject, acknowledgement.revision())) {
                 onJoined(List.of(subject), nowNanos);
             }
@@ -283,14 +289,14 @@ public final class Group {
         }
     }
 
-    // ---- verdicts travel ----
+    // ---- spreading verdicts ----
 
     /**
-     * A burn came from a peer: where it names a member that nobody reaches, that is a verdict. Who watches that member judges for itself, and
-     * objects if it knows better; for all others the verdict holds if nobody objects. A convicted member is not believed, nor is a peer
-     * that is not in this group.
+     * Processes the verdict in a peer's burn, if it names unreachable members. An observer of such a member decides for
+     * itself, and objects if it has just heard from the member. Other members adopt the verdict unless an observer
+     * objects. Senders that are unreachable or outside this group are ignored.
      *
-     * @param passedOn whether everyone is told already, because the fuse burnt of it
+     * @param passedOn whether the verdict burnt the fuse and is therefore already being forwarded
      */
     void onPeerVerdict(Cause cause, MemberId from, boolean passedOn, long nowNanos) {
         boolean verdict = cause.verdict().equals(Optional.of(VerdictKind.UNREACHABLE));
@@ -317,19 +323,19 @@ public final class Group {
         }
     }
 
-    /** Somebody who watches a member says to everyone that it lives: no verdict about it holds that was only heard of. */
+    /** Processes an objection: an observer states that the subject is alive, which overrides verdicts from peers. */
     private void onObjection(MemberId subject, MemberId from, long nowNanos) {
         if (monitor(subject).isEmpty() && verdicts.onObjection(subject, nowNanos) && !members.isMesh()) {
             spread(ownVotes.objection(subject), from, nowNanos);
         }
     }
 
-    /** To everyone: in a large group each passes it on to its neighbours, once. */
+    /** Broadcasts the payload. In a large group each member forwards it once to its neighbours. */
     private void spread(Payload payload, MemberId from, long nowNanos) {
         burnPeers().stream().filter(to -> !to.equals(from)).forEach(to -> peers.sendReliably(to, payload, nowNanos));
     }
 
-    /** Whom this member passes a burn on to. */
+    /** Returns the peers that this member forwards a burn to. */
     Collection<MemberId> burnPeers() {
         return members.isMesh() ? members.others() : members.neighbours();
     }
@@ -354,18 +360,21 @@ public final class Group {
 
     // ---- time ----
 
-    /** This member did not listen for a while: its own time does not show it, and a subject may have died meanwhile. */
+    /** Reports a stall to the monitors. Loop time does not show the stall, and a subject may have died during it. */
     public void onStall(long stallNanos, long nowNanos) {
         monitors.values().forEach(monitor -> monitor.onStall(stallNanos, nowNanos));
     }
 
-    /** This member was restarted, and may have missed a burn. Some peers dial it, and do so only when their back-off is over. */
+    /**
+     * Handles a restart, in which this member may have missed a burn. Allows extra time for peers that dial this member
+     * only after their back-off.
+     */
     void restarted(long nowNanos) {
         onLongStall(nowNanos);
         isolation.onContact(nowNanos + Backoff.CAP_NANOS);
     }
 
-    /** This member stood still for so long that it may have missed a burn. */
+    /** Handles a stall so long that this member may have missed a burn. */
     void onLongStall(long nowNanos) {
         isolation.onLongStall(nowNanos);
         revalidation.start(nowNanos);
@@ -393,7 +402,7 @@ public final class Group {
             }
         });
         judge(!sure || fuse.state() == FuseState.FORMING, cutOff, nowNanos, next);
-        // Also while it asks whether the epoch holds: where nobody answers, nobody else can tell it.
+        // Also during revalidation: if no peer answers, only the isolation verdict can notify this member.
         if (!self.leaving()
                 && fuse.state() == FuseState.INTACT
                 && !members.others().isEmpty()) {
@@ -442,7 +451,10 @@ public final class Group {
         fuseTable.settle(groupEpoch(), askable, revalidation.timedOut(nowNanos));
     }
 
-    /** Brings the watches in line with who watches whom. While nobody else who is there has started yet, nobody is silent. */
+    /**
+     * Updates the monitors to match the watch graph. Until another member has joined, silence does not count towards
+     * isolation during the startup grace period.
+     */
     private void updateMonitors(long nowNanos) {
         if (members.changes() == watchedChanges) {
             return;
@@ -468,7 +480,7 @@ public final class Group {
         }
     }
 
-    /** This member watches the subject no longer: what it said stands no longer. */
+    /** Withdraws this member's vote against a subject that it no longer observes. */
     private void unwatched(MemberId subject, long nowNanos) {
         verdicts.find(subject).ifPresent(s -> ownVotes.withdraw(s, nowNanos));
     }

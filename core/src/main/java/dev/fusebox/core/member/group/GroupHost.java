@@ -6,14 +6,14 @@ import java.util.List;
 
 /** What a group needs of the member that it belongs to. */
 interface GroupHost {
-    /** Does what the book of epochs wants done. */
+    /** Executes effects of the fuse table. */
     void carryOut(List<FuseEffect> effects, long nowNanos);
 
     /**
-     * Shows this member's epochs to that peer.
+     * Advertises this member's epochs to the peer.
      *
-     * @param reply whether the peer shall answer with its own
-     * @param nonce of the question; 0 if nothing is asked
+     * @param reply whether the peer must answer with its own list
+     * @param nonce identifies the revalidation poll; 0 if there is none
      */
     void advertise(MemberId to, boolean reply, long nonce, long nowNanos);
 }

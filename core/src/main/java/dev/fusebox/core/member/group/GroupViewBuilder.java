@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes pictures of a group for people. */
+/** Builds {@link GroupView} snapshots. */
 record GroupViewBuilder(
         EpochFuse fuse, Members members, VerdictEvaluator verdicts, Map<MemberId, SubjectMonitor> monitors) {
     GroupView at(long nowNanos) {

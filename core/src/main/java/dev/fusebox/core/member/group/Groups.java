@@ -37,11 +37,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The groups of one member beside its book of epochs: carries out what the book wants, in its order, and keeps streams and heartbeats in
- * line with who is in which group. Not thread-safe.
+ * All groups of one member. Executes the effects of the {@link FuseTable} in order, and keeps streams and heartbeats in
+ * line with the rosters. Not thread-safe.
  */
 public final class Groups implements GroupHost {
-    /** By then everybody has heard that the group, or this member in it, is no more. */
+    /** How long a retired group is still advertised: enough for all peers to learn of the removal. */
     private static final long RETIRED_NANOS = Nanos.ofMillis(30_000);
 
     private final OwnState self;
@@ -65,7 +65,7 @@ public final class Groups implements GroupHost {
         this.out = out;
     }
 
-    // ---- which there are ----
+    // ---- queries ----
 
     public Collection<Group> all() {
         return inForce.values();
@@ -79,12 +79,12 @@ public final class Groups implements GroupHost {
         return find(groupEpoch.group()).filter(g -> g.groupEpoch().equals(groupEpoch));
     }
 
-    /** Whether that member stands in a roster in force, with or without a stream. */
+    /** Returns whether the member is in a current roster, with or without a stream. */
     public boolean knows(MemberId member) {
         return inForce.values().stream().anyMatch(g -> g.members().contains(member));
     }
 
-    /** The shortest heartbeat interval of the groups that both are in; 0 if there are none. */
+    /** Returns the shortest heartbeat interval of the groups shared with the peer; 0 if there are none. */
     public long intervalNanos(MemberId peer) {
         return inForce.values().stream()
                 .filter(g -> g.members().contains(peer))
@@ -93,9 +93,9 @@ public final class Groups implements GroupHost {
                 .orElse(0);
     }
 
-    // ---- what happens to them ----
+    // ---- events ----
 
-    /** Something of that member arrived. */
+    /** Records contact with the member. */
     public void onContact(MemberId from, long nowNanos) {
         flapDamping.onContact(from, nowNanos);
         flapDamping.onContact(self.id(), nowNanos);
@@ -103,9 +103,9 @@ public final class Groups implements GroupHost {
     }
 
     /**
-     * That peer's session is not known.
+     * Handles a handshake with a session that was not known before.
      *
-     * @param restarted whether another one was
+     * @param restarted whether an earlier session of the peer was known
      */
     public void onHandshake(MemberId memberId, boolean restarted, long nowNanos) {
         if (restarted) {
@@ -114,7 +114,7 @@ public final class Groups implements GroupHost {
         inForce.values().forEach(g -> g.sessionChanged(memberId, nowNanos));
     }
 
-    /** Takes up what an earlier session kept. */
+    /** Restores the state persisted by an earlier session. */
     public void restore(PersistedState kept, long nowNanos) {
         fuseTable.restored(kept.fuses(), self::nonce, nowNanos);
         kept.fuses().epochs().forEach(e -> begin(e.roster().groupEpoch(), nowNanos));
@@ -122,7 +122,7 @@ public final class Groups implements GroupHost {
         persist(fuseTable.persisted());
     }
 
-    /** This member stood still for so long that it may have missed a burn. */
+    /** Handles a stall so long that this member may have missed a burn. */
     public void onLongStall(long nowNanos) {
         fuseTable.stalled(self::nonce);
         inForce.values().forEach(g -> g.onLongStall(nowNanos));
@@ -140,7 +140,7 @@ public final class Groups implements GroupHost {
         carryOut(fuseTable.burn(groupEpoch, cause, nowNanos), nowNanos);
     }
 
-    /** A burn, or a verdict where nothing burns any more, came from a peer. */
+    /** Processes a burn message from a peer. If the fuse cannot burn any more, the message only carries a verdict. */
     public void burnHeard(Peer from, Burn burn, long nowNanos) {
         List<FuseEffect> effects = fuseTable.burnHeard(from.id(), burn.groupEpoch(), burn.cause(), nowNanos);
         boolean passedOn = effects.stream().anyMatch(FuseEffect.PassOn.class::isInstance);
@@ -148,7 +148,7 @@ public final class Groups implements GroupHost {
         carryOut(effects, nowNanos);
     }
 
-    /** A peer showed its epochs. */
+    /** Processes a peer's list of epochs. */
     public void onEpochList(Peer from, EpochList list, long nowNanos) {
         for (AdvertisedEpoch advertised : list.entries()) {
             find(advertised.groupEpoch().group())
@@ -163,7 +163,7 @@ public final class Groups implements GroupHost {
                         carryOut(fuseTable.onAdvertisement(from.id(), session, advertised, nowNanos), nowNanos));
     }
 
-    /** Says to all peers that this member ends as planned, in all groups or in those that burnt. */
+    /** Announces a planned exit to the peers of all groups, or only of the burnt groups. */
     public void leave(boolean burntOnly, String reason, long nowNanos) {
         List<Group> leaving = inForce.values().stream()
                 .filter(g -> !burntOnly || g.fuse().isBurnt())
@@ -191,7 +191,7 @@ public final class Groups implements GroupHost {
         peers.expect(expected, nowNanos);
     }
 
-    /** Streams and heartbeats follow the groups. */
+    /** Updates streams and heartbeats after a change of the groups. */
     private void syncPeers(long nowNanos) {
         long changes =
                 inForce.values().stream().mapToLong(g -> g.members().changes()).sum();
@@ -218,7 +218,7 @@ public final class Groups implements GroupHost {
                 .toList();
     }
 
-    // ---- what the book wants ----
+    // ---- effects of the fuse table ----
 
     @Override
     public void carryOut(List<FuseEffect> effects, long nowNanos) {
@@ -302,7 +302,7 @@ public final class Groups implements GroupHost {
         advertise(to, fuseTable.advertise(to, reply, nonce).list(), nowNanos);
     }
 
-    /** What this member knows of who acknowledged goes with it. */
+    /** Sends the advertisement, adding the acknowledgements that this member knows of. */
     private void advertise(MemberId to, EpochAdvertisement list, long nowNanos) {
         List<AdvertisedEpoch> epochs = list.epochs().stream()
                 .map(advertised -> find(advertised.groupEpoch())

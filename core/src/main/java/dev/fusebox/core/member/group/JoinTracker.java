@@ -10,18 +10,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Gets a roster acknowledged: shows the epoch to those that are behind, tells the neighbours who has come, and names, once, who has not
- * come within its grace. Nobody is accused. Not thread-safe.
+ * Gets a roster acknowledged. Advertises the epoch to members that are behind, announces joins to neighbours, and
+ * reports each member once that has not joined within the grace period. Never votes. Not thread-safe.
  */
 final class JoinTracker {
     private static final long ADVERTISE_PERIOD_NANOS = Nanos.ofMillis(500);
 
-    /** From then on it waits for members that have not started: whoever comes shows its epochs by itself. */
+    /**
+     * After this long, advertisements slow down: the missing members have not started, and will advertise their own
+     * epochs when they do.
+     */
     private static final long SLOW_AFTER_NANOS = Nanos.ofMillis(10_000);
 
     private static final long SLOW_PERIOD_NANOS = Nanos.ofMillis(5_000);
 
-    /** News of who has come wait so long for more of them. */
+    /** Joins are collected for this long before they are announced. */
     private static final long JOIN_BATCH_NANOS = Nanos.ofMillis(100);
 
     private final Members members;
@@ -32,7 +35,7 @@ final class JoinTracker {
     private long advertiseAtNanos;
     private long announceAtNanos = Nanos.NEVER;
 
-    /** Begins with a new epoch. */
+    /** Creates the tracker for a new epoch. */
     JoinTracker(Members members, EffectCollector out, GroupHost host, long nowNanos) {
         this.members = members;
         this.out = out;
@@ -45,7 +48,7 @@ final class JoinTracker {
         advertiseAtNanos = nowNanos;
     }
 
-    /** Somebody has come. */
+    /** Schedules the announcement of a join. */
     void onJoin(long nowNanos) {
         announceAtNanos = Math.min(announceAtNanos, nowNanos + JOIN_BATCH_NANOS);
     }

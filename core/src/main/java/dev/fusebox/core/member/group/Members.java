@@ -17,34 +17,34 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Who is in one group epoch, who has come, and who watches whom, as one member knows it. Who came is kept by the numbers of the roster in
- * force, for in a group of 1000 each member learns it of each other. Not thread-safe.
+ * One member's view of an epoch's membership: the roster, the joins and the watch graph. Joins are bit sets indexed by
+ * member number, because in a group of 1000 each member tracks all others. Not thread-safe.
  */
 public final class Members {
-    /** Up to this size everybody talks to everybody; above, only to those nearby. */
+    /** Up to this size a group is a full mesh. In larger groups a member connects only to nearby members. */
     static final int MESH_SIZE = 64;
 
     private final MemberId self;
     private final EpochFuse fuse;
     private final Set<MemberId> movedOn = new HashSet<>();
 
-    /** Who acknowledged any revision of the roster, and who the one in force. */
+    /** Members that acknowledged any revision; {@code upToDate} holds those that acknowledged the current one. */
     private BitSet joined = new BitSet();
 
     private BitSet upToDate = new BitSet();
 
-    /** Since when this member knows each to be in the roster. */
+    /** When each member was first seen in the roster. */
     private long[] sinceNanos;
 
     private Roster roster;
 
-    /** Who would watch whom if everyone in the roster took part. */
+    /** The watch graph if all members of the roster took part. */
     private WatchGraph fullGraph;
 
     private Optional<Topology> topology = Optional.empty();
     private long changes;
 
-    /** What follows from who is there. */
+    /** The relations derived from the members that take part. */
     private record Topology(
             WatchGraph graph,
             List<MemberId> others,
@@ -62,7 +62,7 @@ public final class Members {
         acknowledge(self, roster.revision());
     }
 
-    /** A later revision of the same epoch is in force. */
+    /** Applies a later revision of the same epoch. */
     void revised(long nowNanos) {
         Roster newer = fuse.roster();
         BitSet joinedBefore = joined;
@@ -86,7 +86,7 @@ public final class Members {
         return roster;
     }
 
-    /** Counts what has changed: as long as it stays the same, so does everything else here. */
+    /** Returns a change counter. The topology is unchanged while the counter is. */
     long changes() {
         return changes;
     }
@@ -99,12 +99,12 @@ public final class Members {
         return fuse.hasLeft(member);
     }
 
-    // ---- who has come ----
+    // ---- joins ----
 
     /**
-     * The member acknowledged a revision of the roster.
+     * Records that the member acknowledged a revision of the roster.
      *
-     * @return whether it had acknowledged none before
+     * @return whether this is the member's first acknowledgement
      */
     boolean acknowledge(MemberId member, long revision) {
         int number = roster.numberOf(member);
@@ -123,9 +123,9 @@ public final class Members {
     }
 
     /**
-     * What a peer knows of who acknowledged; of another revision it means nothing here.
+     * Merges the acknowledgements that a peer knows of. Ignores them if they refer to another revision.
      *
-     * @return whose first acknowledgement this is
+     * @return the members that acknowledged for the first time
      */
     List<MemberId> acknowledgeAll(AdvertisedEpoch advertised) {
         if (advertised.revision() != roster.revision()
@@ -142,7 +142,10 @@ public final class Members {
                 .toList();
     }
 
-    /** Who acknowledged the revision in force and is there still, as {@link AdvertisedEpoch#acknowledged()} says it. */
+    /**
+     * Returns the members that acknowledged the current revision and have not left, encoded as in
+     * {@link AdvertisedEpoch#acknowledged()}.
+     */
     List<Long> acknowledged() {
         BitSet present = (BitSet) upToDate.clone();
         for (int number = 0; fuse.anyMemberLeft() && number < roster.size(); number++) {
@@ -158,17 +161,17 @@ public final class Members {
         return number != Roster.NOT_FOUND && joined.get(number);
     }
 
-    /** Since when this member knows that one to be in the roster. */
+    /** Returns when the member was first seen in the roster. */
     long sinceNanos(MemberId member) {
         return sinceNanos[roster.numberOf(member)];
     }
 
-    /** Others that never acknowledged anything, sorted. */
+    /** Returns the members that have acknowledged no revision, sorted. */
     List<MemberId> absent() {
         return missingIn(joined);
     }
 
-    /** Others that did not acknowledge the revision in force, the absent included, sorted. */
+    /** Returns the members that have not acknowledged the current revision, including the absent ones, sorted. */
     List<MemberId> behind() {
         return missingIn(upToDate);
     }
@@ -187,50 +190,51 @@ public final class Members {
         return missing;
     }
 
-    /** The member left as planned, or is back. */
+    /** Invalidates the topology after a member left or returned. */
     void leftOrReturned() {
         changed();
     }
 
-    /** The member takes part in a later epoch already: in this one it is missed by nobody. */
+    /** Removes a member from the watch graph because it already takes part in a later epoch. */
     void moveOn(MemberId member) {
         if (contains(member) && movedOn.add(member)) {
             changed();
         }
     }
 
-    // ---- who watches whom ----
+    // ---- topology ----
 
-    /** Everyone else in the roster who has not left, whether it has come or not. */
+    /** Returns all other members that have not left, whether or not they have joined. */
     List<MemberId> others() {
         return topology().others;
     }
 
-    /** Who watches that member. */
+    /** Returns the observers of the subject. */
     Set<MemberId> observersOf(MemberId subject) {
         return subject.equals(self) ? topology().observers : topology().graph.observersOf(subject);
     }
 
-    /** Whom this member watches: nobody watches those that never said a word. */
+    /** Returns this member's subjects. Members that have not joined are not watched. */
     Set<MemberId> subjects() {
         return topology().subjects;
     }
 
-    /** This member's observers and subjects, sorted: who passes on what must reach everyone. */
+    /** Returns this member's observers and subjects, sorted. Broadcasts are forwarded through them. */
     Set<MemberId> neighbours() {
         Set<MemberId> near = new TreeSet<>(topology().observers);
         near.addAll(topology().subjects);
         return near;
     }
 
-    /** Whether everybody talks to everybody, so that nothing needs to be passed on. */
+    /** Returns whether the group is a full mesh, so that nothing needs forwarding. */
     boolean isMesh() {
         return roster.size() <= MESH_SIZE;
     }
 
     /**
-     * With whom this member keeps a stream: everyone in a small group, also who left, for it may come back; else its neighbours and those
-     * that watch the same subjects. Their number does not depend on the size of the group.
+     * Returns the members that this member keeps a stream with. In a small group these are all members, even those that
+     * left, since they may return. In a large group they are the neighbours and the other observers of this member's
+     * subjects; their number does not depend on the group size.
      */
     List<MemberId> contacts() {
         return topology().contacts;
@@ -273,15 +277,19 @@ public final class Members {
                 graph, others, observers, subjects, isMesh() ? allPeers : nearby(graph, observers, watched));
     }
 
-    /** Founders from the start, so that nothing shifts while they come; joiners when they acknowledge. */
+    /**
+     * Returns whether the member is in the watch graph. Founders are in it from the start, so that the graph is stable
+     * while they join; later members enter when they acknowledge.
+     */
     private boolean takesPart(RosterMember member) {
         boolean gone = fuse.hasLeft(member.id()) || movedOn.contains(member.id());
         return (member.isFounder() || hasJoined(member.id())) && !gone;
     }
 
     /**
-     * A joiner is in nobody's graph before it is heard, and is not heard by whom it has no stream with: it and those that would be beside it
-     * if everyone in the roster took part talk to each other, too. So is it with a member that left and may come back.
+     * Returns the contacts in a large group. A new member enters the graph only when it is heard, and can only be heard
+     * over a stream. So while a member has not joined, or has left and may return, neighbours in the full graph connect
+     * too.
      */
     private List<MemberId> nearby(WatchGraph graph, Set<MemberId> observers, Set<MemberId> watched) {
         Set<MemberId> near = new TreeSet<>(observers);

@@ -16,11 +16,11 @@ import dev.fusebox.core.suspect.Votes;
 import dev.fusebox.core.time.Deadline;
 
 /**
- * What this member says about its subjects: that it cannot reach one, or that one lives whom others cannot reach. Its word goes to those
- * who watch the same subject, and to the operator; what comes of it is told to everyone as a verdict.
+ * Sends this member's votes and vouches. They go to the other observers of the subject and to the operator; only the
+ * resulting verdict is broadcast.
  */
 final class OwnVotes {
-    /** A vouch is said again so often while votes stand. */
+    /** Interval at which a vouch is repeated while votes are active. */
     private static final long VOUCH_PERIOD_NANOS = Votes.VOUCH_LIFE_NANOS / 3;
 
     private final GroupEpoch groupEpoch;
@@ -37,7 +37,7 @@ final class OwnVotes {
         this.out = out;
     }
 
-    /** Whether this member's vote about the subject stands. */
+    /** Returns whether this member has an active vote against the subject. */
     boolean votes(Suspicion about) {
         return about.votes
                 .of(self.id())
@@ -46,9 +46,9 @@ final class OwnVotes {
     }
 
     /**
-     * Brings what this member says about the subject in line with what it sees.
+     * Votes, withdraws or vouches according to the subject's reachability.
      *
-     * @param cutOff whether it hears too little to accuse anybody
+     * @param cutOff whether this member is isolated and must not vote
      */
     void update(Suspicion about, SubjectMonitor monitor, boolean cutOff, long nowNanos, Deadline next) {
         boolean silent = monitor.reachability() == SubjectMonitor.Reachability.SILENT && !cutOff;
@@ -73,14 +73,17 @@ final class OwnVotes {
         }
     }
 
-    /** Takes back what this member says: it watches that subject no longer. */
+    /** Withdraws this member's vote, if any, when it stops observing the subject. */
     void withdraw(Suspicion about, long nowNanos) {
         if (votes(about)) {
             send(about, new Withdrawal(), nowNanos);
         }
     }
 
-    /** To everyone: the subject lives, whatever verdict about it they were told of. Whoever passes that on says it itself. */
+    /**
+     * Returns an objection to broadcast: the subject is alive, despite any verdict. Each forwarder sends the objection
+     * in its own name.
+     */
     Evidence objection(MemberId subject) {
         return statement(subject, new Vouch()).flood();
     }

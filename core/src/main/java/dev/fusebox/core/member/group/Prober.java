@@ -19,7 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Asks a group's members: a suspect itself, on a path of its own, and others to ask it. */
+/** Sends the probes of one group: directly on a new connection, and indirectly through helpers. */
 record Prober(OwnState self, Members members, VerdictEvaluator verdicts, Peers peers, EffectCollector out)
         implements SubjectMonitor.Prober {
     @Override

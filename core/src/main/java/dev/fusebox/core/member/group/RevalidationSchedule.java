@@ -3,23 +3,23 @@ package dev.fusebox.core.member.group;
 import dev.fusebox.core.time.Deadline;
 import dev.fusebox.core.time.Nanos;
 
-/** When peers are asked whether an epoch still holds, and for how long one that says nothing is waited for. */
+/** Times the requests of a revalidation and the wait for their answers. */
 final class RevalidationSchedule {
     private static final long PERIOD_NANOS = Nanos.ofMillis(100);
 
-    /** A peer that let so much time pass without a word is not waited for any longer. */
+    /** How long to wait for peers that do not answer. */
     private static final long REPLY_TIMEOUT_NANOS = 5 * PERIOD_NANOS;
 
     private long sinceNanos;
     private long askNanos;
 
-    /** The doubt begins, or begins anew. */
+    /** Starts or restarts the schedule. */
     void start(long nowNanos) {
         sinceNanos = nowNanos;
         askNanos = nowNanos;
     }
 
-    /** Whether the peers are to be asked now. */
+    /** Returns whether a request is due, and if so schedules the next one. */
     boolean due(long nowNanos, Deadline next) {
         boolean due = nowNanos >= askNanos;
         if (due) {
@@ -29,7 +29,7 @@ final class RevalidationSchedule {
         return due;
     }
 
-    /** Whether who has said nothing yet is waited for no longer. */
+    /** Returns whether the wait for answers has timed out. */
     boolean timedOut(long nowNanos) {
         return nowNanos - sinceNanos >= REPLY_TIMEOUT_NANOS;
     }

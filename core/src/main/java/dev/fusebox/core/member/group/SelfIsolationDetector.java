@@ -13,12 +13,14 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * Finds out whether this member itself is cut off in one epoch: row 9 of the verdict table. Silence counts by the clock: also while this
- * member waits for a processor its kernel listens. Before it says so it asks everybody silent once more: a host that takes a connection is
- * enough. Not thread-safe.
+ * Detects that this member is cut off in one epoch: row 9 of the verdict table. Silence counts in clock time, because
+ * the kernel keeps receiving while the process waits for CPU. Before the verdict, all silent subjects get a final
+ * probe; an accepted connection counts as contact. Not thread-safe.
  */
 final class SelfIsolationDetector {
-    /** So long before the end: time for a connection across a network that has just come back. */
+    /**
+     * The final probe is sent this long before the timeout: enough to connect over a network that has just recovered.
+     */
     private static final long FINAL_PROBE_NANOS = Nanos.ofMillis(40);
 
     private final MemberId self;
@@ -30,7 +32,7 @@ final class SelfIsolationDetector {
     private long countsFromNanos = Long.MIN_VALUE / 2;
     private long probedNanos = Nanos.NEVER;
 
-    /** Nobody was heard yet, so silence counts from now on. The last call asks all subjects on paths of their own. */
+    /** Creates a detector that counts silence from now. {@code finalProbe} probes the subjects on new connections. */
     SelfIsolationDetector(
             MemberId self,
             Map<MemberId, SubjectMonitor> monitors,
@@ -46,18 +48,20 @@ final class SelfIsolationDetector {
         this.lastContactNanos = nowNanos;
     }
 
-    /** Somebody was heard, or a host took a connection: this member is not alone. */
+    /** Records contact: a message arrived, or a host accepted a connection. */
     void onContact(long nowNanos) {
         lastContactNanos = nowNanos;
     }
 
-    /** This member did not run for so long that its whole machine may have stood still, and the kernel heard nothing either. */
+    /**
+     * Restarts the timeout after a stall so long that the whole machine, including the kernel, may have been paused.
+     */
     void onLongStall(long nowNanos) {
         lastContactNanos = Math.max(lastContactNanos, nowNanos);
         countsFromNanos = nowNanos;
     }
 
-    /** The verdict about oneself, to burn the fuse with, if it has come to that. */
+    /** Returns the isolation verdict once it is due. The caller burns the fuse with it. */
     Optional<Verdict> advance(DetectionSettings detection, long nowNanos, Deadline next) {
         if (verdicts.verdict(self).isPresent()) {
             return Optional.empty();
@@ -79,7 +83,7 @@ final class SelfIsolationDetector {
                 : Optional.empty();
     }
 
-    /** Whether this member found itself isolated, and still hears too little. */
+    /** Returns whether this member declared itself isolated and still hears too few peers. */
     boolean cutOff(DetectionSettings detection, long nowNanos) {
         boolean isolated = verdicts.verdict(self)
                 .filter(v -> v.kind() == VerdictKind.ISOLATED)

@@ -8,41 +8,41 @@ import dev.fusebox.core.time.Nanos;
 import java.util.Optional;
 import java.util.Set;
 
-/** All that this member knows of one other in trouble: what observers say, for how long they have, and what came of it. */
+/** The state of one suspected member: the observers' statements, their timing, and the verdict. */
 final class Suspicion {
-    /** So long an objection holds: no verdict that is only heard of counts against it. */
+    /** For this long after an objection, verdicts received from peers are ignored. */
     static final long OBJECTION_LIFE_NANOS = Nanos.ofMillis(30_000);
 
     final MemberId subject;
     final Votes votes = new Votes();
 
-    /** The votes when it was judged last. */
+    /** The vote count at the last evaluation. */
     VoteCount count;
 
-    /** Since when H votes have stood at the same time with no valid vouch, and since when L have; {@link Nanos#NEVER} if they do not. */
+    /** Since when H votes (next field: L votes) have been active with no valid vouch; otherwise {@link Nanos#NEVER}. */
     long quorumSinceNanos = Nanos.NEVER;
 
     long unansweredSinceNanos = Nanos.NEVER;
 
-    /** Whether people were told of it, and since when it stands. */
+    /** Whether the suspicion was published; {@code sinceNanos} is the time of that notice. */
     boolean published;
 
     long sinceNanos = Nanos.NEVER;
 
-    /** Observers that cannot see it while others can, as people were told. */
+    /** Observers that cannot reach the subject while others can, as last published. */
     Set<MemberId> blindObservers = Set.of();
 
     Optional<Verdict> verdict = Optional.empty();
 
-    /** A verdict of those who watch it, which holds from then on if nobody objects. */
+    /** A verdict received from a peer. It is adopted at {@code peerVerdictDueNanos} unless an observer objects. */
     Optional<Verdict> peerVerdict = Optional.empty();
 
     long peerVerdictDueNanos;
 
-    /** When somebody who watches it objected last, this member included. */
+    /** Time of the last objection by any observer, including this member. */
     long objectedNanos = Long.MIN_VALUE / 2;
 
-    /** Since when it lives in spite of the verdict. */
+    /** Since when the subject has been alive despite the verdict. */
     long provenSinceNanos = Nanos.NEVER;
 
     /** When this member vouched last. */
@@ -53,7 +53,7 @@ final class Suspicion {
         this.count = none;
     }
 
-    /** Takes a new count. */
+    /** Stores a new count, and starts or stops the timers of both thresholds. */
     void updateCount(VoteCount now, boolean vouchesVoid, long nowNanos) {
         count = now;
         boolean answered = !now.vouchers().isEmpty() && !vouchesVoid;
@@ -61,7 +61,7 @@ final class Suspicion {
         quorumSinceNanos = now.atLeastHigh() && !answered ? Math.min(quorumSinceNanos, nowNanos) : Nanos.NEVER;
     }
 
-    /** Whether nothing is left of it. */
+    /** Returns whether this object holds nothing of interest and can be dropped. */
     boolean isOver(long nowNanos) {
         return verdict.isEmpty()
                 && peerVerdict.isEmpty()
@@ -71,7 +71,7 @@ final class Suspicion {
                 && votes.vouchers(nowNanos).isEmpty();
     }
 
-    /** How long that has stood. */
+    /** Returns the time elapsed since {@code sinceNanos}; 0 for {@link Nanos#NEVER}. */
     static long elapsedNanos(long sinceNanos, long nowNanos) {
         return sinceNanos == Nanos.NEVER ? 0 : nowNanos - sinceNanos;
     }

@@ -26,15 +26,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Judges members of one group epoch by the verdict table, and remembers what came of it. It burns nothing by itself. Not thread-safe. */
+/**
+ * Applies the verdict table to the members of one epoch and stores the verdicts. The caller burns the fuse. Not
+ * thread-safe.
+ */
 final class VerdictEvaluator {
-    /** So many failed rounds of one's own void what others vouch, unless one is alone with that: then it is one's own link. */
+    /**
+     * After this many failed rounds an observer ignores vouches, if more than one vote counts. A lone voter probably
+     * has a bad link itself.
+     */
     private static final int FAILED_ROUNDS_VOID_VOUCHES = 5;
 
-    /** So long those who watch a member have to object to a verdict about it. */
+    /** How long a member's observers have to object to a verdict. */
     private static final long OBJECTION_NANOS = Nanos.ofMillis(100);
 
-    /** A convicted member must live so long before it is trusted again. */
+    /** How long a failed member must be reachable before it is trusted again. */
     private static final long HOLD_DOWN_NANOS = Nanos.ofMillis(30_000);
 
     private final GroupEpoch groupEpoch;
@@ -45,7 +51,7 @@ final class VerdictEvaluator {
     private final FailedTogether together = new FailedTogether();
     private List<MemberId> recovered = new ArrayList<>();
 
-    /** What judging needs of the moment. */
+    /** The evaluating member's state at the time of an evaluation. */
     record EvaluationContext(
             boolean evaluatorSilent,
             MemberId evaluator,
@@ -62,9 +68,9 @@ final class VerdictEvaluator {
         this.out = out;
     }
 
-    // ---- what is known ----
+    // ---- queries ----
 
-    /** All that is known of that member's trouble. */
+    /** Returns the suspicion of the subject, creating it if needed. */
     Suspicion of(MemberId subject) {
         return suspicions.computeIfAbsent(
                 subject, s -> new Suspicion(s, new VoteCount(0, quorum(s), Set.of(), Set.of())));
@@ -86,12 +92,12 @@ final class VerdictEvaluator {
         return verdict(subject).filter(v -> v.kind() == VerdictKind.UNREACHABLE).isPresent();
     }
 
-    /** Members about whom a verdict stands that nobody reaches them. */
+    /** Returns the members that are declared unreachable. */
     Set<MemberId> unreachable() {
         return suspicions.keySet().stream().filter(this::isUnreachable).collect(Collectors.toSet());
     }
 
-    /** Members that are no longer in the roster are of no interest. */
+    /** Forgets members that are no longer in the roster. */
     void revised() {
         suspicions.keySet().removeIf(member -> !members.contains(member));
     }
@@ -100,12 +106,12 @@ final class VerdictEvaluator {
         return Quorum.of(members.observersOf(subject), members.nodes());
     }
 
-    // ---- judging ----
+    // ---- evaluation ----
 
     /**
-     * Judges everyone about whom there is anything to judge.
+     * Evaluates all suspicions.
      *
-     * @return verdicts that are new, to burn the fuse with
+     * @return the new verdicts, with which the caller burns the fuse
      */
     List<Verdict> judge(EvaluationContext context, Deadline next) {
         List<Verdict> fresh = new ArrayList<>();
@@ -169,7 +175,10 @@ final class VerdictEvaluator {
         return verdict;
     }
 
-    /** The word of one observer alone is believed where it is the last that is left. */
+    /**
+     * Returns whether to adopt a peer's verdict. An uncorroborated verdict counts only if the subject has at most one
+     * reachable observer left.
+     */
     private boolean isCredible(Verdict peerVerdict) {
         long left = members.observersOf(peerVerdict.subject()).stream()
                 .filter(observer -> !isUnreachable(observer))
@@ -198,7 +207,7 @@ final class VerdictEvaluator {
         return kind.flatMap(k -> suspicion.verdict);
     }
 
-    /** A verdict stands, this member's own or one that it was told of. */
+    /** Stores and publishes a verdict, whether reached here or adopted from a peer. */
     void record(Verdict verdict, int levelMilli, long nowNanos) {
         Suspicion suspicion = of(verdict.subject());
         suspicion.verdict = Optional.of(verdict);
@@ -217,7 +226,7 @@ final class VerdictEvaluator {
         out.publish(new Notice.MemberFailed(groupEpoch, verdict, suspicion.count.votes(), observers, levelMilli));
     }
 
-    // ---- what people are told ----
+    // ---- notices ----
 
     private void publishSuspicion(Suspicion suspicion, Optional<SubjectMonitor> monitor, EvaluationContext context) {
         Set<MemberId> voters = suspicion.votes.voters();
@@ -256,7 +265,7 @@ final class VerdictEvaluator {
         }
     }
 
-    /** A verdict is taken back once its subject has lived long enough, with too few votes against it. */
+    /** Revokes a verdict once the subject has been alive for the hold-down time, with fewer than L votes against it. */
     private void recover(
             Suspicion suspicion, Optional<SubjectMonitor> monitor, EvaluationContext context, Deadline next) {
         long now = context.nowNanos;
@@ -288,9 +297,9 @@ final class VerdictEvaluator {
     }
 
     /**
-     * Those who watch a member concluded that nobody reaches it. That holds here as well, if none of them objects.
+     * Records an unreachable verdict from the subject's observers, to be adopted unless one of them objects.
      *
-     * @return whether it is news
+     * @return whether the verdict is new
      */
     boolean onVerdict(Verdict verdict, long nowNanos) {
         flapDamping.declaredFailed(verdict.subject(), nowNanos);
@@ -305,7 +314,7 @@ final class VerdictEvaluator {
         return isNew;
     }
 
-    /** Whether this member may say that the subject lives: it need not say so again and again. */
+    /** Returns whether this member may object now, and if so records the objection. Limits repeated objections. */
     boolean mayObject(MemberId subject, long nowNanos) {
         Suspicion suspicion = of(subject);
         boolean may = nowNanos - suspicion.objectedNanos >= Suspicion.OBJECTION_LIFE_NANOS;
@@ -313,7 +322,7 @@ final class VerdictEvaluator {
         return may;
     }
 
-    /** Somebody who watches the subject says that it lives; whether that is news. */
+    /** Records an observer's objection that the subject is alive. Returns whether the objection is new. */
     boolean onObjection(MemberId subject, long nowNanos) {
         Suspicion suspicion = of(subject);
         boolean isNew = nowNanos - suspicion.objectedNanos >= Suspicion.OBJECTION_LIFE_NANOS;
@@ -326,14 +335,14 @@ final class VerdictEvaluator {
         return isNew;
     }
 
-    /** Whose verdict was taken back since this was asked last: everyone else must hear of it. */
+    /** Returns the members that recovered since the last call. The caller broadcasts their recovery. */
     List<MemberId> drainRecovered() {
         List<MemberId> taken = recovered;
         recovered = new ArrayList<>();
         return taken;
     }
 
-    /** The member is back in a new session: whatever it was is over. */
+    /** Discards the suspicion and verdict of a member that has returned. */
     void forget(MemberId subject) {
         suspicions.remove(subject);
     }

@@ -8,19 +8,19 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
 import java.util.Optional;
 
-/** The first word on a stream: who speaks, and whether it is the same life of the same agent as before. */
+/** Checks the Hello that opens a stream: the peer's identity, and whether its session has changed. */
 public final class Handshake {
-    /** What a Hello says of the peer. */
+    /** The result of a handshake. */
     public enum Result {
-        /** It is not whom the stream should lead to, or speaks of a life that is over: the stream is dropped. */
+        /** Wrong peer or addressee, an outdated session or too old a protocol. The stream is dropped. */
         REFUSED,
-        /** The session that was known. */
+        /** The known session, with the same link. */
         SAME_SESSION,
-        /** The session that was known, and it has forgotten this member meanwhile: it numbers everything from 1 again. */
+        /** The known session, but the peer has forgotten this member and numbers its messages from 1 again. */
         LINK_RESET,
-        /** Nothing was known of it. */
+        /** No session of the peer was known. */
         FIRST_CONTACT,
-        /** Another session than the one that was known: it was restarted. */
+        /** The peer has restarted. */
         NEW_SESSION
     }
 
@@ -64,7 +64,7 @@ public final class Handshake {
         if (!hello.addressee().equals(self) || !hello.member().equals(peer.id)) {
             return Optional.of(Counter.DROPPED_STRANGER);
         }
-        // A first start knows of no other: its disk was lost since.
+        // Session 1 is never stale: the peer may have lost its state file.
         boolean first = hello.session().counter() == 1;
         boolean stale = !first && peer.session.filter(hello.session()::isBefore).isPresent();
         return stale || hello.protocolVersion() < Peers.PROTOCOL_VERSION

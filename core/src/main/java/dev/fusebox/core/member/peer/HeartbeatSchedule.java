@@ -4,24 +4,25 @@ import dev.fusebox.core.time.Nanos;
 import java.util.random.RandomGenerator;
 
 /**
- * Once per interval, and early where the loop runs anyway: wake-ups cost, messages hardly. What comes early moves the phase, so that all
- * that one member sends falls into one wake-up, and members that hear each other fall into step (Mirollo, Strogatz: Synchronization of
- * pulse-coupled biological oscillators, 1990). What comes late is not made up. Not thread-safe.
+ * Schedules one send per interval, a little early if the loop is running anyway: wake-ups cost much more than messages.
+ * An early send shifts the phase, so that all sends of a member share one wake-up, and members that hear each other
+ * synchronise (Mirollo, Strogatz: Synchronization of pulse-coupled biological oscillators, 1990). Missed sends are not
+ * made up. Not thread-safe.
  */
 public final class HeartbeatSchedule {
     private static final int JITTER_PERCENT = 5;
 
-    /** What is due within this part of the interval comes early, if the loop runs anyway. */
+    /** A send may be early by the interval divided by this value. */
     private static final int EARLY_DIVISOR = 4;
 
     private long dueNanos = Nanos.NEVER;
 
-    /** It comes then, and once per interval from then on; with {@link Nanos#NEVER} not at all. */
+    /** Sets the time of the first send. {@link Nanos#NEVER} stops the schedule. */
     public void start(long firstNanos) {
         dueNanos = firstNanos;
     }
 
-    /** Whether it is due; if so, the next time is planned. */
+    /** Returns whether a send is due, and if so schedules the next one. */
     public boolean due(long intervalNanos, RandomGenerator random, long nowNanos) {
         if (nowNanos < dueNanos - intervalNanos / EARLY_DIVISOR) {
             return false;
@@ -31,12 +32,12 @@ public final class HeartbeatSchedule {
         return true;
     }
 
-    /** Whether it comes later than an interval allows: a longer one was planned, or none. */
+    /** Returns whether the next send is further away than the given interval allows, or is not scheduled. */
     boolean exceeds(long intervalNanos, long nowNanos) {
         return dueNanos > nowNanos + intervalNanos + jitterNanos(intervalNanos);
     }
 
-    /** When it is due; {@link Nanos#NEVER} if it is not. */
+    /** Returns the time of the next send, or {@link Nanos#NEVER}. */
     public long nextNanos() {
         return dueNanos;
     }

@@ -29,7 +29,7 @@ public final class HeartbeatSender {
         this.out = out;
     }
 
-    /** These observe this member, each at that interval. */
+    /** Sets this member's observers and the heartbeat interval of each. */
     public void reschedule(Map<MemberId, Long> intervals, long nowNanos) {
         long firstNanos = nowNanos;
         List<HeartbeatTarget> rescheduled = new ArrayList<>();
@@ -49,9 +49,10 @@ public final class HeartbeatSender {
     }
 
     /**
-     * Sends what is due. Nothing goes to those with whom this member shares an epoch that it is not sure of: it would say that all is well.
+     * Sends the heartbeats that are due. Skips observers that share an epoch under revalidation, since a heartbeat
+     * would imply that the epoch is valid.
      *
-     * @param strain how starved this process is, 0 to 8
+     * @param lagScore how starved of CPU this process is, 0 to 8
      */
     public void advance(int lagScore, long nowNanos, Deadline next) {
         for (HeartbeatTarget target : targets) {

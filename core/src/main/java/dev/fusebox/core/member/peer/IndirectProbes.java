@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Probes that this member carries out for others. Bounded: the oldest goes first. Not thread-safe. */
+/** The probes that this member runs as a helper. Bounded: on overflow the oldest is dropped. Not thread-safe. */
 public final class IndirectProbes {
     private static final int CAPACITY = 256;
 
-    /** The longest round that is worth waiting for. */
+    /** Upper limit of the round length that a peer can request. */
     private static final long MAX_ROUND_MILLISECONDS = 10_000;
 
     private final Peers peers;
@@ -28,7 +28,7 @@ public final class IndirectProbes {
         this.peers = peers;
     }
 
-    /** Takes it up; returns how long the subject has to answer. */
+    /** Registers a request. Returns the probe's timeout in nanoseconds. */
     public long start(MemberId asker, HelpRequest request, long nowNanos) {
         if (indirectProbes.size() >= CAPACITY) {
             indirectProbes.remove(indirectProbes.keySet().iterator().next());
@@ -39,24 +39,24 @@ public final class IndirectProbes {
         return round;
     }
 
-    /** Whether that answer belongs to a favour. */
+    /** Forwards a reply to the requester. Returns whether the reply belongs to a pending indirect probe. */
     public boolean answered(MemberId subject, ProbeReply reply) {
         return finish(subject, reply.nonce(), Outcome.ANSWERED, Optional.of(reply));
     }
 
-    /** The subject's host refused the connection. */
+    /** Reports to the requester that the subject's host refused the connection. */
     public void refused(MemberId subject, long nonce) {
         finish(subject, nonce, Outcome.REFUSED, Optional.empty());
     }
 
-    /** The subject's host took the connection. */
+    /** Records that the subject's host accepted the connection. */
     public void accepted(MemberId subject, long nonce) {
         indirectProbes.computeIfPresent(
                 nonce,
                 (n, f) -> f.subject.equals(subject) ? new PendingProbe(f.asker, f.subject, f.giveUpNanos, true) : f);
     }
 
-    /** Says what is known by then where time is up. */
+    /** Reports the results of probes that have timed out. */
     public void advance(long nowNanos, Deadline next) {
         if (indirectProbes.isEmpty()) {
             return;

@@ -8,15 +8,15 @@ import dev.fusebox.core.roster.Session;
 import dev.fusebox.core.time.Nanos;
 import java.util.Optional;
 
-/** What a member knows of one other, whatever groups they share: stream, session, reliable link, heartbeats, round trip. */
+/** The state of one peer, shared by all groups: stream, session, reliable link, heartbeats, round trip. */
 public final class Peer {
-    /** The stream between the two. */
+    /** The state of the stream with the peer. */
     enum Stream {
         CLOSED,
         DIALING,
-        /** It stands; nothing is believed before the peer's Hello. */
+        /** Connected; messages are dropped until the peer's Hello arrives. */
         OPEN,
-        /** The peer said who it is, and since when. */
+        /** The handshake is complete. */
         GREETED
     }
 
@@ -25,28 +25,28 @@ public final class Peer {
     final Backoff dialBackoff = new Backoff();
     final HeartbeatSchedule heartbeats = new HeartbeatSchedule();
 
-    /** Of this side's link, and of the other side's as it was greeted last. */
+    /** Id of this end of the link; {@code otherLinkId} is the id in the peer's last Hello. */
     final long linkId;
 
     long otherLinkId;
     String address;
     Stream stream = Stream.CLOSED;
 
-    /** Connections tried since the last that came about. */
+    /** Number of failed dials since a stream last opened. */
     int failedDials;
 
     Optional<Session> session = Optional.empty();
 
-    /** The newest that the peer showed: it goes with what is said about it, for agents that count it. */
+    /** The peer's latest incarnation. Included in statements about the peer, for agents that still use it. */
     long incarnation;
 
-    /** When anything came on the stream. */
+    /** When the last message arrived on the stream. */
     long receivedNanos;
 
-    /** When it answered on another path. */
+    /** When the peer last answered a probe on another connection. */
     long answeredNanos = Long.MIN_VALUE / 2;
 
-    /** Since when something should come on the stream: a heartbeat, or an acknowledgement. */
+    /** Since when a heartbeat or an acknowledgement has been expected on the stream. */
     long expectedSinceNanos = Nanos.NEVER;
 
     long streamSinceNanos;
@@ -54,10 +54,10 @@ public final class Peer {
     long heartbeatSequence;
     long listSentNanos;
 
-    /** The highest sequence of its lists of epochs in this session. */
+    /** The highest sequence number of the peer's epoch lists in this session. */
     long lastListSequence;
 
-    /** The last look at its host. */
+    /** Nonce of the last connect probe. */
     long connectProbeNonce;
 
     long connectProbeSentNanos;
@@ -78,47 +78,50 @@ public final class Peer {
         return id;
     }
 
-    /** The newest incarnation that it showed. */
+    /** Returns the peer's latest incarnation. */
     public long incarnation() {
         return incarnation;
     }
 
-    /** Whether a stream stands on which it said who it is. */
+    /** Returns whether a stream is open and its handshake is complete. */
     public boolean greeted() {
         return stream == Stream.GREETED;
     }
 
-    /** Whether this member tries to connect to it and cannot: its port may be closed, or taken by somebody else. */
+    /** Returns whether dials keep failing. The peer's port may be closed or used by another process. */
     public boolean cannotConnect() {
         return failedDials > 1;
     }
 
-    /** Of its session as of its last Hello. */
+    /** Returns the session from the peer's last Hello. */
     public Optional<Session> session() {
         return session;
     }
 
-    /** When anything came from it. */
+    /** Returns when the last message from the peer arrived. */
     public long receivedNanos() {
         return receivedNanos;
     }
 
-    /** When this member's list of epochs went to it last. */
+    /** Returns when this member last sent its epoch list to the peer. */
     public long listSentNanos() {
         return listSentNanos;
     }
 
-    /** There and back again; 0 if it was never measured. */
+    /** Returns the round-trip time; 0 if it was never measured. */
     public long roundTripNanos() {
         return roundTripNanos;
     }
 
-    /** Whether all that must arrive there has. */
+    /** Returns whether the peer has acknowledged all reliable messages, or is not connected. */
     public boolean settled() {
         return !greeted() || !link.hasUnacknowledged();
     }
 
-    /** A shorter one counts at once, a longer one slowly: it is the way that matters, not how long a busy asker waited. */
+    /**
+     * Adds a round-trip sample. The estimate falls at once and rises slowly, so that it reflects the network and not
+     * this member's own load.
+     */
     void roundTrip(long sampleNanos) {
         boolean shorter = roundTripNanos == 0 || sampleNanos < roundTripNanos;
         roundTripNanos = shorter ? sampleNanos : roundTripNanos + (sampleNanos - roundTripNanos) / 8;

@@ -31,13 +31,13 @@ import java.util.stream.Collectors;
 public final class Peers {
     public static final int PROTOCOL_VERSION = 1;
 
-    /** A stream that is silent for so long, though something is expected on it, is dropped and opened again. */
+    /** A stream is reopened if it is silent for this long while traffic is expected. */
     private static final long SILENT_STREAM_NANOS = Nanos.ofMillis(2_000);
 
-    /** The same, if the peer answered on another path meanwhile and nothing follows on the stream. */
+    /** The shorter limit that applies if the peer answers on another connection while the stream stays silent. */
     private static final long STUCK_STREAM_NANOS = Nanos.ofMillis(1_000);
 
-    /** So often a new stream's peer is looked at to find out how far away it is. */
+    /** Maximum number of round-trip samples taken on a new stream. */
     private static final int MAX_RTT_SAMPLES = 5;
 
     private static final long STUCK_STREAM_GRACE_NANOS = Nanos.ofMillis(300);
@@ -46,19 +46,19 @@ public final class Peers {
     private final EffectCollector out;
     private final Map<MemberId, Peer> peers = new HashMap<>();
 
-    /** The same, sorted. */
+    /** The peers, sorted by id. */
     private List<Peer> sorted = List.of();
 
-    /** From whom something should come at least each interval. */
+    /** Peers that should send a message every interval. */
     private Set<MemberId> expected = Set.of();
 
-    /** Nothing is to be done before; what happens to a peer in between can only bring it forward by saying so. */
+    /** Peers are not scanned before this time. Any change that needs an earlier scan must reset it. */
     private long dueNanos;
 
     private long lastLinkId;
     private long lastList;
 
-    /** The highest sequence of any heartbeat: a peer that is met again gets higher ones than before. */
+    /** The highest heartbeat sequence sent to any peer. A peer that is added again continues above it. */
     private long lastHeartbeat;
 
     public Peers(OwnState self, EffectCollector out) {
@@ -66,7 +66,7 @@ public final class Peers {
         this.out = out;
     }
 
-    /** Brings the peers in line with the rosters in force. */
+    /** Adds, updates and removes peers to match the given members. */
     public void retain(Collection<RosterMember> members, long nowNanos) {
         dueNanos = nowNanos;
         Set<MemberId> wanted = members.stream().map(RosterMember::id).collect(Collectors.toSet());
@@ -85,7 +85,7 @@ public final class Peers {
                     if (!peer.greeted()) {
                         renew(peer, nowNanos);
                     } else if (dials(peer)) {
-                        // The stream that stands serves until the new one does.
+                        // The old stream stays in use until the new one is open.
                         out.add(new Effect.Dial(peer.id, peer.address));
                     }
                 }
@@ -94,7 +94,7 @@ public final class Peers {
         sorted = peers.values().stream().sorted(Comparator.comparing(p -> p.id)).toList();
     }
 
-    /** From these something should come at least each interval, now and until it is said otherwise. */
+    /** Sets the peers that should send a message every interval. */
     public void expect(Set<MemberId> from, long nowNanos) {
         if (!from.equals(expected)) {
             expected = from;
@@ -106,12 +106,12 @@ public final class Peers {
         return Optional.ofNullable(peers.get(id));
     }
 
-    /** All of them, sorted. */
+    /** Returns all peers, sorted by id. */
     public List<Peer> all() {
         return sorted;
     }
 
-    /** Sends that if there is a stream. */
+    /** Sends the message if there is a stream. */
     public void send(MemberId to, Message message) {
         Peer peer = peers.get(to);
         if (peer != null && peer.greeted()) {
@@ -119,7 +119,7 @@ public final class Peers {
         }
     }
 
-    /** Sends what must arrive. */
+    /** Sends the payload over the reliable link. */
     public void sendReliably(MemberId to, Payload payload, long nowNanos) {
         Peer peer = peers.get(to);
         boolean onItsWay = peer != null && payload instanceof Message.Burn && peer.link.awaits(payload);
@@ -129,7 +129,7 @@ public final class Peers {
         }
     }
 
-    /** Shows these epochs to that peer. */
+    /** Advertises these epochs to the peer. */
     public void advertise(MemberId to, EpochAdvertisement advertised, long nowNanos) {
         find(to).ifPresent(peer -> peer.listSentNanos = nowNanos);
         send(
@@ -138,7 +138,7 @@ public final class Peers {
                         advertised.epochs(), advertised.reply(), advertised.unsure(), advertised.nonce(), ++lastList));
     }
 
-    /** Of evidence the newest wins; everything else must arrive, however old. */
+    /** Returns the payload's topic. Newer evidence replaces older evidence; other payloads are never replaced. */
     private static Optional<Object> topic(Payload payload) {
         return payload instanceof Evidence evidence
                 ? Optional.of(new EvidenceTopic(evidence.groupEpoch(), evidence.observer(), evidence.subject()))
@@ -147,7 +147,7 @@ public final class Peers {
 
     private record EvidenceTopic(GroupEpoch groupEpoch, MemberId observer, MemberId subject) {}
 
-    /** A stream stands: say who we are. */
+    /** Sends the Hello on a new stream. */
     public void opened(Peer peer, long nowNanos) {
         peer.stream = Peer.Stream.OPEN;
         peer.failedDials = 0;
@@ -158,7 +158,7 @@ public final class Peers {
                 new Hello(PROTOCOL_VERSION, self.id(), peer.id, self.session(), self.incarnation(), peer.linkId)));
     }
 
-    /** The peer said who it is; what it has not acknowledged goes out again. */
+    /** Completes the handshake and resends unacknowledged messages. */
     void greeted(Peer peer, long nowNanos) {
         peer.stream = Peer.Stream.GREETED;
         peer.dialBackoff.reset();
@@ -178,12 +178,12 @@ public final class Peers {
         dueNanos = nowNanos;
     }
 
-    /** Something came on the stream. */
+    /** Records that a message arrived on the stream. */
     public void onContact(Peer peer, long nowNanos) {
         peer.receivedNanos = nowNanos;
     }
 
-    /** The peer answered on a path of its own: a stream that stays silent although it runs leads nowhere. */
+    /** Records an answer on another connection. The peer is running, so a stream that stays silent is stuck. */
     public void answered(MemberId from, long nowNanos) {
         find(from).ifPresent(peer -> {
             peer.answeredNanos = nowNanos;
@@ -191,7 +191,7 @@ public final class Peers {
         });
     }
 
-    /** Looks whether the peer's host takes connections. */
+    /** Checks whether the peer's host accepts connections. */
     public void connectProbe(MemberId to, long nonce, long timeoutNanos, long nowNanos) {
         find(to).ifPresent(peer -> {
             if (peer.connectProbeNonce != nonce) {
@@ -202,7 +202,10 @@ public final class Peers {
         });
     }
 
-    /** It does, and that tells how far away it is. It needs no time of its process but of this one's: where that may matter it looks again. */
+    /**
+     * Takes a round-trip sample from an accepted connect probe. The sample does not depend on the peer's load but
+     * includes local delays, so the probe is repeated if the estimate would lengthen probe rounds.
+     */
     public void accepted(MemberId from, long nonce, long nowNanos) {
         find(from).filter(peer -> peer.connectProbeNonce == nonce).ifPresent(peer -> {
             peer.roundTrip(nowNanos - peer.connectProbeSentNanos);
@@ -213,15 +216,15 @@ public final class Peers {
         });
     }
 
-    /** The peer shows that incarnation. */
+    /** Records the incarnation that the peer sent. */
     public void onIncarnation(Peer peer, long incarnation) {
         peer.incarnation = Math.max(peer.incarnation, incarnation);
     }
 
     /**
-     * The peer sent its list of epochs.
+     * Records the sequence number of a peer's epoch list.
      *
-     * @return whether the list is its newest: one that was overtaken says nothing any more
+     * @return whether the list is the newest; an older list must be ignored
      */
     public boolean onEpochList(Peer peer, EpochList list) {
         boolean newest = list.sequence() > peer.lastListSequence;
@@ -229,20 +232,20 @@ public final class Peers {
         return newest;
     }
 
-    /** The peer processed what must arrive, up to that number. */
+    /** Records that the peer processed all reliable messages up to this number. */
     public void acknowledged(Peer peer, long sequence, long nowNanos) {
         peer.link.acknowledged(sequence);
         dueNanos = nowNanos;
     }
 
-    /** Acknowledges what must arrive here; whether it is to be processed: it is new. */
+    /** Acknowledges a reliable message. Returns whether it is new and must be processed. */
     public boolean receive(Peer peer, Reliable message) {
         boolean fresh = peer.link.receive(message.sequence(), message.floor());
         send(peer.id, new Message.Ack(peer.link.processedUpTo()));
         return fresh;
     }
 
-    /** The sequence of the next heartbeat to that peer. */
+    /** Returns the sequence of the next heartbeat to that peer. */
     long nextHeartbeat(Peer peer) {
         peer.heartbeatSequence++;
         lastHeartbeat = Math.max(lastHeartbeat, peer.heartbeatSequence);
@@ -283,7 +286,10 @@ public final class Peers {
         return self.id().compareTo(peer.id) < 0;
     }
 
-    /** When the stream is dropped if nothing comes. Silence counts only while the peer owes something, or its Hello. */
+    /**
+     * Returns when the stream is dropped if nothing arrives. Silence counts only while traffic or the Hello is
+     * expected.
+     */
     private static long silentUntilNanos(Peer peer) {
         if (peer.greeted() && peer.answeredNanos - peer.receivedNanos >= STUCK_STREAM_NANOS) {
             return Math.max(peer.answeredNanos, peer.streamSinceNanos) + STUCK_STREAM_GRACE_NANOS;

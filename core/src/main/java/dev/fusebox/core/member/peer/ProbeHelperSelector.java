@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Whom a member asks to probe a subject for it: at random among those that are neither suspected nor convicted and not on the subject's
- * node; members of the asker's own node last, because they share its fate. Only where there is nobody else, those of the subject's own
- * node: without them, a bad link between two nodes would convict.
+ * Selects the helpers for an indirect probe, at random among members that are neither suspected nor failed. Members on
+ * the requester's node come last, because they share its faults. Members on the subject's node are used only if there
+ * are no others: without them, one bad link between two nodes would cause a verdict.
  */
 public record ProbeHelperSelector(MemberId asker, MemberId subject, Map<MemberId, String> nodes) {
-    /** At most so many of these, in the order in which to ask them. */
+    /** Returns at most {@code wanted} helpers, in the order in which to ask them. */
     public List<MemberId> among(List<MemberId> others, Set<MemberId> distrusted, int wanted, RandomGenerator random) {
         String subjectNode = nodes.getOrDefault(subject, "");
         String ownNode = nodes.getOrDefault(asker, "");

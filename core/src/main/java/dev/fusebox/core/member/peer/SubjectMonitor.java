@@ -10,15 +10,15 @@ import dev.fusebox.core.time.Nanos;
 import java.util.Optional;
 
 /**
- * One observer's eye on one subject: the detector, and the probe rounds that a suspicion starts. It says what it sees, and judges
- * nothing. Not thread-safe.
+ * Monitors one subject for one observer: runs the detector, and probe rounds when the subject is suspected. Reports
+ * reachability and reaches no verdict. Not thread-safe.
  */
 public final class SubjectMonitor {
     private static final int SAME_OUTCOMES_UNTIL_SLOW = 5;
-    /** Whoever stood still for so long cannot say of anybody that it has just heard it. */
+    /** After a stall this long, earlier messages and those read from the backlog do not count as fresh. */
     private static final long LATE_NANOS = Nanos.ofMillis(100);
 
-    /** So long who comes late may read what had been waiting. */
+    /** Time allowed to drain the backlog after a stall. */
     private static final long BACKLOG_NANOS = Nanos.ofMillis(20);
 
     private static final long SLOW_ROUND_PERIOD_NANOS = Nanos.ofMillis(1_000);
@@ -41,40 +41,43 @@ public final class SubjectMonitor {
     private boolean probeRequested;
     private long backlogEndsNanos = Long.MIN_VALUE;
 
-    /** What an observer sees of its subject. */
+    /** How well the observer reaches the subject. */
     public enum Reachability {
-        /** It was heard lately, or nothing speaks against it yet. */
+        /** The subject was heard recently, or no probe round has failed yet. */
         REACHABLE,
-        /** Only helpers get through to it. */
+        /** Only helpers reach the subject. */
         INDIRECT_ONLY,
-        /** Its host takes connections and its process says nothing, not for long yet: it waits for a processor, or is frozen. */
+        /**
+         * The host accepts connections, but the process is silent, starved of CPU or frozen. The unresponsive timeout
+         * has not expired yet.
+         */
         UNRESPONSIVE,
-        /** Nobody gets a word from it. */
+        /** Neither this observer nor a helper gets an answer. */
         SILENT
     }
 
-    /** Sends the questions. */
+    /** Sends the probes. */
     public interface Prober {
-        /** A round that begins now. */
+        /** Creates a round that begins now. */
         ProbeRound newRound(MemberId subject, long nowNanos);
 
-        /** Looks whether the subject's host takes connections. */
+        /** Checks whether the subject's host accepts connections. */
         void connectProbe(MemberId subject, long nonce, long timeoutNanos, long nowNanos);
 
-        /** Asks the subject itself on a path of its own. */
+        /** Requests a reply from the subject on a new connection. */
         void probe(MemberId subject, long nonce, long timeoutNanos);
 
-        /** Asks a helper, who has the rest of the round for it. */
+        /** Asks a helper to probe the subject within the rest of the round. */
         void ask(MemberId helper, MemberId subject, ProbeRound round, long nowNanos);
     }
 
     /**
-     * How patient it is.
+     * The monitor's thresholds.
      *
-     * @param intervalNanos between two heartbeats
-     * @param threshold the detector's level from which the subject is asked
-     * @param unresponsiveNanos how long its process may say nothing while its host takes connections
-     * @param hearsHeartbeats whether plain heartbeats feed the detector; if not, {@link #grown} or {@link #answered} do
+     * @param intervalNanos the heartbeat interval
+     * @param threshold the suspicion level at which the subject is probed
+     * @param unresponsiveNanos how long the process may be silent while its host accepts connections
+     * @param usesHeartbeats whether plain heartbeats feed the detector; if not, {@link #grown} or {@link #answered} do
      */
     public record Settings(long intervalNanos, double threshold, long unresponsiveNanos, boolean usesHeartbeats) {}
 
@@ -87,9 +90,9 @@ public final class SubjectMonitor {
         recordAlive(nowNanos + settings.intervalNanos);
     }
 
-    // ---- what comes from the subject ----
+    // ---- input from the subject ----
 
-    /** A heartbeat. Whoever sends them is not dead, though it may be deaf: that it finds out itself. */
+    /** Records a heartbeat. The sender is alive; if it cannot receive, it detects that itself as isolation. */
     public void heartbeat(long sequence, long nowNanos) {
         boolean isNew = settings.usesHeartbeats
                 ? detector.heartbeat(sequence, nowNanos)
@@ -101,13 +104,16 @@ public final class SubjectMonitor {
         }
     }
 
-    /** Its counter grew, by the word of whoever passed it on: this feeds the detector and proves nothing. */
+    /**
+     * Records that the subject's counter grew. This feeds the detector but proves nothing, since another member may
+     * have forwarded the counter.
+     */
     public void grown(long nowNanos) {
         detector.restart(nowNanos);
         probeRequested |= reachability == Reachability.SILENT;
     }
 
-    /** It answered a probe. */
+    /** Records the subject's answer to a probe. */
     public void answered(long nowNanos) {
         detector.restart(nowNanos);
         onAlive(nowNanos);
@@ -125,15 +131,15 @@ public final class SubjectMonitor {
         lastHostContactNanos = lastAliveNanos;
     }
 
-    /** A new session, or one that has forgotten this member: it numbers from 1. */
+    /** Expects sequence numbers from 1 again, because the subject restarted or forgot this member. */
     public void senderRestarted() {
         detector.senderRestarted();
         highestHeartbeat = 0;
     }
 
     /**
-     * This member did not run for a while. Its kernel listened, and what came is read by now: silence of that time is silence. What was heard
-     * before is no fresh word any more, nor is what had been waiting.
+     * Handles a stall of this member. The kernel kept receiving, so silence during the stall counts towards isolation.
+     * After a long stall, neither earlier messages nor the backlog count as fresh.
      */
     public void onStall(long stallNanos, long nowNanos) {
         lastHostContactNanos -= stallNanos;
@@ -153,25 +159,25 @@ public final class SubjectMonitor {
         streamBroken = false;
     }
 
-    // ---- what comes of a round ----
+    // ---- results of a probe round ----
 
-    /** The subject's host took the connection of that probe. */
+    /** Records that the subject's host accepted the connection of a probe. */
     public void accepted(long nonce, long nowNanos) {
         lastHostContactNanos = nowNanos;
         open(nonce).ifPresent(ProbeRound::accepted);
     }
 
-    /** The subject's host refused it. */
+    /** Records that the subject's host refused the connection of a probe. */
     public void refused(long nonce) {
         open(nonce).ifPresent(ProbeRound::refused);
     }
 
-    /** Whether that helper was asked in the round that is under way. */
+    /** Returns whether the helper belongs to the current round. */
     public boolean wasHelpRequested(MemberId helper, long nonce) {
         return open(nonce).filter(r -> r.helpers().contains(helper)).isPresent();
     }
 
-    /** What a helper found that was asked. Only an answer of the subject counts, for nothing else comes with a proof. */
+    /** Records a helper's result. Only a reply of the subject counts, since no other result has a proof. */
     public void onHelpResult(HelpResult result) {
         if (result.outcome() == HelpResult.Outcome.ANSWERED) {
             open(result.nonce()).ifPresent(ProbeRound::answeredThroughHelper);
@@ -182,9 +188,9 @@ public final class SubjectMonitor {
         return round.filter(r -> r.nonce() == nonce);
     }
 
-    // ---- what its owner wants ----
+    // ---- requests and timers ----
 
-    /** Somebody cannot reach the subject: ask it, at most once per interval. */
+    /** Requests a probe because another observer cannot reach the subject. At most one round starts per interval. */
     public void check() {
         probeRequested = true;
     }
@@ -223,8 +229,9 @@ public final class SubjectMonitor {
     }
 
     /**
-     * Where the stream stands, the subject's word comes on it as soon as its process runs, and a question would only give that more to do. Its
-     * own word is asked for where there is no other way, where its host was silent, and before it is given up.
+     * Returns whether to request a reply instead of only connecting. With a working stream, heartbeats resume as soon
+     * as the process runs, and a request would only add load. A reply is needed if the stream is broken, a probe was
+     * requested, the subject is silent, or this is the last round before the timeout.
      */
     private boolean needsReply(ProbeRound open) {
         long timeoutAtNanos = lastAliveNanos + settings.unresponsiveNanos;
@@ -242,14 +249,14 @@ public final class SubjectMonitor {
         switch (outcome) {
             case DIRECT -> streamBroken = false;
             case INDIRECT -> {
-                // It answered, if not directly: who hears it through others is not cut off from it.
+                // An answer through a helper counts as contact, so this member is not cut off.
                 recordAlive(nowNanos);
                 setReachability(Reachability.INDIRECT_ONLY);
             }
             case ACCEPTED -> {
                 long timeoutAtNanos = lastAliveNanos + settings.unresponsiveNanos;
-                // Where the host was silent, too, it is the network that fails now and then: nothing but a word ends
-                // that.
+                // If the host was silent before, the network fails intermittently. Only a message from the process ends
+                // that state.
                 if (nowNanos >= timeoutAtNanos || reachability == Reachability.SILENT) {
                     setReachability(Reachability.SILENT);
                 } else {
@@ -270,13 +277,13 @@ public final class SubjectMonitor {
         return nowNanos >= detector.reachesAtNanos(settings.threshold);
     }
 
-    // ---- what it sees ----
+    // ---- queries ----
 
     public Reachability reachability() {
         return reachability;
     }
 
-    /** Whether the subject was heard so lately that no question is needed. */
+    /** Returns whether the subject was heard so recently that no probe is needed. */
     public boolean isFresh(long nowNanos) {
         return reachability == Reachability.REACHABLE
                 && everResponded
@@ -285,22 +292,25 @@ public final class SubjectMonitor {
                 && lastAliveNanos > backlogEndsNanos;
     }
 
-    /** When life was last shown to this member, by heartbeat, answer or helper. */
+    /** Returns the time of the last sign of life: a heartbeat, or a direct or indirect answer. */
     public long lastAliveNanos() {
         return lastAliveNanos;
     }
 
-    /** The same, or when its host took a connection, so long ago by the clock: who knows of that much is not cut off. */
+    /**
+     * Returns the time of the last sign of life or accepted connection, moved back by this member's stalls so that its
+     * age is in clock time. Used to detect isolation.
+     */
     public long lastHostContactNanos() {
         return lastHostContactNanos;
     }
 
-    /** Rounds in a row without a word. */
+    /** Returns the number of consecutive rounds that found the subject silent. */
     public int failedRounds() {
         return failedRounds;
     }
 
-    /** The detector's level in thousandths. */
+    /** Returns the detector's level in thousandths. */
     public int levelMilli(long nowNanos) {
         return (int) Math.round(detector.level(nowNanos) * 1_000);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.core.roster.MemberId;
 import org.junit.jupiter.api.Test;
 
-/** A first patience of 250. */
+/** The base timeout is 250. */
 class FlapDampingTest {
     private static final MemberId A = new MemberId("a");
     private static final MemberId B = new MemberId("b");
@@ -47,7 +47,7 @@ class FlapDampingTest {
         assertThat(patience(1)).isEqualTo(250);
     }
 
-    /** Everyone who watches it says so, in each group. */
+    /** Each observer reports the same failure, in each group. */
     @Test
     void verdictsThatFollowEachOtherAreOne() {
         backAfter(0, 1);

@@ -31,8 +31,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What member m0 has of a group in which all others are there, each on a node of its own: everything but the {@link Group} itself. What
- * it sees and hears is up to the test.
+ * The parts of member m0's {@link Group}, without the group itself. All members have joined, each on its own node. The
+ * test supplies all input.
  */
 final class GroupFixture {
     static final GroupEpoch EPOCH = new GroupEpoch("g", 1);
@@ -96,12 +96,12 @@ final class GroupFixture {
         });
     }
 
-    /** The subject says something now. */
+    /** Delivers an answer from the subject. */
     void heard(int subject) {
         monitor(subject).answered(now);
     }
 
-    /** So many rounds end now in which nobody gets a word from the subject. */
+    /** Completes this many probe rounds without an answer from the subject. */
     void silent(int subject, int rounds) {
         SubjectMonitor monitor = monitor(subject);
         for (int i = rounds; i > 0; i--) {
@@ -112,7 +112,7 @@ final class GroupFixture {
         }
     }
 
-    /** Rounds in which there is nobody to help. */
+    /** Creates rounds without helpers. */
     private final class Alone implements SubjectMonitor.Prober {
         @Override
         public ProbeRound newRound(MemberId subject, long nowNanos) {
@@ -156,7 +156,7 @@ final class GroupFixture {
 
     // ---- what m0 says ----
 
-    /** Brings what it says about the subject in line with what it sees. */
+    /** Updates m0's vote or vouch about the subject. */
     void speak(int subject) {
         speak(subject, false);
     }
@@ -165,7 +165,7 @@ final class GroupFixture {
         ownVotes.update(verdicts.of(m(subject)), monitor(subject), cutOff, now, next);
     }
 
-    /** Judges now, and whenever it wants to until so many milliseconds have passed; the lively are heard all the time. */
+    /** Evaluates now and at each deadline within the given time. Live subjects keep answering. */
     List<Verdict> judge(long milliseconds) {
         long end = now + Nanos.ofMillis(milliseconds);
         List<Verdict> verdicts = new ArrayList<>(judge());

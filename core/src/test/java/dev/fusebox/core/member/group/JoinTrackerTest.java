@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Member 0 of three calls the others; their grace is 30 s. */
+/** Member 0 of three waits for the others; the grace period is 30 s. */
 class JoinTrackerTest {
     private final FuseTable fuseTable = new FuseTable(SELF);
     private final EffectCollector out = new EffectCollector();

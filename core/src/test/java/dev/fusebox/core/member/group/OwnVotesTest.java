@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Member 0 of sixteen, about member {@code subject}, whom it watches with four others. */
+/** Member 0 of sixteen is one of five observers of {@code subject}. */
 class OwnVotesTest {
     private final GroupFixture fixture = new GroupFixture(16);
     private final int subject = Integer.parseInt(
             fixture.members.subjects().iterator().next().toString().substring(1));
 
-    /** What it said since it was asked last. */
+    /** Returns the kinds of statements sent since the last call. */
     private List<Class<?>> said() {
         return said(MemberFixtures.empty(fixture.out));
     }
@@ -104,7 +104,7 @@ class OwnVotesTest {
         assertThat(said()).containsExactly(Vouch.class);
     }
 
-    /** An old word may be one of a dead member. */
+    /** The subject may have died since its last message. */
     @Test
     void aMemberThatHeardNothingLatelyAsksFirst() {
         fixture.heard(subject);

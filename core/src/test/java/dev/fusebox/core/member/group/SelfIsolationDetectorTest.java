@@ -40,7 +40,7 @@ class SelfIsolationDetectorTest {
         return isolation.advance(DetectionSettings.DEFAULTS, start + Nanos.ofMillis(milliseconds), new Deadline());
     }
 
-    /** Asked for the last time 40 ms earlier. */
+    /** Returns whether the member is isolated at this time, after a final probe 40 ms earlier. */
     private boolean isolatedAt(long milliseconds) {
         at(milliseconds - 40);
         return at(milliseconds).isPresent();
@@ -66,7 +66,7 @@ class SelfIsolationDetectorTest {
         assertThat(isolatedAt(2_150)).isTrue();
     }
 
-    /** Their processes may all wait for a processor: the network is there. */
+    /** The processes may all be starved of CPU while the network works. */
     @Test
     void aHostThatTakesAConnectionIsCompany() {
         for (int subject : new int[] {1, 2}) {
@@ -99,7 +99,7 @@ class SelfIsolationDetectorTest {
         assertThat(calls).as("before the next end, too").hasSize(2);
     }
 
-    /** Its kernel listened while it waited for a processor; but nobody is isolated without having asked. */
+    /** The kernel kept receiving during the stall. The final probe still precedes the verdict. */
     @Test
     void silenceDuringAShortStallCounts() {
         at(600);
@@ -123,7 +123,7 @@ class SelfIsolationDetectorTest {
         assertThat(at(1_160)).isPresent();
     }
 
-    /** Its machine may have stood still with it: then no kernel listened. */
+    /** The whole machine may have been paused, including the kernel. */
     @Test
     void aLongStallRestartsTheTimeout() {
         late(5_000);
@@ -137,7 +137,7 @@ class SelfIsolationDetectorTest {
         fixture.monitors.values().forEach(monitor -> monitor.onStall(Nanos.ofMillis(stoodMilliseconds), start));
     }
 
-    /** It was cut off for a moment, and all others paid for it. */
+    /** A brief isolation of this member disrupted the whole group. */
     @Test
     void aMemberThatWasBackAtOnceIsMorePatientWithItselfTheNextTime() {
         fixture.flapDamping.declaredFailed(SELF, start);

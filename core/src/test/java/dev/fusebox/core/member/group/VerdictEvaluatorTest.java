@@ -37,7 +37,7 @@ class VerdictEvaluatorTest {
         assertThat(fixture.judge(5_000)).as("once").isEmpty();
     }
 
-    /** Votes that come late, or are false, convict nobody at a member that sees well. */
+    /** Late or false votes cause no verdict at an observer that reaches the subject. */
     @Test
     void votesOfOthersAloneDeclareNoMemberFailed() {
         fixture.vote(5, 1, 2, 3, 4);
@@ -69,7 +69,7 @@ class VerdictEvaluatorTest {
         assertThat(fixture.judge(1)).hasSize(1);
     }
 
-    /** A link that only one other has is none to rely on for ever. */
+    /** A subject that only one observer reaches cannot count as healthy for ever. */
     @Test
     void fiveFailedRoundsOfItsOwnVoidWhatOthersVouch() {
         fixture.silent(5, 4);
@@ -81,7 +81,7 @@ class VerdictEvaluatorTest {
         assertThat(fixture.judge(1)).hasSize(1);
     }
 
-    /** In a small group one vote is enough to be taken seriously, but not against all who hear the subject. */
+    /** In a small group one vote reaches L, but must not override all observers that hear the subject. */
     @Test
     void aMemberThatIsAloneWithFailedRoundsHasABadLinkOfItsOwn() {
         GroupFixture small = new GroupFixture(4);
@@ -98,7 +98,7 @@ class VerdictEvaluatorTest {
         assertThat(fixture.judge(10_000)).isEmpty();
     }
 
-    // ---- what people are told ----
+    // ---- notices ----
 
     @Test
     void aSuspicionIsToldAndTakenBack() {
@@ -129,7 +129,7 @@ class VerdictEvaluatorTest {
                 .containsExactly(new Notice.LinkDegraded(EPOCH, m(5), List.of()));
     }
 
-    // ---- who comes back ----
+    // ---- recovery ----
 
     @Test
     void aConvictedMemberIsTrustedOnceItHasLivedForThirtySecondsAndEverybodyIsToHearOfIt() {
@@ -167,7 +167,7 @@ class VerdictEvaluatorTest {
         assertThat(fixture.verdicts.isUnreachable(m(5))).isTrue();
     }
 
-    /** A little more patience would have spared everybody. */
+    /** A slightly longer timeout would have avoided the burn. */
     @Test
     void aMemberThatWasBackAtOnceGetsFourTimesThePatienceTheNextTime() {
         declaredFailed();

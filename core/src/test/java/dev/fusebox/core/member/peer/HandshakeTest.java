@@ -68,7 +68,7 @@ class HandshakeTest {
         assertThat(MemberFixtures.empty(out)).contains(new Effect.Drop(B));
     }
 
-    /** Its disk was lost since: it counts from 1 again. */
+    /** The peer lost its state file and counts sessions from 1 again. */
     @Test
     void aFirstStartIsNoEarlierLife() {
         hello(FIFTH, 1);
@@ -84,7 +84,7 @@ class HandshakeTest {
         assertThat(hello(new Hello(version + 1, B, A, FIFTH, 0, 1))).isEqualTo(Result.FIRST_CONTACT);
     }
 
-    /** What it acknowledged is known to its old life only; what it did not is sent to the new one from number 1. */
+    /** Only unacknowledged messages are sent to the new session, numbered from 1. */
     @Test
     void aNewLifeGetsWhatTheOldOneNeverAcknowledged() {
         hello(FIFTH, 1);

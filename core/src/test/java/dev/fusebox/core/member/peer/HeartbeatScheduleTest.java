@@ -56,7 +56,9 @@ class HeartbeatScheduleTest {
         assertThat(schedule.exceeds(INTERVAL, 0)).isTrue();
     }
 
-    /** Each heartbeat wakes those who hear it half a millisecond later, and they send theirs at once, if it is nearly time. */
+    /**
+     * Each heartbeat wakes its receivers half a millisecond later, and they send their own at once if it is nearly due.
+     */
     @Test
     void membersThatHearEachOtherFallIntoStep() {
         List<HeartbeatSchedule> members =

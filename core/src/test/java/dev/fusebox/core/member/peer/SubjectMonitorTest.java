@@ -89,7 +89,7 @@ class SubjectMonitorTest {
         }
     }
 
-    // ---- when it asks ----
+    // ---- when probes are sent ----
 
     @Test
     void aMemberThatIsHeardIsNotAsked() {
@@ -123,7 +123,7 @@ class SubjectMonitorTest {
         assertThat(asked).containsExactly("1000 round");
     }
 
-    /** Its word comes on the stream as soon as its process runs; a question would only give that more to do. */
+    /** Heartbeats resume as soon as the process runs; a request would only add load. */
     @Test
     void theProcessIsAskedWhereThereIsNoOtherWayAndBeforeItIsGivenUp() {
         until(2_700, () -> monitor.accepted(nonces, now * MS));
@@ -150,7 +150,7 @@ class SubjectMonitorTest {
         assertThat(asked).hasSizeBetween(5, 11);
     }
 
-    // ---- what comes of it ----
+    // ---- results of a round ----
 
     @Test
     void aRoundWithoutAnyReplyMeansSilent() {
@@ -169,7 +169,7 @@ class SubjectMonitorTest {
         assertThat(monitor.lastAliveNanos()).isEqualTo(1_750 * MS);
     }
 
-    /** Whoever sends heartbeats is not dead, though it may be deaf. */
+    /** A subject that sends heartbeats is alive, even if it cannot receive. */
     @Test
     void aHeartbeatEndsTheRound() {
         until(1_650);
@@ -215,7 +215,7 @@ class SubjectMonitorTest {
         assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
-    /** It waits for a processor, or is frozen. */
+    /** The process is starved of CPU or frozen. */
     @Test
     void aHostThatTakesConnectionsGetsTwoSecondsSinceTheLastWord() {
         until(2_999, () -> monitor.accepted(nonces, now * MS));
@@ -225,7 +225,7 @@ class SubjectMonitorTest {
         assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
-    /** Then it is the network that fails now and then. */
+    /** In this case the network fails intermittently. */
     @Test
     void aHostThatWasSilentGetsNoPatienceBeforeItsProcessSaysAWord() {
         until(1_700);
@@ -251,7 +251,7 @@ class SubjectMonitorTest {
         assertThat(monitor.lastAliveNanos()).isEqualTo(1_000 * MS);
     }
 
-    /** Its kernel took in what came meanwhile, and nothing did. */
+    /** The kernel would have received any message sent during the stall. */
     @Test
     void silenceIncludesTheObserversOwnStall() {
         monitor.onStall(300 * MS, now * MS);
@@ -262,7 +262,7 @@ class SubjectMonitorTest {
         assertThat(monitor.lastHostContactNanos()).isEqualTo(1_100 * MS);
     }
 
-    // ---- what it is worth to others ----
+    // ---- freshness ----
 
     @Test
     void aWordIsFreshForAnIntervalAndAQuarter() {
@@ -278,7 +278,7 @@ class SubjectMonitorTest {
         assertThat(monitor.isFresh(now * MS)).isTrue();
     }
 
-    /** Its own time does not show how old the word is, and what it reads at first had been waiting as long as it had. */
+    /** Loop time hides the age of earlier messages, and the backlog may be as old as the stall. */
     @Test
     void messagesFromBeforeAStallAreNotFresh() {
         monitor.onStall(99 * MS, now * MS);
@@ -300,7 +300,7 @@ class SubjectMonitorTest {
         assertThat(monitor.lastAliveNanos()).isEqualTo(1_500 * MS);
     }
 
-    /** Somebody passed on a counter that grew: that is a reason to look, and no proof. */
+    /** A forwarded counter is a reason to probe, not a proof of life. */
     @Test
     void aCounterThatGrewIsNoWordOfTheSubject() {
         SubjectMonitor counted = monitor(false);
