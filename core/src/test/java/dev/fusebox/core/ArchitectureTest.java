@@ -101,7 +101,7 @@ class ArchitectureTest {
             .resideInAnyPackage("dev.fusebox.core.member.peer", "dev.fusebox.core.member.group")
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("dev\\.fusebox\\.core\\.member\\.(Member|Reception)");
+            .haveNameMatching("dev\\.fusebox\\.core\\.member\\.(Member|MessageReceiver)");
 
     /** Classes in a dependency cycle can only be understood together. Nested classes count with their outer class. */
     @ArchTest
