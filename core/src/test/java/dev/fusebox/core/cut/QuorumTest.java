@@ -69,4 +69,19 @@ class QuorumTest {
         Map<MemberId, String> nodes = new HashMap<>();
         assertThat(Quorum.of(members(nodes, "a@n1"), nodes)).isEqualTo(new Quorum(1, false));
     }
+
+    @Test
+    void observersOnExactlyTwoNodesCountByNode() {
+        Map<MemberId, String> nodes = new HashMap<>();
+        Quorum quorum = Quorum.of(members(nodes, "a@n1", "b@n1", "c@n2"), nodes);
+        assertThat(quorum).isEqualTo(new Quorum(2, true));
+        assertThat(quorum.count(members(nodes, "a@n1", "b@n1"), nodes)).isLessThan(quorum.high());
+        assertThat(quorum.count(members(nodes, "a@n1", "c@n2"), nodes)).isEqualTo(quorum.high());
+    }
+
+    @Test
+    void aSubjectWithoutObserversDoesNotReachTheLowThreshold() {
+        Quorum empty = Quorum.of(Set.of(), Map.of());
+        assertThat(new VoteCount(0, empty, Set.of(), Set.of()).atLeastLow()).isFalse();
+    }
 }

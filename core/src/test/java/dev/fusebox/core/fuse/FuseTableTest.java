@@ -20,6 +20,7 @@ class FuseTableTest {
     private static final MemberId A = new MemberId("a");
     private static final MemberId B = new MemberId("b");
     private static final MemberId C = new MemberId("c");
+    private static final MemberId D = new MemberId("d");
     private static final GroupEpoch FIRST = new GroupEpoch("g", 1);
     private static final Session ONE = new Session(1, 1);
     private static final Session TWO = new Session(2, 2);
@@ -63,6 +64,15 @@ class FuseTableTest {
 
     private static List<Class<?>> kinds(List<FuseEffect> effects) {
         return effects.stream().<Class<?>>map(Object::getClass).toList();
+    }
+
+    private EpochFuse fuse() {
+        return fuseTable.page(FIRST).orElseThrow();
+    }
+
+    private static Roster otherGroup() {
+        return new Roster(
+                new GroupEpoch("h", 1), 1, roster(1).members(), DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
     }
 
     // ---- rosters ----
@@ -118,6 +128,50 @@ class FuseTableTest {
         assertThat(fuseTable.advertisedTo(B)).isEmpty();
     }
 
+    @Test
+    void onlyTheFirstRosterOfAnEpochIsMarkedAsFirst() {
+        Roster revised = roster(1, 2, Fate.NOTIFY, A, B);
+        assertThat(fuseTable.rosterReceived(roster(1), 0)).contains(new FuseEffect.InForce(roster(1), true));
+        assertThat(fuseTable.rosterReceived(revised, 0)).contains(new FuseEffect.InForce(revised, false));
+        assertThat(fuse().roster()).isEqualTo(revised);
+    }
+
+    @Test
+    void aRevisionKeepsAcknowledgementsWhenMemberNumbersShift() {
+        fuseTable.rosterReceived(roster(1, 1, Fate.NOTIFY, A, B, C, D), 0);
+        fuseTable.acknowledged(FIRST, C);
+        fuseTable.rosterReceived(roster(1, 2, Fate.NOTIFY, A, C, D), 0);
+        assertThat(List.of(A, B, C, D)).filteredOn(fuse()::hasAcknowledged).containsExactly(A, C);
+    }
+
+    @Test
+    void aRevisionForgetsOnlyTheLeavesOfRemovedMembers() {
+        intact();
+        fuseTable.left(FIRST, B);
+        fuseTable.left(FIRST, C);
+        fuseTable.rosterReceived(roster(1, 2, Fate.NOTIFY, A, B), 0);
+        assertThat(List.of(A, B, C)).filteredOn(fuse()::hasLeft).containsExactly(B);
+        assertThat(fuse().anyMemberLeft()).isTrue();
+    }
+
+    @Test
+    void aRemovedGroupIsRetiredAndStaysInTheDigestUntilItIsForgotten() {
+        long digest = intact().digestFor(B);
+        assertThat(kinds(fuseTable.groupRemoved("g")))
+                .containsExactly(FuseEffect.Retired.class, FuseEffect.Persist.class);
+        assertThat(fuseTable.retired()).containsExactly(roster(1));
+        assertThat(fuseTable.digestFor(B)).isEqualTo(digest);
+        fuseTable.forgetRetired("g");
+        assertThat(fuseTable.digestFor(B)).isEqualTo(new FuseTable(A).digestFor(B));
+    }
+
+    @Test
+    void retiringOneOfTwoGroupsDoesNotChangeTheDigest() {
+        intact().rosterReceived(otherGroup(), 0);
+        long digest = fuseTable.digestFor(B);
+        fuseTable.groupRemoved("g");
+        assertThat(fuseTable.digestFor(B)).isEqualTo(digest);
+    }
     // ---- forming ----
 
     @Test
@@ -176,6 +230,21 @@ class FuseTableTest {
         assertThat(state()).isEqualTo(FuseState.INTACT);
     }
 
+    @Test
+    void formsOnceARevisionRemovesTheMissingMember() {
+        fuseTable.rosterReceived(roster(1), 0);
+        fuseTable.acknowledged(FIRST, B);
+        fuseTable.rosterReceived(roster(1, 2, Fate.NOTIFY, A, B), 0);
+        assertThat(fuseTable.form(FIRST)).contains(new FuseEffect.TellIntact(FIRST, 2));
+    }
+
+    @Test
+    void aLeaveOfAStrangerOrForAnotherEpochIsIgnored() {
+        intact();
+        assertThat(fuseTable.left(FIRST, D)).isFalse();
+        assertThat(fuseTable.left(new GroupEpoch("g", 2), B)).isFalse();
+        assertThat(fuse().anyMemberLeft()).isFalse();
+    }
     // ---- burning ----
 
     @Test
@@ -234,6 +303,14 @@ class FuseTableTest {
                 .matches(e -> e instanceof FuseEffect.Answer a && a.cause().kind() == Cause.Kind.TOMBSTONE);
     }
 
+    @Test
+    void aBurnDiscardsAcknowledgementsAndAwaitsNoMore() {
+        fuseTable.rosterReceived(roster(1), 0);
+        fuseTable.acknowledged(FIRST, B);
+        fuseTable.burn(FIRST, SIGNAL, 0);
+        assertThat(List.of(A, B, C)).noneMatch(fuse()::hasAcknowledged);
+        assertThat(fuse().complete()).isTrue();
+    }
     // ---- what a peer's list means ----
 
     @Test
@@ -301,6 +378,26 @@ class FuseTableTest {
         assertThat(fuseTable).isEqualTo(before);
     }
 
+    @Test
+    void aLostEpochIsStillNoticedAfterAnotherGroupBegins() {
+        intact().rosterReceived(otherGroup(), 0);
+        fuseTable.onAdvertisement(B, ONE, list(), 0);
+        assertThat(fuse().cause().map(Cause::kind)).contains(Cause.Kind.EPOCH_LOST);
+    }
+
+    @Test
+    void advertisementsFromBeforeARemovalAreForgottenWhenAnotherGroupBegins() {
+        intact().groupRemoved("g");
+        fuseTable.rosterReceived(otherGroup(), 0);
+        fuseTable.rosterReceived(roster(1), 0);
+        assertThat(fuseTable.onAdvertisement(B, ONE, list(), 0)).isEmpty();
+    }
+
+    @Test
+    void aRepeatedAdvertisementInTheSameSessionBurnsNothing() {
+        intact().onAdvertisement(B, ONE, list(FIRST), 0);
+        assertThat(state()).isEqualTo(FuseState.INTACT);
+    }
     // ---- restart and stall ----
 
     @Test
@@ -356,6 +453,12 @@ class FuseTableTest {
         assertThat(kinds(restarted.form(FIRST))).contains(FuseEffect.TellIntact.class);
     }
 
+    @Test
+    void aRestoredEpochIsRevalidatedUnderTheGivenNonce() {
+        FuseTable restarted = new FuseTable(A);
+        restarted.restored(intact().persisted(), () -> 7, 0);
+        assertThat(restarted.page(FIRST).orElseThrow().doubt()).isEqualTo(RevalidationPoll.begun(7));
+    }
     // ---- it is a value ----
 
     @Test
@@ -379,5 +482,29 @@ class FuseTableTest {
         fuseTable.restored(new PersistedEpochs(List.of(), List.of(FIRST)), () -> 1, 0);
         assertThat(fuseTable.rosterReceived(roster(1), 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.WRONG_EPOCH));
+    }
+
+    @Test
+    void aCopyKeepsRetiredGroupsTombstonesAndCauses() {
+        intact().burn(FIRST, SIGNAL, 0);
+        fuseTable.rosterReceived(otherGroup(), 0);
+        fuseTable.groupRemoved("h");
+        assertThat(fuseTable.copy()).isEqualTo(fuseTable);
+    }
+
+    @Test
+    void burntTablesAreEqualWhateverPeersAdvertisedBefore() {
+        FuseTable neverFormed = new FuseTable(A);
+        neverFormed.rosterReceived(roster(1), 0);
+        neverFormed.burn(FIRST, SIGNAL, 0);
+        intact().burn(FIRST, SIGNAL, 0);
+        assertThat(fuseTable).isEqualTo(neverFormed);
+    }
+
+    @Test
+    void theHashCodeDependsOnTheStateOfTheFuses() {
+        FuseTable copy = intact().copy();
+        copy.left(FIRST, B);
+        assertThat(copy).doesNotHaveSameHashCodeAs(fuseTable);
     }
 }

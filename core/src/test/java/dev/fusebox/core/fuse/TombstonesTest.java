@@ -51,4 +51,20 @@ class TombstonesTest {
         assertThat(tombstones.contains(epoch(1))).isTrue();
         assertThat(tombstones.all()).hasSize(Tombstones.CAPACITY);
     }
+
+    @Test
+    void ageCountsFromTheBurn() {
+        tombstones.add(epoch(1), 60 * MINUTE);
+        tombstones.add(epoch(2), 61 * MINUTE);
+        assertThat(tombstones.all()).containsExactly(epoch(1), epoch(2));
+    }
+
+    @Test
+    void aCopyIsEqualUntilItChanges() {
+        tombstones.add(epoch(1), 0);
+        Tombstones copy = tombstones.copy();
+        assertThat(copy).isEqualTo(tombstones).hasSameHashCodeAs(tombstones);
+        copy.add(epoch(2), 0);
+        assertThat(copy).isNotEqualTo(tombstones).doesNotHaveSameHashCodeAs(tombstones);
+    }
 }

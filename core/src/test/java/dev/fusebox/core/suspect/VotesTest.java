@@ -7,6 +7,7 @@ import dev.fusebox.core.cut.VoteCount;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.time.Nanos;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -98,5 +99,28 @@ class VotesTest {
         assertThat(count().vouchers()).containsExactly(C);
         assertThat(count(C).vouchers()).isEmpty();
         assertThat(count(A).votes()).isZero();
+    }
+
+    @Test
+    void aRepeatedVouchIsIgnoredAndExpiresWithTheFirstCopy() {
+        Evidence vouch = evidence(A, 1, new Evidence.Vouch());
+        assertThat(votes.record(vouch, 100)).isTrue();
+        assertThat(votes.record(vouch, 200)).isFalse();
+        assertThat(votes.of(A)).contains(vouch);
+        assertThat(votes.vouchers(99 + Votes.VOUCH_LIFE_NANOS)).containsExactly(A);
+        assertThat(votes.vouchers(100 + Votes.VOUCH_LIFE_NANOS)).isEmpty();
+    }
+
+    @Test
+    void anExpiredVouchSetsNoDeadline() {
+        hear(A, new Evidence.Vouch());
+        assertThat(votes.vouchEndsNanos(Votes.VOUCH_LIFE_NANOS)).isEqualTo(Nanos.NEVER);
+    }
+
+    @Test
+    void aVoteIsNoVouch() {
+        hear(A, vote(1));
+        assertThat(votes.vouchers(0)).isEmpty();
+        assertThat(votes.vouchEndsNanos(0)).isEqualTo(Nanos.NEVER);
     }
 }
