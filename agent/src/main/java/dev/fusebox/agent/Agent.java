@@ -1,14 +1,14 @@
 package dev.fusebox.agent;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.health.DetectionLatency;
 import dev.fusebox.agent.health.HealthApi;
 import dev.fusebox.agent.health.Metrics;
 import dev.fusebox.agent.http.HttpEndpoint;
+import dev.fusebox.agent.identity.CertificateEnrolment;
 import dev.fusebox.agent.identity.CertificateFiles;
 import dev.fusebox.agent.identity.Credentials;
-import dev.fusebox.agent.identity.Enrolment;
 import dev.fusebox.agent.identity.IdentityFolder;
 import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.agent.local.Scheduler;
@@ -55,10 +55,10 @@ final class Agent {
     /** 127.0.0.1, whatever the JVM prefers: applications are told this address. */
     private static final byte[] LOCAL_API_ADDRESS = {127, 0, 0, 1};
 
-    private static final long ROSTER_LOOK_SECONDS = 1;
-    private static final long CERTIFICATE_LOOK_SECONDS = 60;
+    private static final long ROSTER_POLL_SECONDS = 1;
+    private static final long CERTIFICATE_POLL_SECONDS = 60;
     private static final long BEAT_SECONDS = 10;
-    private static final long FILES_REST_MILLISECONDS = 100;
+    private static final long FILES_DELAY_MILLISECONDS = 100;
 
     private static final Logger LOG = Logger.getLogger(Agent.class.getName());
 
@@ -79,26 +79,29 @@ final class Agent {
      *
      * @param restart ends this process so that the pod's containers are restarted
      */
-    static Agent start(AgentOptions options, Counts counts, BackgroundWriter chores, Runnable restart)
+    static Agent start(AgentOptions options, Counts counts, BackgroundWriter fileWriter, Runnable restart)
             throws IOException {
         MemberId self = options.self();
         SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
         Credentials credentials =
-                new Credentials(self, InstantSource.system(), refusal -> counts.count(Drop.CERTIFICATE));
+                new Credentials(self, InstantSource.system(), refusal -> counts.count(DropReason.CERTIFICATE));
         if (options.source() instanceof AgentOptions.FromFile from
                 && from.certificates().isPresent()) {
             CertificateFiles files = new CertificateFiles(from.certificates().get(), credentials);
             files.load();
             Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("fusebox-identity", true))
                     .scheduleWithFixedDelay(
-                            files::reloadIfChanged, CERTIFICATE_LOOK_SECONDS, CERTIFICATE_LOOK_SECONDS, TimeUnit.SECONDS);
+                            files::reloadIfChanged,
+                            CERTIFICATE_POLL_SECONDS,
+                            CERTIFICATE_POLL_SECONDS,
+                            TimeUnit.SECONDS);
         }
         EventLoop eventLoop = new MultiThreadIoEventLoopGroup(
                         1, new DefaultThreadFactory("fusebox-loop"), NioIoHandler.newFactory())
                 .next();
 
-        StateStore memory = new StateStore(options.stateFolder().map(StateFile::new));
-        Member member = new Member(credentials.identity(), memory.load(), random, System.nanoTime());
+        StateStore store = new StateStore(options.stateFolder().map(StateFile::new));
+        Member member = new Member(credentials.identity(), store.load(), random, System.nanoTime());
         ProtocolLoop loop = new ProtocolLoop(member, eventLoop, System::nanoTime);
         LocalApi local = new LocalApi(
                 self,
@@ -107,9 +110,9 @@ final class Agent {
                 loop::views,
                 loop::rosters,
                 loop::accept,
-                alarm(eventLoop),
+                scheduler(eventLoop),
                 counts);
-        Application application = new Application(local, loop::hasFailed);
+        ApplicationStatus application = new ApplicationStatus(local, loop::hasFailed);
         PodLifecycle pod = new PodLifecycle(options, eventLoop, loop, application, new SecureRandom(), restart);
         PeerTransport peers = new PeerTransport(
                 eventLoop,
@@ -141,7 +144,7 @@ final class Agent {
                                 options.bind(),
                                 peerServer.getPort(),
                                 loop,
-                                memory,
+                                store,
                                 application,
                                 pod.restarts(),
                                 counts,
@@ -165,22 +168,22 @@ final class Agent {
         }
         listeners.add(pod.restarts());
         operator.ifPresent(listeners::add);
-        Executor rested = task -> eventLoop.schedule(task, FILES_REST_MILLISECONDS, TimeUnit.MILLISECONDS);
+        Executor delayed = task -> eventLoop.schedule(task, FILES_DELAY_MILLISECONDS, TimeUnit.MILLISECONDS);
         Optional<GroupFiles> files =
-                options.filesFolder().map(folder -> new GroupFiles(folder, self, loop::view, rested, chores));
+                options.filesFolder().map(folder -> new GroupFiles(folder, self, loop::view, delayed, fileWriter));
         files.ifPresent(listeners::add);
         listeners.add(latency);
         listeners.add(new TransitionLog(loop::rosters, loop::dialsInVain));
-        EffectHandlers outlets = new EffectHandlers(
+        EffectHandlers handlers = new EffectHandlers(
                 peers,
-                memory::save,
+                store::save,
                 listeners,
                 evidence -> operator.ifPresent(link -> link.report(evidence)),
                 counts::count);
 
         HealthApi health = new HealthApi(
                 new Metrics(Version.current(), counts, latency),
-                new HealthView(loop, operator, memory, application, pod.restarts(), pod.checks(), credentials));
+                new HealthView(loop, operator, store, application, pod.restarts(), pod.checks(), credentials));
         listen(
                 "--local-port",
                 Optional.of(InetAddress.getByAddress("localhost", LOCAL_API_ADDRESS)),
@@ -193,23 +196,23 @@ final class Agent {
                 address -> HttpEndpoint.listen(eventLoop, address, health));
 
         Agent agent = new Agent(eventLoop, loop, local, pod);
-        eventLoop.execute(() -> agent.begin(options, outlets, operator));
+        eventLoop.execute(() -> agent.begin(options, handlers, operator));
         // What was kept may be newer than the files that an agent left which died.
         eventLoop.execute(() -> files.ifPresent(
                 f -> loop.rosters().forEach(r -> f.changed(r.groupEpoch().group()))));
         if (options.source() instanceof AgentOptions.FromOperator from) {
             OperatorLink link = operator.orElseThrow();
             identity.ifPresentOrElse(
-                    folder -> new Enrolment(
+                    folder -> new CertificateEnrolment(
                                     folder,
                                     options.stateFolder(),
                                     credentials,
-                                    shown -> channels.open(from.address(), shown),
+                                    channelCredentials -> channels.open(from.address(), channelCredentials),
                                     Executors.newSingleThreadScheduledExecutor(
                                             new DefaultThreadFactory("fusebox-identity", true)),
                                     InstantSource.system(),
                                     random.split())
-                            .start(() -> eventLoop.execute(link::secureAnew)),
+                            .start(() -> eventLoop.execute(link::startOrReconnect)),
                     () -> eventLoop.execute(link::start));
         }
         LOG.info("agent " + Version.current() + " of " + self + ", session "
@@ -224,13 +227,13 @@ final class Agent {
     /** Says what must be said at the end; returns when that is done, after a second at the latest. */
     void terminate() {
         eventLoop.execute(pod.restarts()::terminating);
-        GracefulShutdown farewell = new GracefulShutdown(eventLoop, loop, local);
-        farewell.run();
+        GracefulShutdown shutdown = new GracefulShutdown(eventLoop, loop, local);
+        shutdown.run();
     }
 
-    private void begin(AgentOptions options, EffectHandlers outlets, Optional<OperatorLink> operator) {
-        loop.start(outlets);
-        pod.start(outlets.peers(), operator);
+    private void begin(AgentOptions options, EffectHandlers handlers, Optional<OperatorLink> operator) {
+        loop.start(handlers);
+        pod.start(handlers.peers(), operator);
         eventLoop.scheduleAtFixedRate(local::beat, BEAT_SECONDS, BEAT_SECONDS, TimeUnit.SECONDS);
         if (options.source() instanceof AgentOptions.FromFile from) {
             loop.accept(new Input.RosterReceived(from.roster()));
@@ -239,27 +242,28 @@ final class Agent {
                     options.self(),
                     from.roster(),
                     roster -> loop.accept(new Input.RosterReceived(roster)));
-            eventLoop.scheduleAtFixedRate(watch::reloadIfChanged, ROSTER_LOOK_SECONDS, ROSTER_LOOK_SECONDS, TimeUnit.SECONDS);
+            eventLoop.scheduleAtFixedRate(
+                    watch::reloadIfChanged, ROSTER_POLL_SECONDS, ROSTER_POLL_SECONDS, TimeUnit.SECONDS);
         }
     }
 
-    private static Scheduler alarm(EventLoop eventLoop) {
+    private static Scheduler scheduler(EventLoop eventLoop) {
         return (nanos, action) -> {
             Future<?> due = eventLoop.schedule(action, nanos, TimeUnit.NANOSECONDS);
             return () -> due.cancel(false);
         };
     }
 
-    private interface Listening<T> {
+    private interface Binder<T> {
         T on(InetSocketAddress address) throws IOException;
     }
 
-    private static <T> T listen(String option, Optional<InetAddress> bind, int port, Listening<T> listening)
+    private static <T> T listen(String option, Optional<InetAddress> bind, int port, Binder<T> binder)
             throws IOException {
         InetSocketAddress address =
                 bind.map(host -> new InetSocketAddress(host, port)).orElseGet(() -> new InetSocketAddress(port));
         try {
-            return listening.on(address);
+            return binder.on(address);
         } catch (IOException failure) {
             Throwable cause = Optional.ofNullable(failure.getCause()).orElse(failure);
             throw new IOException("cannot listen on " + address.getAddress().getHostAddress() + ":" + port + " ("

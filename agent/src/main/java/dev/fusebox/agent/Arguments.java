@@ -13,25 +13,25 @@ import org.apache.commons.cli.ParseException;
 import org.apache.commons.cli.help.HelpFormatter;
 import org.apache.commons.cli.help.TextHelpAppendable;
 
-/** The options that the program was called with: known ones, each once. What their values mean is {@link AgentCommand}'s. */
+/** The options that the program was called with: known ones, each once. What their values mean is {@link AgentOptionsParser}'s. */
 final class Arguments {
     private static final int HELP_WIDTH = 100;
     private static final String SEE_HELP = " (see --help)";
 
     private static final Options OPTIONS = new Options()
-            .addOption(taking("operator", "HOST:PORT", "Get rosters from the operator."))
-            .addOption(taking("roster", "FILE", "Read the roster from a JSON file, and follow its changes."))
-            .addOption(taking("self", "ID", "With --roster: which member this is."))
+            .addOption(withValue("operator", "HOST:PORT", "Get rosters from the operator."))
+            .addOption(withValue("roster", "FILE", "Read the roster from a JSON file, and follow its changes."))
+            .addOption(withValue("self", "ID", "With --roster: which member this is."))
             .addOption(flag(
                     "insecure",
                     "Plain text, and everybody is believed, for ever. Without it, TLS with all that have a certificate"
                             + " as well."))
-            .addOption(taking(
+            .addOption(withValue(
                     "identity-dir",
                     "DIR",
                     "With --operator: the pod's token and the authorities. Default: /var/run/secrets/fusebox.dev."))
-            .addOption(
-                    taking("tls", "DIR", "With --roster: this member's certificate, in tls.key, tls.crt and ca.crt."))
+            .addOption(withValue(
+                    "tls", "DIR", "With --roster: this member's certificate, in tls.key, tls.crt and ca.crt."))
             .addOption(flag("events", "Print a line \"EV <nanoTime> <event> <member>\" for each notice."))
             .addOption(flag(
                     "restart-in-place",
@@ -44,20 +44,20 @@ final class Arguments {
             .addOption(flag(
                     "require-client-header",
                     "Refuse requests to the local API that have effects and lack the header Fusebox-Client."))
-            .addOption(taking(
+            .addOption(withValue(
                     "state-dir",
                     "DIR",
                     "Private folder for state. Default: /var/lib/fusebox in Kubernetes, else none is kept."))
-            .addOption(taking(
+            .addOption(withValue(
                     "files-dir",
                     "DIR",
                     "Folder that shows the group as files. Default: /var/run/fusebox in Kubernetes, else none."))
-            .addOption(taking(
+            .addOption(withValue(
                     "peer-port",
                     "PORT",
                     "For other agents. Default: that of the own address in the roster file, or 7946."))
-            .addOption(taking("local-port", "PORT", "For the application, on 127.0.0.1. Default: 7117."))
-            .addOption(taking("health-port", "PORT", "Health and metrics. Default: 7118."))
+            .addOption(withValue("local-port", "PORT", "For the application, on 127.0.0.1. Default: 7117."))
+            .addOption(withValue("health-port", "PORT", "Health and metrics. Default: 7118."))
             .addOption(new Option("h", "help", false, "Show this help message and exit."))
             .addOption(new Option("V", "version", false, "Print version information and exit."));
 
@@ -74,13 +74,13 @@ final class Arguments {
 
     private final CommandLine line;
 
-    Arguments(String... words) throws UsageException {
+    Arguments(String... arguments) throws UsageException {
         try {
             line = DefaultParser.builder()
                     .setAllowPartialMatching(false)
                     .setStripLeadingAndTrailingQuotes(false)
                     .get()
-                    .parse(OPTIONS, words);
+                    .parse(OPTIONS, arguments);
         } catch (ParseException wrong) {
             throw new UsageException(wrong.getMessage() + SEE_HELP);
         }
@@ -96,7 +96,7 @@ final class Arguments {
     }
 
     /** Prints what is asked for in place of an agent; whether there was such a thing. */
-    boolean answer(PrintStream out) throws IOException {
+    boolean printHelpOrVersion(PrintStream out) throws IOException {
         if (has("help")) {
             TextHelpAppendable text = new TextHelpAppendable(out);
             text.setMaxWidth(HELP_WIDTH);
@@ -128,7 +128,7 @@ final class Arguments {
         return new Option(null, name, false, description);
     }
 
-    private static Option taking(String name, String value, String description) {
+    private static Option withValue(String name, String value, String description) {
         Option option = new Option(null, name, true, description);
         option.setArgName(value);
         return option;

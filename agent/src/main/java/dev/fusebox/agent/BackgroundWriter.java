@@ -1,7 +1,7 @@
 package dev.fusebox.agent;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -28,7 +28,7 @@ final class BackgroundWriter implements Executor {
                     one.setDaemon(true);
                     return one;
                 },
-                (task, full) -> counts.count(Drop.CHORES));
+                (task, full) -> counts.count(DropReason.CHORES));
     }
 
     @Override

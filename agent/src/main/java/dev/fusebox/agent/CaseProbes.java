@@ -25,21 +25,21 @@ final class CaseProbes {
     private static final long REPORT_NANOS = Nanos.ofMillis(5_000);
 
     private final LongSupplier nonces;
-    private final Map<MemberId, Probed> subjects = new LinkedHashMap<>();
+    private final Map<MemberId, SubjectState> subjects = new LinkedHashMap<>();
 
     /** Whom to probe, and where. */
     public record Subject(MemberId member, String address) {}
 
     /** A question to send. */
-    public record Question(Subject subject, long nonce) {}
+    public record Probe(Subject subject, long nonce) {}
 
     /** What is to be said about a subject: whether it answers, and for how long that has been so. */
     public record Finding(MemberId subject, boolean reachable, long forNanos) {}
 
     /** What is to be done now. */
-    public record Step(List<Question> questions, List<Finding> findings) {}
+    public record Step(List<Probe> probes, List<Finding> findings) {}
 
-    private static final class Probed {
+    private static final class SubjectState {
         private Subject subject;
         private long nextNanos;
         private long nonce;
@@ -49,12 +49,12 @@ final class CaseProbes {
         private long sinceNanos;
         private long reportNanos = Nanos.NEVER;
 
-        Probed(Subject subject, long nowNanos) {
+        SubjectState(Subject subject, long nowNanos) {
             this.subject = subject;
             this.nextNanos = nowNanos;
         }
 
-        void found(boolean answers, long nowNanos) {
+        void recordResult(boolean answers, long nowNanos) {
             timeoutNanos = Nanos.NEVER;
             if (!known || reachable != answers) {
                 known = true;
@@ -72,10 +72,10 @@ final class CaseProbes {
 
     /** These from now on. Who is in the list before and after is probed as it was. */
     public void watch(List<Subject> wanted, long nowNanos) {
-        Map<MemberId, Probed> before = new LinkedHashMap<>(subjects);
+        Map<MemberId, SubjectState> before = new LinkedHashMap<>(subjects);
         subjects.clear();
         for (Subject subject : wanted.subList(0, Math.min(MAX_SUBJECTS, wanted.size()))) {
-            Probed probed = before.getOrDefault(subject.member(), new Probed(subject, nowNanos));
+            SubjectState probed = before.getOrDefault(subject.member(), new SubjectState(subject, nowNanos));
             probed.subject = subject;
             subjects.put(subject.member(), probed);
         }
@@ -83,49 +83,49 @@ final class CaseProbes {
 
     /** Whether that answers a question of this. */
     public boolean answered(MemberId subject, long nonce, long nowNanos) {
-        return heard(subject, nonce, true, nowNanos);
+        return onResult(subject, nonce, true, nowNanos);
     }
 
     /** Whether a question of this was refused: its host lives, its agent does not. */
     public boolean refused(MemberId subject, long nonce, long nowNanos) {
-        return heard(subject, nonce, false, nowNanos);
+        return onResult(subject, nonce, false, nowNanos);
     }
 
-    private boolean heard(MemberId subject, long nonce, boolean answers, long nowNanos) {
-        Probed probed = subjects.get(subject);
+    private boolean onResult(MemberId subject, long nonce, boolean answers, long nowNanos) {
+        SubjectState probed = subjects.get(subject);
         if (probed == null || probed.nonce != nonce || probed.timeoutNanos == Nanos.NEVER) {
             return false;
         }
-        probed.found(answers, nowNanos);
+        probed.recordResult(answers, nowNanos);
         return true;
     }
 
     /** What is due. */
     public Step advance(long nowNanos) {
-        List<Question> questions = new ArrayList<>();
+        List<Probe> probes = new ArrayList<>();
         List<Finding> findings = new ArrayList<>();
-        for (Probed probed : subjects.values()) {
+        for (SubjectState probed : subjects.values()) {
             if (nowNanos >= probed.timeoutNanos) {
-                probed.found(false, nowNanos);
+                probed.recordResult(false, nowNanos);
             }
             if (nowNanos >= probed.nextNanos) {
                 probed.nextNanos = nowNanos + PERIOD_NANOS;
                 probed.timeoutNanos = nowNanos + TIMEOUT_NANOS;
                 probed.nonce = nonces.getAsLong();
-                questions.add(new Question(probed.subject, probed.nonce));
+                probes.add(new Probe(probed.subject, probed.nonce));
             }
             if (nowNanos >= probed.reportNanos) {
                 probed.reportNanos = nowNanos + REPORT_NANOS;
                 findings.add(new Finding(probed.subject.member(), probed.reachable, nowNanos - probed.sinceNanos));
             }
         }
-        return new Step(questions, findings);
+        return new Step(probes, findings);
     }
 
     /** When something is due. */
     public long nextDeadlineNanos() {
         long next = Nanos.NEVER;
-        for (Probed probed : subjects.values()) {
+        for (SubjectState probed : subjects.values()) {
             next = Math.min(next, Math.min(probed.nextNanos, Math.min(probed.timeoutNanos, probed.reportNanos)));
         }
         return next;

@@ -17,12 +17,12 @@ final class GracefulShutdown {
     /** Longer than the member waits for somebody to say why. */
     private static final long UNEXPLAINED_NANOS = Nanos.ofMillis(400);
 
-    private static final long LOOK_MILLISECONDS = 20;
+    private static final long POLL_MILLISECONDS = 20;
 
     private final EventLoop eventLoop;
     private final ProtocolLoop loop;
     private final LocalApi local;
-    private final CountDownLatch said = new CountDownLatch(1);
+    private final CountDownLatch done = new CountDownLatch(1);
     private long startNanos;
 
     GracefulShutdown(EventLoop eventLoop, ProtocolLoop loop, LocalApi local) {
@@ -37,22 +37,22 @@ final class GracefulShutdown {
             startNanos = System.nanoTime();
             local.terminated();
             loop.accept(new Input.Terminating());
-            look();
+            checkDone();
         });
         try {
-            said.await(MAX_NANOS * 3 / 2, TimeUnit.NANOSECONDS);
+            done.await(MAX_NANOS * 3 / 2, TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void look() {
+    private void checkDone() {
         long passedNanos = System.nanoTime() - startNanos;
         boolean explained = local.leaving() || loop.views().isEmpty() || passedNanos >= UNEXPLAINED_NANOS;
         if ((explained && loop.settled()) || passedNanos >= MAX_NANOS) {
-            said.countDown();
+            done.countDown();
         } else {
-            eventLoop.schedule(this::look, LOOK_MILLISECONDS, TimeUnit.MILLISECONDS);
+            eventLoop.schedule(this::checkDone, POLL_MILLISECONDS, TimeUnit.MILLISECONDS);
         }
     }
 }

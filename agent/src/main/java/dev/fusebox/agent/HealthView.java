@@ -5,8 +5,8 @@ import dev.fusebox.agent.health.HealthApi;
 import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.operator.OperatorLink;
+import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.restart.RestartOutcome;
-import dev.fusebox.agent.restart.Restarts;
 import dev.fusebox.core.member.GroupView;
 import java.time.Duration;
 import java.util.List;
@@ -16,9 +16,9 @@ import java.util.Optional;
 record HealthView(
         ProtocolLoop loop,
         Optional<OperatorLink> operator,
-        StateStore memory,
-        Application application,
-        Restarts restarts,
+        StateStore store,
+        ApplicationStatus application,
+        RestartController restarts,
         ApplicationChecks checks,
         Credentials credentials)
         implements HealthApi.Agent {
@@ -63,19 +63,19 @@ record HealthView(
     }
 
     @Override
-    public Optional<String> complaint() {
-        return memory.healthy()
+    public Optional<String> healthProblem() {
+        return store.healthy()
                 ? Optional.empty()
                 : Optional.of("state cannot be kept: see the log, and check the folder of --state-dir");
     }
 
     @Override
-    public boolean takesPrestop() {
-        return application.takesNetworkPrestop();
+    public boolean acceptsPrestop() {
+        return application.acceptsNetworkPrestop();
     }
 
     @Override
-    public void terminationSaid() {
-        application.terminationSaidOnNetwork();
+    public void onPrestop() {
+        application.onNetworkPrestop();
     }
 }

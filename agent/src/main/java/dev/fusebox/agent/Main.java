@@ -1,7 +1,7 @@
 package dev.fusebox.agent;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.restart.Restarts;
+import dev.fusebox.agent.restart.RestartController;
 import java.io.IOException;
 
 /** Where the program begins. */
@@ -12,17 +12,17 @@ public final class Main {
     private Main() {}
 
     /**
-     * Exits with 2 if it was called wrongly, 1 if it cannot work here, 0 when it is told to end, and {@link Restarts#EXIT_CODE} to have
+     * Exits with 2 if it was called wrongly, 1 if it cannot work here, 0 when it is told to end, and {@link RestartController#EXIT_CODE} to have
      * its pod's containers restarted.
      */
     public static void main(String[] arguments) {
         AgentOptions options;
         try {
             Arguments known = new Arguments(arguments);
-            if (known.answer(System.out)) {
+            if (known.printHelpOrVersion(System.out)) {
                 return;
             }
-            options = new AgentCommand(known).options(System.getenv());
+            options = new AgentOptionsParser(known).options(System.getenv());
         } catch (UsageException wrong) {
             exit(EXIT_USAGE, firstLine(wrong));
             return;
@@ -33,11 +33,11 @@ public final class Main {
         Counts counts = new Counts();
         BackgroundWriter log = new BackgroundWriter("fusebox-log", counts);
         BackgroundWriter files = new BackgroundWriter("fusebox-files", counts);
-        LogLines.install(System.err, log);
+        AsyncLogHandler.install(System.err, log);
         // Before anybody is told that this agent is up: the application may begin with it.
-        RunProgram.carried().ifPresent(program -> options.filesFolder().ifPresent(program::bringTo));
+        FuseboxRunInstaller.bundled().ifPresent(program -> options.filesFolder().ifPresent(program::installInto));
         try {
-            Agent agent = Agent.start(options, counts, files, () -> exit(Restarts.EXIT_CODE, files, log));
+            Agent agent = Agent.start(options, counts, files, () -> exit(RestartController.EXIT_CODE, files, log));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(agent, files, log), "fusebox-end"));
         } catch (IOException cannot) {
             exit(EXIT_FAILED, firstLine(cannot));

@@ -4,7 +4,7 @@ import com.google.common.net.InetAddresses;
 import dev.fusebox.agent.count.Counts;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.operator.AgentInfo;
-import dev.fusebox.agent.restart.Restarts;
+import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.agent.wire.RosterCodec;
 import dev.fusebox.core.member.Counter;
@@ -25,9 +25,9 @@ import java.util.function.BooleanSupplier;
 final class PodAgentInfo implements AgentInfo {
     private final AgentHello self;
     private final ProtocolLoop loop;
-    private final StateStore memory;
-    private final Application application;
-    private final Restarts restarts;
+    private final StateStore store;
+    private final ApplicationStatus application;
+    private final RestartController restarts;
     private final Counts counts;
     private final BooleanSupplier certified;
 
@@ -38,9 +38,9 @@ final class PodAgentInfo implements AgentInfo {
             Optional<InetAddress> peerAddress,
             int peerPort,
             ProtocolLoop loop,
-            StateStore memory,
-            Application application,
-            Restarts restarts,
+            StateStore store,
+            ApplicationStatus application,
+            RestartController restarts,
             Counts counts,
             BooleanSupplier certified) {
         this.self = AgentHello.newBuilder()
@@ -55,7 +55,7 @@ final class PodAgentInfo implements AgentInfo {
                 .setPeerPort(peerPort)
                 .build();
         this.loop = loop;
-        this.memory = memory;
+        this.store = store;
         this.application = application;
         this.restarts = restarts;
         this.counts = counts;
@@ -84,7 +84,7 @@ final class PodAgentInfo implements AgentInfo {
 
     @Override
     public List<GroupEpoch> tombstones() {
-        return memory.load().fuses().tombstones();
+        return store.load().fuses().tombstones();
     }
 
     @Override

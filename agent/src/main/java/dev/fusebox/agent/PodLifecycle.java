@@ -10,8 +10,8 @@ import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
 import dev.fusebox.agent.restart.BootClock;
+import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.restart.RestartStore;
-import dev.fusebox.agent.restart.Restarts;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.proto.v1.CaseReport;
@@ -23,39 +23,40 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /** What this agent does to its own pod, beside telling it: what the operator says goes to those whom it is for. On the loop's thread. */
-final class PodLifecycle implements PodCommands, Restarts.Pod, ApplicationChecks.Around, CaseWatching.Around {
+final class PodLifecycle
+        implements PodCommands, RestartController.Pod, ApplicationChecks.Environment, CaseProbeRunner.Environment {
     private final EventLoop eventLoop;
     private final ProtocolLoop loop;
     private final Runnable exit;
-    private final Restarts restarts;
+    private final RestartController restarts;
     private final ApplicationChecks checks;
-    private final CaseWatching cases;
+    private final CaseProbeRunner cases;
     private Optional<PeerLinks> peers = Optional.empty();
     private Optional<OperatorLink> operator = Optional.empty();
 
     /**
      * Care that has not begun.
      *
-     * @param exit ends this process with {@link Restarts#EXIT_CODE}
+     * @param exit ends this process with {@link RestartController#EXIT_CODE}
      */
     PodLifecycle(
             AgentOptions options,
             EventLoop eventLoop,
             ProtocolLoop loop,
-            Application application,
+            ApplicationStatus application,
             RandomGenerator random,
             Runnable exit) {
         this.eventLoop = eventLoop;
         this.loop = loop;
         this.exit = exit;
-        this.restarts = new Restarts(
+        this.restarts = new RestartController(
                 options.self(),
                 options.restartInPlace(),
                 new RestartStore(options.stateFolder(), BootClock.ofThisMachine()),
                 this);
-        this.cases = new CaseWatching(options.self(), random, this);
+        this.cases = new CaseProbeRunner(options.self(), random, this);
         this.checks = new ApplicationChecks(this, new CheckClient(eventLoop), application::progress);
-        application.seenBy(checks::armed);
+        application.setCheckSucceeded(checks::armed);
         application.onTermination(restarts::terminating);
     }
 
@@ -63,7 +64,7 @@ final class PodLifecycle implements PodCommands, Restarts.Pod, ApplicationChecks
         return checks;
     }
 
-    Restarts restarts() {
+    RestartController restarts() {
         return restarts;
     }
 
@@ -134,7 +135,7 @@ final class PodLifecycle implements PodCommands, Restarts.Pod, ApplicationChecks
     }
 
     @Override
-    public void takeLeave() {
+    public void announceLeave() {
         loop.accept(new Input.Restarting("its containers are restarted in place"));
     }
 

@@ -7,19 +7,19 @@ import java.util.Optional;
 /** What is kept, with or without a file behind it. On the loop's thread, once begun. */
 final class StateStore {
     private final Optional<StateFile> file;
-    private PersistedState kept;
+    private PersistedState current;
 
     StateStore(Optional<StateFile> file) {
         this.file = file;
-        this.kept = file.map(StateFile::read).orElse(PersistedState.NONE);
+        this.current = file.map(StateFile::read).orElse(PersistedState.NONE);
     }
 
     PersistedState load() {
-        return kept;
+        return current;
     }
 
     void save(PersistedState state) {
-        kept = state;
+        current = state;
         file.ifPresent(f -> f.write(state));
     }
 

@@ -3,7 +3,7 @@ package dev.fusebox.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.CaseProbes.Finding;
-import dev.fusebox.agent.CaseProbes.Question;
+import dev.fusebox.agent.CaseProbes.Probe;
 import dev.fusebox.agent.CaseProbes.Step;
 import dev.fusebox.agent.CaseProbes.Subject;
 import dev.fusebox.core.roster.MemberId;
@@ -19,7 +19,7 @@ class CaseProbesTest {
     private long nonce;
     private long nowNanos = Nanos.ofMillis(1_000);
     private final CaseProbes probes = new CaseProbes(() -> ++nonce);
-    private final List<Question> questions = new ArrayList<>();
+    private final List<Probe> sentProbes = new ArrayList<>();
     private final List<String> findings = new ArrayList<>();
     private boolean answers;
 
@@ -28,11 +28,11 @@ class CaseProbesTest {
         while (probes.nextDeadlineNanos() <= end) {
             nowNanos = Math.max(nowNanos, probes.nextDeadlineNanos());
             Step step = probes.advance(nowNanos);
-            questions.addAll(step.questions());
+            sentProbes.addAll(step.probes());
             step.findings().forEach(f -> findings.add(text(f)));
-            for (Question question : step.questions()) {
+            for (Probe probe : step.probes()) {
                 if (answers) {
-                    probes.answered(question.subject().member(), question.nonce(), nowNanos);
+                    probes.answered(probe.subject().member(), probe.nonce(), nowNanos);
                 }
             }
         }
@@ -47,8 +47,8 @@ class CaseProbesTest {
     void aSubjectIsAskedOncePerSecond() {
         probes.watch(List.of(A), nowNanos);
         run(9_999);
-        assertThat(questions).hasSize(10).allMatch(q -> q.subject().equals(A));
-        assertThat(questions.stream().map(Question::nonce).distinct()).hasSize(10);
+        assertThat(sentProbes).hasSize(10).allMatch(q -> q.subject().equals(A));
+        assertThat(sentProbes.stream().map(Probe::nonce).distinct()).hasSize(10);
     }
 
     @Test
@@ -77,7 +77,7 @@ class CaseProbesTest {
     void aRefusalIsNoAnswer() {
         probes.watch(List.of(A), nowNanos);
         Step step = probes.advance(nowNanos);
-        assertThat(probes.refused(A.member(), step.questions().getFirst().nonce(), nowNanos))
+        assertThat(probes.refused(A.member(), step.probes().getFirst().nonce(), nowNanos))
                 .isTrue();
         assertThat(probes.advance(nowNanos).findings()).containsExactly(new Finding(A.member(), false, 0));
     }
@@ -100,10 +100,10 @@ class CaseProbesTest {
         findings.clear();
         List<Subject> many = new ArrayList<>(List.of(A));
         IntStream.range(0, 40).forEach(i -> many.add(new Subject(new MemberId("m" + i), "m:" + i)));
-        questions.clear();
+        sentProbes.clear();
         probes.watch(many, nowNanos);
         run(0);
-        assertThat(questions).as("a is not asked again for it").hasSize(CaseProbes.MAX_SUBJECTS - 1);
+        assertThat(sentProbes).as("a is not asked again for it").hasSize(CaseProbes.MAX_SUBJECTS - 1);
         probes.watch(List.of(), nowNanos);
         assertThat(probes.nextDeadlineNanos()).isEqualTo(Nanos.NEVER);
     }

@@ -34,7 +34,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
     private final List<X509Certificate> authorities;
     private final Predicate<SpiffeId> wanted;
     private final InstantSource clock;
-    private final Predicate<SpiffeId> expiredToo;
+    private final Predicate<SpiffeId> allowExpired;
     private final Consumer<Refusal> refused;
 
     /**
@@ -54,18 +54,18 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
     /**
      * The same.
      *
-     * @param expiredToo whose certificate counts, at that moment, also if its time is over; that of its authority must not be
+     * @param allowExpired whose certificate counts, at that moment, also if its time is over; that of its authority must not be
      */
     public CertificateCheck(
             List<X509Certificate> authorities,
             Predicate<SpiffeId> wanted,
             InstantSource clock,
-            Predicate<SpiffeId> expiredToo,
+            Predicate<SpiffeId> allowExpired,
             Consumer<Refusal> refused) {
         this.authorities = List.copyOf(authorities);
         this.wanted = wanted;
         this.clock = clock;
-        this.expiredToo = expiredToo;
+        this.allowExpired = allowExpired;
         this.refused = refused;
     }
 
@@ -109,7 +109,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
                 .collect(Collectors.toSet());
         PKIXParameters parameters = new PKIXParameters(anchors);
         parameters.setRevocationEnabled(false);
-        boolean overdue = now.isAfter(leaf.getNotAfter().toInstant()) && expiredToo.test(name);
+        boolean overdue = now.isAfter(leaf.getNotAfter().toInstant()) && allowExpired.test(name);
         parameters.setDate(overdue ? leaf.getNotAfter() : Date.from(now));
         PKIXCertPathValidatorResult result = (PKIXCertPathValidatorResult) CertPathValidator.getInstance("PKIX")
                 .validate(CertificateFactory.getInstance("X.509").generateCertPath(List.of(leaf)), parameters);

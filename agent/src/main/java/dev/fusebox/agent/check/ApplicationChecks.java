@@ -12,16 +12,16 @@ import java.util.function.LongSupplier;
  * when none fails any more. On the loop's thread.
  */
 public final class ApplicationChecks {
-    private final Around around;
-    private final CheckAttempt look;
+    private final Environment environment;
+    private final CheckAttempt attempt;
     private final LongSupplier progress;
-    private final TreeMap<String, Running> running = new TreeMap<>();
+    private final TreeMap<String, RunningCheck> running = new TreeMap<>();
     private long succeeded;
     private long missed;
-    private boolean failedTold;
+    private boolean failureReported;
 
     /** What it asks of the agent around it. */
-    public interface Around {
+    public interface Environment {
         /** Once, so much later. */
         void after(long nanos, Runnable action);
 
@@ -35,38 +35,38 @@ public final class ApplicationChecks {
      *
      * @param progress how often the application said that it gets on
      */
-    public ApplicationChecks(Around around, CheckAttempt look, LongSupplier progress) {
-        this.around = around;
-        this.look = look;
+    public ApplicationChecks(Environment environment, CheckAttempt attempt, LongSupplier progress) {
+        this.environment = environment;
+        this.attempt = attempt;
         this.progress = progress;
     }
 
     /** What a group's newest roster says. A check that is the same goes on as it was. */
     public void rules(PodRules rules) {
         String group = rules.groupEpoch().group();
-        Running before = running.get(group);
+        RunningCheck before = running.get(group);
         Optional<ApplicationCheck> wanted = rules.application();
         if (before != null && wanted.filter(before.check::equals).isPresent()) {
             return;
         }
         running.remove(group);
         wanted.ifPresent(check -> {
-            Running next = new Running(group, check);
+            RunningCheck next = new RunningCheck(group, check);
             running.put(group, next);
-            next.again();
+            next.scheduleNext();
         });
-        settle();
+        reportChange();
     }
 
     /** That group is no more. */
     public void removed(String group) {
         running.remove(group);
-        settle();
+        reportChange();
     }
 
     /** Whether any check has succeeded yet. */
     public boolean armed() {
-        return running.values().stream().anyMatch(r -> r.misses.armed());
+        return running.values().stream().anyMatch(r -> r.failures.armed());
     }
 
     public long succeeded() {
@@ -77,35 +77,35 @@ public final class ApplicationChecks {
         return missed;
     }
 
-    private void settle() {
-        Optional<Running> failing =
-                running.values().stream().filter(r -> r.misses.failed()).findFirst();
-        if (failing.isPresent() && !failedTold) {
-            failedTold = true;
-            around.failed(failing.get().reason());
-        } else if (failing.isEmpty() && failedTold) {
-            failedTold = false;
-            around.recovered();
+    private void reportChange() {
+        Optional<RunningCheck> failing =
+                running.values().stream().filter(r -> r.failures.failed()).findFirst();
+        if (failing.isPresent() && !failureReported) {
+            failureReported = true;
+            environment.failed(failing.get().reason());
+        } else if (failing.isEmpty() && failureReported) {
+            failureReported = false;
+            environment.recovered();
         }
     }
 
     /** One check, for as long as its group asks for it. */
-    private final class Running {
+    private final class RunningCheck {
         private final String group;
         private final ApplicationCheck check;
-        private final FailureCount misses;
+        private final FailureCount failures;
         private long progressBefore;
 
-        Running(String group, ApplicationCheck check) {
+        RunningCheck(String group, ApplicationCheck check) {
             this.group = group;
             this.check = check;
-            this.misses = new FailureCount(check.failureThreshold());
+            this.failures = new FailureCount(check.failureThreshold());
             this.progressBefore = progress.getAsLong();
         }
 
         /** The next look begins a period after the last one did, or when that ended: looks do not pile up. */
-        void again() {
-            around.after(Nanos.ofMillis(check.periodMilliseconds()), this::begin);
+        void scheduleNext() {
+            environment.after(Nanos.ofMillis(check.periodMilliseconds()), this::begin);
         }
 
         private void begin() {
@@ -114,26 +114,26 @@ public final class ApplicationChecks {
             }
             if (check.kind() instanceof ApplicationCheck.Progress) {
                 long now = progress.getAsLong();
-                found(now > progressBefore);
+                onResult(now > progressBefore);
                 progressBefore = now;
             } else {
-                look.start(check.kind(), check.timeoutMilliseconds(), this::found);
+                attempt.start(check.kind(), check.timeoutMilliseconds(), this::onResult);
             }
         }
 
-        private void found(boolean well) {
+        private void onResult(boolean healthy) {
             if (running.get(group) != this) {
                 return;
             }
-            if (well) {
+            if (healthy) {
                 succeeded++;
-            } else if (misses.armed()) {
+            } else if (failures.armed()) {
                 missed++;
             }
-            if (misses.record(well) != FailureCount.Change.NONE) {
-                settle();
+            if (failures.record(healthy) != FailureCount.Change.NONE) {
+                reportChange();
             }
-            again();
+            scheduleNext();
         }
 
         String reason() {
@@ -142,7 +142,7 @@ public final class ApplicationChecks {
                         case ApplicationCheck.HttpGet get -> "GET " + get.path() + " on port " + get.port();
                         case ApplicationCheck.TcpPort tcp -> "connecting to port " + tcp.port();
                         case ApplicationCheck.GrpcPort grpc -> "gRPC health on port " + grpc.port();
-                        case ApplicationCheck.Progress said -> "progress";
+                        case ApplicationCheck.Progress ignored -> "progress";
                     };
             return what.substring(0, Math.min(200, what.length())) + " missed " + check.failureThreshold() + " times";
         }

@@ -7,5 +7,5 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface CheckAttempt {
     /** Begins, and says once whether the application is well, within the timeout; on the loop's thread. Never blocks. */
-    void start(ApplicationCheck.Kind kind, int timeoutMilliseconds, Consumer<Boolean> well);
+    void start(ApplicationCheck.Kind kind, int timeoutMilliseconds, Consumer<Boolean> healthy);
 }

@@ -1,7 +1,7 @@
 package dev.fusebox.agent.check;
 
 import dev.fusebox.agent.pod.ApplicationCheck;
-import dev.fusebox.agent.wire.RawBytes;
+import dev.fusebox.agent.wire.RawBytesMarshaller;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -32,8 +32,8 @@ public final class CheckClient implements CheckAttempt {
     private static final MethodDescriptor<byte[], byte[]> HEALTH = MethodDescriptor.<byte[], byte[]>newBuilder()
             .setType(MethodDescriptor.MethodType.UNARY)
             .setFullMethodName("grpc.health.v1.Health/Check")
-            .setRequestMarshaller(new RawBytes())
-            .setResponseMarshaller(new RawBytes())
+            .setRequestMarshaller(new RawBytesMarshaller())
+            .setResponseMarshaller(new RawBytesMarshaller())
             .build();
 
     private final EventLoop eventLoop;
@@ -49,31 +49,31 @@ public final class CheckClient implements CheckAttempt {
     }
 
     @Override
-    public void start(ApplicationCheck.Kind kind, int timeoutMilliseconds, Consumer<Boolean> well) {
+    public void start(ApplicationCheck.Kind kind, int timeoutMilliseconds, Consumer<Boolean> healthy) {
         switch (kind) {
             case ApplicationCheck.HttpGet get ->
-                onSocket(get.port(), timeoutMilliseconds, well, socket -> answersWell(socket, get));
-            case ApplicationCheck.TcpPort tcp -> onSocket(tcp.port(), timeoutMilliseconds, well, socket -> true);
-            case ApplicationCheck.GrpcPort grpc -> health(grpc.port(), timeoutMilliseconds, well);
-            case ApplicationCheck.Progress progress -> well.accept(false);
+                onSocket(get.port(), timeoutMilliseconds, healthy, socket -> respondsOk(socket, get));
+            case ApplicationCheck.TcpPort tcp -> onSocket(tcp.port(), timeoutMilliseconds, healthy, socket -> true);
+            case ApplicationCheck.GrpcPort grpc -> health(grpc.port(), timeoutMilliseconds, healthy);
+            case ApplicationCheck.Progress progress -> healthy.accept(false);
         }
     }
 
-    private interface Conversation {
+    private interface SocketCheck {
         boolean with(Socket socket) throws IOException;
     }
 
-    private void onSocket(int port, int timeoutMilliseconds, Consumer<Boolean> well, Conversation conversation) {
+    private void onSocket(int port, int timeoutMilliseconds, Consumer<Boolean> healthy, SocketCheck check) {
         Socket socket = new Socket();
-        AtomicBoolean said = new AtomicBoolean();
+        AtomicBoolean reported = new AtomicBoolean();
         Consumer<Boolean> once = result -> {
-            if (said.compareAndSet(false, true)) {
-                well.accept(result);
+            if (reported.compareAndSet(false, true)) {
+                healthy.accept(result);
             }
         };
         try {
             blocking.execute(() -> {
-                boolean result = converse(socket, port, timeoutMilliseconds, conversation);
+                boolean result = runCheck(socket, port, timeoutMilliseconds, check);
                 eventLoop.execute(() -> once.accept(result));
             });
         } catch (RejectedExecutionException allBusy) {
@@ -90,17 +90,17 @@ public final class CheckClient implements CheckAttempt {
                 TimeUnit.MILLISECONDS);
     }
 
-    private static boolean converse(Socket socket, int port, int timeoutMilliseconds, Conversation conversation) {
+    private static boolean runCheck(Socket socket, int port, int timeoutMilliseconds, SocketCheck check) {
         try (socket) {
             socket.connect(new InetSocketAddress("127.0.0.1", port), timeoutMilliseconds);
             socket.setSoTimeout(timeoutMilliseconds);
-            return conversation.with(socket);
+            return check.with(socket);
         } catch (IOException miss) {
             return false;
         }
     }
 
-    private static boolean answersWell(Socket socket, ApplicationCheck.HttpGet get) throws IOException {
+    private static boolean respondsOk(Socket socket, ApplicationCheck.HttpGet get) throws IOException {
         String request = "GET " + get.path() + " HTTP/1.1\r\nHost: 127.0.0.1:" + get.port()
                 + "\r\nUser-Agent: fusebox-agent\r\nConnection: close\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
@@ -117,7 +117,7 @@ public final class CheckClient implements CheckAttempt {
         }
     }
 
-    private void health(int port, int timeoutMilliseconds, Consumer<Boolean> well) {
+    private void health(int port, int timeoutMilliseconds, Consumer<Boolean> healthy) {
         ManagedChannel channel = NettyChannelBuilder.forAddress(new InetSocketAddress("127.0.0.1", port))
                 .usePlaintext()
                 .eventLoopGroup(eventLoop)
@@ -140,7 +140,7 @@ public final class CheckClient implements CheckAttempt {
                     @Override
                     public void onClose(Status status, Metadata trailers) {
                         channel.shutdownNow();
-                        well.accept(status.isOk() && serving);
+                        healthy.accept(status.isOk() && serving);
                     }
                 },
                 new Metadata());

@@ -20,8 +20,8 @@ final class FailureCount {
         this.threshold = threshold;
     }
 
-    Change record(boolean well) {
-        if (well) {
+    Change record(boolean healthy) {
+        if (healthy) {
             boolean failed = failed();
             armed = true;
             inARow = 0;

@@ -6,13 +6,13 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /** Counters since the start. Thread-safe. */
 public final class Counts {
     private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
-    private final AtomicLongArray drops = new AtomicLongArray(Drop.values().length);
+    private final AtomicLongArray drops = new AtomicLongArray(DropReason.values().length);
 
     public void count(Counter counter) {
         counters.incrementAndGet(counter.ordinal());
     }
 
-    public void count(Drop drop) {
+    public void count(DropReason drop) {
         drops.incrementAndGet(drop.ordinal());
     }
 
@@ -20,7 +20,7 @@ public final class Counts {
         return counters.get(counter.ordinal());
     }
 
-    public long of(Drop drop) {
+    public long of(DropReason drop) {
         return drops.get(drop.ordinal());
     }
 }

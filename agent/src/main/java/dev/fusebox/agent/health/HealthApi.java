@@ -38,13 +38,13 @@ public final class HealthApi implements Handler {
         Optional<Duration> certificateLeft();
 
         /** What is wrong with this agent itself, in one line; empty if nothing is. */
-        Optional<String> complaint();
+        Optional<String> healthProblem();
 
         /** Whether the pod's preStop hook uses this endpoint. */
-        boolean takesPrestop();
+        boolean acceptsPrestop();
 
         /** The pod terminates, says a caller that may be any pod. */
-        void terminationSaid();
+        void onPrestop();
     }
 
     public HealthApi(Metrics metrics, Agent agent) {
@@ -55,8 +55,8 @@ public final class HealthApi implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         if (request.is("GET", "healthz")) {
-            Optional<String> complaint = agent.complaint();
-            responder.answer(complaint.isEmpty() ? 200 : 503, "text/plain", complaint.orElse("ok") + "\n");
+            Optional<String> healthProblem = agent.healthProblem();
+            responder.answer(healthProblem.isEmpty() ? 200 : 503, "text/plain", healthProblem.orElse("ok") + "\n");
         } else if (request.is("GET", "metrics")) {
             responder.answer(200, "text/plain; version=0.0.4; charset=utf-8", metrics.page(agent));
         } else if (request.is("GET", "prestop")) {
@@ -67,8 +67,8 @@ public final class HealthApi implements Handler {
     }
 
     private void prestop(Responder responder) {
-        if (agent.takesPrestop()) {
-            agent.terminationSaid();
+        if (agent.acceptsPrestop()) {
+            agent.onPrestop();
             responder.answer(200, "text/plain", "ok\n");
         } else {
             responder.error(

@@ -3,7 +3,7 @@ package dev.fusebox.agent.health;
 import static dev.fusebox.agent.health.MetricsText.label;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.local.GroupJson;
 import dev.fusebox.agent.restart.RestartOutcome;
 import dev.fusebox.core.fuse.FuseState;
@@ -90,7 +90,7 @@ public final class Metrics {
                 text.sample(name, reason(counter.name().substring(DROPPED_PREFIX.length())), counts.of(counter));
             }
         }
-        for (Drop drop : Drop.values()) {
+        for (DropReason drop : DropReason.values()) {
             text.sample(name, reason(drop.name()), counts.of(drop));
         }
     }
@@ -111,7 +111,7 @@ public final class Metrics {
         text.head("fusebox_group_fuse", "gauge", "1 for the state that the fuse is in.");
         for (GroupView view : views) {
             for (FuseState state : FuseState.values()) {
-                text.sample("fusebox_group_fuse", labels(view, GroupJson.word(state)), view.fuse() == state ? 1 : 0);
+                text.sample("fusebox_group_fuse", labels(view, GroupJson.apiName(state)), view.fuse() == state ? 1 : 0);
             }
         }
         text.head("fusebox_group_members", "gauge", "Members by state, as this agent sees them.");
@@ -119,7 +119,7 @@ public final class Metrics {
             for (MemberState state : MemberState.values()) {
                 long members =
                         view.members().stream().filter(m -> m.state() == state).count();
-                text.sample("fusebox_group_members", labels(view, GroupJson.word(state)), members);
+                text.sample("fusebox_group_members", labels(view, GroupJson.apiName(state)), members);
             }
         }
     }

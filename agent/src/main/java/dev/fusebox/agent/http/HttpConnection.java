@@ -30,7 +30,7 @@ import java.util.Optional;
 /** One connection: a request after the other, or one answer that goes on until either side closes. */
 final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final Handler handler;
-    private Optional<StreamingBody.Listener> endless = Optional.empty();
+    private Optional<StreamingBody.Listener> streaming = Optional.empty();
     private Optional<Runnable> waiting = Optional.empty();
 
     HttpConnection(Handler handler) {
@@ -39,7 +39,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     /** Whether no answer is under way that takes its time. */
     boolean isIdle() {
-        return endless.isEmpty() && waiting.isEmpty();
+        return streaming.isEmpty() && waiting.isEmpty();
     }
 
     @Override
@@ -84,14 +84,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (context.channel().isWritable()) {
-            endless.ifPresent(StreamingBody.Listener::writable);
+            streaming.ifPresent(StreamingBody.Listener::writable);
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        Optional<StreamingBody.Listener> listener = endless;
-        endless = Optional.empty();
+        Optional<StreamingBody.Listener> listener = streaming;
+        streaming = Optional.empty();
         listener.ifPresent(StreamingBody.Listener::closed);
         Optional<Runnable> gone = waiting;
         waiting = Optional.empty();
@@ -184,7 +184,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             response.headers().set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE);
             response.headers().set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
             context.writeAndFlush(response);
-            endless = Optional.of(listener);
+            streaming = Optional.of(listener);
             return this;
         }
 

@@ -83,14 +83,14 @@ public final class HttpEndpoint {
             new HttpServerCodec(new HttpDecoderConfig()
                     .setMaxInitialLineLength(MAX_LINE_BYTES)
                     .setMaxHeaderSize(MAX_HEADER_BYTES)),
-            new Bodies(),
+            new BodyAggregator(),
             connection
         };
     }
 
     /** Ends the connection where a body is too long: to read it to its end would be work without a limit. */
-    private static final class Bodies extends HttpObjectAggregator {
-        Bodies() {
+    private static final class BodyAggregator extends HttpObjectAggregator {
+        BodyAggregator() {
             super(2 * Request.MAX_BODY_BYTES);
         }
 

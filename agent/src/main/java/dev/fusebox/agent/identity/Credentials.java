@@ -4,7 +4,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.identity.CertificateCheck;
 import dev.fusebox.identity.Credential;
 import dev.fusebox.identity.Refusal;
-import dev.fusebox.identity.ShownCertificate;
+import dev.fusebox.identity.SingleCertificateKeyManager;
 import dev.fusebox.identity.SpiffeId;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
@@ -39,11 +39,11 @@ public final class Credentials {
     private final ProbeSignatures identity;
     private final InstantSource clock;
     private final Consumer<Refusal> refused;
-    private volatile Optional<Secured> secured = Optional.empty();
-    private volatile boolean unrenewed;
+    private volatile Optional<TlsContexts> secured = Optional.empty();
+    private volatile boolean renewalUnavailable;
 
     /** What TLS needs, for each kind of connection, and until when it holds. */
-    private record Secured(Credential own, SslContext server, SslContext peer, SslContext operator) {}
+    private record TlsContexts(Credential own, SslContext server, SslContext peer, SslContext operator) {}
 
     /**
      * Without a certificate yet.
@@ -70,7 +70,7 @@ public final class Credentials {
     public void use(Credential own) throws GeneralSecurityException {
         try {
             secured = Optional.of(secured(own));
-            unrenewed = false;
+            renewalUnavailable = false;
         } catch (SSLException unusable) {
             throw new GeneralSecurityException(unusable);
         }
@@ -81,13 +81,16 @@ public final class Credentials {
      * operator. Whoever still gets new ones does not take old ones.
      */
     public void cannotRenew() {
-        unrenewed = true;
+        renewalUnavailable = true;
     }
 
-    private Secured secured(Credential own) throws SSLException {
-        return new Secured(
+    private TlsContexts secured(Credential own) throws SSLException {
+        return new TlsContexts(
                 own,
-                secure(SslContextBuilder.forServer(new ShownCertificate(own)), own.authorities(), Credentials::isAgent)
+                secure(
+                                SslContextBuilder.forServer(new SingleCertificateKeyManager(own)),
+                                own.authorities(),
+                                Credentials::isAgent)
                         .clientAuth(ClientAuth.REQUIRE)
                         .build(),
                 client(own, Credentials::isAgent),
@@ -96,22 +99,22 @@ public final class Credentials {
 
     /** What this member shows; empty until it has a certificate. */
     Optional<Credential> own() {
-        return secured.map(Secured::own);
+        return secured.map(TlsContexts::own);
     }
 
     /** Whether a certificate that came with a message holds, and is of who is wanted. */
-    boolean accepts(X509Certificate shown, Predicate<SpiffeId> wanted) {
-        return own().filter(
-                        own -> check(own.authorities(), wanted).refusal(shown).isEmpty())
+    boolean accepts(X509Certificate presented, Predicate<SpiffeId> wanted) {
+        return own().filter(own ->
+                        check(own.authorities(), wanted).refusal(presented).isEmpty())
                 .isPresent();
     }
 
     /** Whether what the other end of a connection showed has not ended since: TLS sessions are resumed without another look at it. */
-    public boolean stillHolds(SSLSession session) {
+    public boolean isStillValid(SSLSession session) {
         try {
-            return session.getPeerCertificates()[0] instanceof X509Certificate shown
-                    && (unrenewed
-                            || !clock.instant().isAfter(shown.getNotAfter().toInstant()));
+            return session.getPeerCertificates()[0] instanceof X509Certificate presented
+                    && (renewalUnavailable
+                            || !clock.instant().isAfter(presented.getNotAfter().toInstant()));
         } catch (SSLPeerUnverifiedException none) {
             return false;
         }
@@ -134,7 +137,8 @@ public final class Credentials {
      * @param admits whether a caller from there gets a TLS handshake now
      */
     public ServerCredentials server(Predicate<SocketAddress> admits) {
-        return InternalNettyServerCredentials.create(new TlsOrPlain(() -> secured.map(Secured::server), admits));
+        return InternalNettyServerCredentials.create(
+                new TlsOrPlainNegotiator(() -> secured.map(TlsContexts::server), admits));
     }
 
     /**
@@ -143,7 +147,7 @@ public final class Credentials {
      * @param tls whether it takes TLS
      */
     public ChannelCredentials peer(boolean tls) {
-        return channel(secured.filter(s -> tls).map(Secured::peer));
+        return channel(secured.filter(s -> tls).map(TlsContexts::peer));
     }
 
     /**
@@ -173,7 +177,10 @@ public final class Credentials {
     }
 
     private SslContext client(Credential own, Predicate<SpiffeId> wanted) throws SSLException {
-        return secure(SslContextBuilder.forClient().keyManager(new ShownCertificate(own)), own.authorities(), wanted)
+        return secure(
+                        SslContextBuilder.forClient().keyManager(new SingleCertificateKeyManager(own)),
+                        own.authorities(),
+                        wanted)
                 .build();
     }
 
@@ -185,7 +192,7 @@ public final class Credentials {
     }
 
     private CertificateCheck check(List<X509Certificate> authorities, Predicate<SpiffeId> wanted) {
-        return new CertificateCheck(authorities, wanted, clock, name -> unrenewed && isAgent(name), refused);
+        return new CertificateCheck(authorities, wanted, clock, name -> renewalUnavailable && isAgent(name), refused);
     }
 
     private static ChannelCredentials channel(Optional<SslContext> tls) {

@@ -45,7 +45,7 @@ public final class ProbeSignatures implements Identity {
                 .own()
                 .map(own -> Proof.of(LifeProof.newBuilder()
                         .setCertificate(ByteString.copyFrom(Pem.der(own.certificate())))
-                        .setSignature(ByteString.copyFrom(sign(own, words(asker, nonce))))
+                        .setSignature(ByteString.copyFrom(sign(own, payload(asker, nonce))))
                         .build()
                         .toByteArray()))
                 .orElse(Proof.NONE);
@@ -75,7 +75,7 @@ public final class ProbeSignatures implements Identity {
             X509Certificate certificate = Pem.certificate(proof.getCertificate().toByteArray());
             Signature signature = Signature.getInstance(ALGORITHM);
             signature.initVerify(certificate.getPublicKey());
-            signature.update(words(self, reply.nonce()));
+            signature.update(payload(self, reply.nonce()));
             return signature.verify(proof.getSignature().toByteArray())
                     && credentials.accepts(certificate, name -> name.isAgentOf(subject.value()));
         } catch (InvalidProtocolBufferException | GeneralSecurityException forged) {
@@ -83,18 +83,18 @@ public final class ProbeSignatures implements Identity {
         }
     }
 
-    private static byte[] sign(Credential own, byte[] words) {
+    private static byte[] sign(Credential own, byte[] payload) {
         try {
             Signature signature = Signature.getInstance(ALGORITHM);
             signature.initSign(own.key());
-            signature.update(words);
+            signature.update(payload);
             return signature.sign();
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("a key that makes connections cannot sign", impossible);
         }
     }
 
-    private static byte[] words(MemberId asker, long nonce) {
+    private static byte[] payload(MemberId asker, long nonce) {
         return ("fusebox.dev/life " + asker.value() + " " + nonce).getBytes(StandardCharsets.UTF_8);
     }
 }

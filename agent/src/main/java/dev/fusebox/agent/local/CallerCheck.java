@@ -20,10 +20,11 @@ final class CallerCheck {
      * @param clientHeaderNeeded whether a request with effects needs the client's header
      */
     static Optional<String> refusal(Request request, boolean clientHeaderNeeded) {
-        Optional<String> mark =
-                request.headers().keySet().stream().filter(CallerCheck::isMark).min(String::compareTo);
-        if (mark.isPresent()) {
-            return Optional.of("the header " + mark.get() + " says that a web page or a redirect led here:"
+        Optional<String> browserHeader = request.headers().keySet().stream()
+                .filter(CallerCheck::isBrowserHeader)
+                .min(String::compareTo);
+        if (browserHeader.isPresent()) {
+            return Optional.of("the header " + browserHeader.get() + " says that a web page or a redirect led here:"
                     + " call the agent from a program of the pod, without that header");
         }
         if (!request.header("host").map(CallerCheck::isLoopback).orElse(true)) {
@@ -40,7 +41,7 @@ final class CallerCheck {
     }
 
     /** Browsers add these by themselves, and HTTP libraries add a Referer where they follow a redirect. */
-    private static boolean isMark(String header) {
+    private static boolean isBrowserHeader(String header) {
         return header.equals("origin") || header.equals("referer") || header.startsWith("sec-");
     }
 

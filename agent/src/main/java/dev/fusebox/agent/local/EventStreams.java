@@ -1,7 +1,7 @@
 package dev.fusebox.agent.local;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.http.Responder;
 import dev.fusebox.agent.http.StreamingBody;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ final class EventStreams {
         @Override
         public void writable() {
             if (!ring.covers(seenId)) {
-                counts.count(Drop.SLOW_SUBSCRIBER);
+                counts.count(DropReason.SLOW_SUBSCRIBER);
                 subscribers.remove(this);
                 body.end();
                 return;

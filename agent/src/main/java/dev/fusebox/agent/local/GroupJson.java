@@ -82,9 +82,9 @@ public final class GroupJson {
 
     static void writeCause(JsonGenerator json, Cause cause, Names names) throws IOException {
         json.writeObjectFieldStart("cause");
-        json.writeStringField("kind", word(cause.kind()));
+        json.writeStringField("kind", apiName(cause.kind()));
         if (cause.verdict().isPresent()) {
-            json.writeStringField("verdict", word(cause.verdict().get()));
+            json.writeStringField("verdict", apiName(cause.verdict().get()));
         }
         writeMembers(json, "subjects", cause.subjects(), names);
         json.writeFieldName("origin");
@@ -95,7 +95,7 @@ public final class GroupJson {
     }
 
     /** The fuse's state in words. */
-    public static String word(FuseState fuse) {
+    public static String apiName(FuseState fuse) {
         return switch (fuse) {
             case FORMING -> "Forming";
             case INTACT -> "Intact";
@@ -104,7 +104,7 @@ public final class GroupJson {
     }
 
     /** A member's state in words. */
-    public static String word(MemberState state) {
+    public static String apiName(MemberState state) {
         return switch (state) {
             case FORMING -> "Forming";
             case MISSING -> "Missing";
@@ -116,7 +116,7 @@ public final class GroupJson {
     }
 
     /** A verdict in words. */
-    public static String word(VerdictKind kind) {
+    public static String apiName(VerdictKind kind) {
         return switch (kind) {
             case LEFT -> "Left";
             case APPLICATION_FAILED -> "ApplicationFailed";
@@ -128,7 +128,7 @@ public final class GroupJson {
     }
 
     /** A cause's kind in words. */
-    public static String word(Cause.Kind kind) {
+    public static String apiName(Cause.Kind kind) {
         return switch (kind) {
             case VERDICT -> "Verdict";
             case SIGNAL -> "Signal";
@@ -142,7 +142,7 @@ public final class GroupJson {
         json.writeStringField("group", view.groupEpoch().group());
         json.writeNumberField("epoch", view.groupEpoch().epoch());
         json.writeNumberField("revision", view.revision());
-        json.writeStringField("fuse", word(view.fuse()));
+        json.writeStringField("fuse", apiName(view.fuse()));
         if (view.cause().isPresent()) {
             writeCause(json, view.cause().get(), Names.shownIn(List.of(view)));
         }
@@ -161,12 +161,12 @@ public final class GroupJson {
                     "address", PeerAddress.hostAndPort(member.member().address()));
             json.writeBooleanField("self", member.member().id().equals(self));
             json.writeNumberField("joinedRevision", member.member().joinedRevision());
-            json.writeStringField("state", word(member.state()));
+            json.writeStringField("state", apiName(member.state()));
             json.writeNumberField("levelMilli", member.levelMilli());
             json.writeNumberField("votes", member.votes());
             json.writeNumberField("observers", member.observers());
             if (member.state() == MemberState.FAILED && member.verdict().isPresent()) {
-                json.writeStringField("verdict", word(member.verdict().get()));
+                json.writeStringField("verdict", apiName(member.verdict().get()));
             }
             json.writeEndObject();
         }

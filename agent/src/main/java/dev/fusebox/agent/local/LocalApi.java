@@ -31,7 +31,7 @@ public final class LocalApi implements Handler, NoticeListener {
     private final Supplier<List<Roster>> rosters;
     private final Consumer<Input> inputs;
     private final EventStreams events;
-    private final PlannedExits ends;
+    private final PlannedExits exits;
     private final Lifelines lifelines;
     private final Rendezvous rendezvous;
     private BooleanSupplier operatorAttached = () -> false;
@@ -55,7 +55,7 @@ public final class LocalApi implements Handler, NoticeListener {
      * @param views the groups, now: as large as they are, so asked for only when somebody wants to see them
      * @param rosters those in force, for names
      * @param inputs takes what the application says; carried out when it returns
-     * @param alarm ends waiting
+     * @param scheduler ends waiting
      */
     public LocalApi(
             MemberId self,
@@ -64,7 +64,7 @@ public final class LocalApi implements Handler, NoticeListener {
             Supplier<List<GroupView>> views,
             Supplier<List<Roster>> rosters,
             Consumer<Input> inputs,
-            Scheduler alarm,
+            Scheduler scheduler,
             Counts counts) {
         this.self = self;
         this.settings = settings;
@@ -72,21 +72,21 @@ public final class LocalApi implements Handler, NoticeListener {
         this.rosters = rosters;
         this.inputs = inputs;
         this.events = new EventStreams(new EventRing(bootCounter), counts);
-        this.ends = new PlannedExits(
+        this.exits = new PlannedExits(
                 inputs,
                 () -> leave(TERMINATES),
                 rosters,
-                alarm,
+                scheduler,
                 () -> settings.localPrestop() && !operatorAttached.getAsBoolean() ? PlannedExits.EXEC_HOOK_NANOS : 0,
                 System::nanoTime);
-        this.lifelines = new Lifelines(ends::opened, ends::closed);
-        this.rendezvous = new Rendezvous(name -> GroupLookup.of(name, views.get()), self, alarm);
+        this.lifelines = new Lifelines(exits::opened, exits::closed);
+        this.rendezvous = new Rendezvous(name -> GroupLookup.of(name, views.get()), self, scheduler);
     }
 
     @Override
     public void onNotice(Notice notice, long nowNanos) {
         NoticeEvents.event(notice, rosters.get()).ifPresent(event -> events.publish(event.name(), event.data()));
-        ends.onNotice(notice, nowNanos);
+        exits.onNotice(notice, nowNanos);
         if (notice instanceof Notice.FuseIntact) {
             rendezvous.changed();
         }
@@ -136,22 +136,22 @@ public final class LocalApi implements Handler, NoticeListener {
 
     /** The pod terminates, as its own hook says. It leaves when its application holds no lifeline any more. */
     public void terminationBegins() {
-        ends.terminationBegins();
+        exits.terminationBegins();
     }
 
     /** Whether the pod's preStop hook uses the API on the network. */
-    public boolean takesNetworkPrestop() {
+    public boolean acceptsNetworkPrestop() {
         return !settings.localPrestop();
     }
 
     /** The pod terminates, says a caller on the network. */
-    public void terminationSaidOnNetwork() {
-        ends.terminationSaidOnNetwork();
+    public void onNetworkPrestop() {
+        exits.onNetworkPrestop();
     }
 
     /** This agent is told to end. */
     public void terminated() {
-        if (ends.terminating()) {
+        if (exits.terminating()) {
             leave(TERMINATES);
         }
     }
@@ -211,7 +211,7 @@ public final class LocalApi implements Handler, NoticeListener {
     }
 
     private String snapshot() {
-        return GroupJson.groups(views.get(), self, leaving || ends.terminating());
+        return GroupJson.groups(views.get(), self, leaving || exits.terminating());
     }
 
     private void leave(Request request, Responder responder) {

@@ -14,10 +14,10 @@ final class NoticeEvents {
     private NoticeEvents() {}
 
     /** An event without its id. */
-    record Named(String name, String data) {}
+    record NamedEvent(String name, String data) {}
 
     /** What applications hear of a notice; empty if it is none of theirs. */
-    static Optional<Named> event(Notice notice, List<Roster> rosters) {
+    static Optional<NamedEvent> event(Notice notice, List<Roster> rosters) {
         GroupJson.Names names = GroupJson.Names.in(rosters);
         return switch (notice) {
             case Notice.MemberSuspected n ->
@@ -31,7 +31,8 @@ final class NoticeEvents {
                 named("member-failed", n, json -> {
                     json.writeFieldName("member");
                     GroupJson.writeMember(json, n.verdict().subject(), names);
-                    json.writeStringField("verdict", GroupJson.word(n.verdict().kind()));
+                    json.writeStringField(
+                            "verdict", GroupJson.apiName(n.verdict().kind()));
                     json.writeNumberField("votes", n.votes());
                     json.writeNumberField("observers", n.observers());
                     json.writeBooleanField("uncorroborated", n.verdict().uncorroborated());
@@ -63,15 +64,15 @@ final class NoticeEvents {
         };
     }
 
-    private static Optional<Named> about(String name, Notice notice, MemberId subject, GroupJson.Names names) {
+    private static Optional<NamedEvent> about(String name, Notice notice, MemberId subject, GroupJson.Names names) {
         return named(name, notice, json -> {
             json.writeFieldName("member");
             GroupJson.writeMember(json, subject, names);
         });
     }
 
-    private static Optional<Named> named(String name, Notice notice, Json.Fields fields) {
-        return Optional.of(new Named(name, Json.object(json -> {
+    private static Optional<NamedEvent> named(String name, Notice notice, Json.Fields fields) {
+        return Optional.of(new NamedEvent(name, Json.object(json -> {
             json.writeStringField("group", notice.groupEpoch().group());
             json.writeNumberField("epoch", notice.groupEpoch().epoch());
             fields.writeTo(json);

@@ -26,36 +26,36 @@ final class PlannedExits implements NoticeListener {
      * How long a word over the network counts. Any pod can send it, so this bounds the delay of a failure's report that it can cause. It need not
      * cover a long grace period: the operator tells the members of a planned end when the pod is deleted. This covers its absence.
      */
-    static final long NETWORK_WORD_NANOS = Nanos.ofMillis(120_000);
+    static final long NETWORK_PRESTOP_NANOS = Nanos.ofMillis(120_000);
 
     /** A hook's word comes within that after the end. Later ones explain nothing, so that words that are repeated delay a failure's report only once. */
-    private static final long LATE_WORD_NANOS = Nanos.ofMillis(1_000);
+    private static final long LATE_PRESTOP_NANOS = Nanos.ofMillis(1_000);
 
     /** After a member has gone, the next one of a rolling update goes within that. */
     private static final long CHANGE_NANOS = Nanos.ofMillis(30_000);
 
     /** On a busy node the hook's word comes up to 0.6 s after the end, and a failure is to be known to all members within a second. */
-    private static final long CHANGE_PATIENCE_NANOS = Nanos.ofMillis(800);
+    private static final long CHANGE_GRACE_NANOS = Nanos.ofMillis(800);
 
     /** No container is started again so soon: it is the same application, with another lifeline. */
-    private static final long SAME_NANOS = Nanos.ofMillis(100);
+    private static final long RECONNECT_NANOS = Nanos.ofMillis(100);
 
     /** Where nobody is told of a failure, as in a group that forms, it is over after that. */
-    private static final long TOLD_NANOS = Nanos.ofMillis(1_000);
+    private static final long PUBLISH_TIMEOUT_NANOS = Nanos.ofMillis(1_000);
 
     private final Consumer<Input> inputs;
     private final Runnable leave;
     private final Supplier<List<Roster>> rosters;
-    private final Scheduler alarm;
+    private final Scheduler scheduler;
     private final LongSupplier clock;
-    private final LongSupplier quietPatienceNanos;
+    private final LongSupplier stableGraceNanos;
     private int held;
     private boolean everHeld;
 
     /** The pod's own hook said that the pod terminates. */
     private boolean terminating;
 
-    private long networkWordUntilNanos;
+    private long networkPrestopUntilNanos;
     private long changesUntilNanos;
     private int members;
 
@@ -68,47 +68,47 @@ final class PlannedExits implements NoticeListener {
     private boolean failing;
 
     /** A failure was said late, and nobody was told yet: what is well again must not take it back. */
-    private boolean untold;
+    private boolean failureUnpublished;
 
-    private boolean backUntold;
+    private boolean recoveryDeferred;
 
     /**
      * Without an application yet.
      *
      * @param leave says that this member ends as planned
-     * @param quietPatienceNanos how long an end waits for an explanation in a group that does not change: delays the report of each failure
+     * @param stableGraceNanos how long an end waits for an explanation in a group that does not change: delays the report of each failure
      * @param clock monotonic nanoseconds
      */
     PlannedExits(
             Consumer<Input> inputs,
             Runnable leave,
             Supplier<List<Roster>> rosters,
-            Scheduler alarm,
-            LongSupplier quietPatienceNanos,
+            Scheduler scheduler,
+            LongSupplier stableGraceNanos,
             LongSupplier clock) {
         this.inputs = inputs;
         this.leave = leave;
         this.rosters = rosters;
-        this.alarm = alarm;
-        this.quietPatienceNanos = quietPatienceNanos;
+        this.scheduler = scheduler;
+        this.stableGraceNanos = stableGraceNanos;
         this.clock = clock;
         this.changesUntilNanos = clock.getAsLong();
-        this.networkWordUntilNanos = clock.getAsLong();
+        this.networkPrestopUntilNanos = clock.getAsLong();
     }
 
     /** Whether the pod terminates, by a word that still counts. */
     boolean terminating() {
-        return terminating || networkWordLeftNanos() > 0;
+        return terminating || networkPrestopLeftNanos() > 0;
     }
 
     /** The pod's own hook says that the pod terminates: this member leaves when the last lifeline has closed. */
     void terminationBegins() {
         terminating = true;
         if (everHeld && held == 0) {
-            forget();
+            cancelWait();
             leave.run();
         } else {
-            takeBack();
+            retractFailure();
         }
     }
 
@@ -116,11 +116,11 @@ final class PlannedExits implements NoticeListener {
      * A caller on the network says that the pod terminates. That alone makes no member leave: the end of a lifeline waits for the end of this agent,
      * which proves it, until the word expires.
      */
-    void terminationSaidOnNetwork() {
+    void onNetworkPrestop() {
         long nowNanos = clock.getAsLong();
-        networkWordUntilNanos = nowNanos + NETWORK_WORD_NANOS;
-        if (nowNanos - closedNanos < LATE_WORD_NANOS && takeBack()) {
-            await(NETWORK_WORD_NANOS);
+        networkPrestopUntilNanos = nowNanos + NETWORK_PRESTOP_NANOS;
+        if (nowNanos - closedNanos < LATE_PRESTOP_NANOS && retractFailure()) {
+            await(NETWORK_PRESTOP_NANOS);
         }
     }
 
@@ -129,16 +129,16 @@ final class PlannedExits implements NoticeListener {
         if (held == 0) {
             // A pod that ends gets no new container.
             terminating = false;
-            networkWordUntilNanos = clock.getAsLong();
+            networkPrestopUntilNanos = clock.getAsLong();
         }
         held++;
         everHeld = true;
-        if (forget() && clock.getAsLong() - closedNanos >= SAME_NANOS) {
+        if (cancelWait() && clock.getAsLong() - closedNanos >= RECONNECT_NANOS) {
             failLate();
         }
         failing = false;
-        if (untold) {
-            backUntold = true;
+        if (failureUnpublished) {
+            recoveryDeferred = true;
         } else {
             inputs.accept(new Input.ApplicationWell());
         }
@@ -153,9 +153,9 @@ final class PlannedExits implements NoticeListener {
             }
         } else if (waiting.isEmpty()) {
             closedNanos = clock.getAsLong();
-            long patienceNanos = patienceNanos();
-            if (patienceNanos > 0) {
-                await(patienceNanos);
+            long graceNanos = graceNanos();
+            if (graceNanos > 0) {
+                await(graceNanos);
             } else {
                 fail();
             }
@@ -165,7 +165,7 @@ final class PlannedExits implements NoticeListener {
     @Override
     public void onNotice(Notice notice, long nowNanos) {
         if (notice instanceof Notice.MemberFailed || notice instanceof Notice.FuseBurnt) {
-            isTold();
+            onFailurePublished();
         }
         boolean left = notice instanceof Notice.MemberLeft;
         if (notice instanceof Notice.RosterAcknowledged newer) {
@@ -178,37 +178,37 @@ final class PlannedExits implements NoticeListener {
         }
     }
 
-    private long patienceNanos() {
+    private long graceNanos() {
         boolean changing = clock.getAsLong() - changesUntilNanos < 0;
-        return Math.max(changing ? CHANGE_PATIENCE_NANOS : quietPatienceNanos.getAsLong(), networkWordLeftNanos());
+        return Math.max(changing ? CHANGE_GRACE_NANOS : stableGraceNanos.getAsLong(), networkPrestopLeftNanos());
     }
 
-    private long networkWordLeftNanos() {
-        return Math.max(0, networkWordUntilNanos - clock.getAsLong());
+    private long networkPrestopLeftNanos() {
+        return Math.max(0, networkPrestopUntilNanos - clock.getAsLong());
     }
 
     private void await(long nanos) {
-        waiting = Optional.of(alarm.after(nanos, () -> {
+        waiting = Optional.of(scheduler.after(nanos, () -> {
             waiting = Optional.empty();
             failLate();
         }));
     }
 
     /** Whether there was an end whose failure other members do not know yet. */
-    private boolean takeBack() {
-        if (forget()) {
+    private boolean retractFailure() {
+        if (cancelWait()) {
             return true;
         }
-        boolean said = failing;
-        if (said) {
+        boolean reported = failing;
+        if (reported) {
             failing = false;
             inputs.accept(new Input.ApplicationWell());
         }
-        return said;
+        return reported;
     }
 
     /** Whether there was an end to forget. */
-    private boolean forget() {
+    private boolean cancelWait() {
         Optional<Runnable> was = waiting;
         waiting = Optional.empty();
         was.ifPresent(Runnable::run);
@@ -216,15 +216,15 @@ final class PlannedExits implements NoticeListener {
     }
 
     private void failLate() {
-        untold = true;
+        failureUnpublished = true;
         fail();
-        alarm.after(TOLD_NANOS, this::isTold);
+        scheduler.after(PUBLISH_TIMEOUT_NANOS, this::onFailurePublished);
     }
 
-    private void isTold() {
-        untold = false;
-        if (backUntold) {
-            backUntold = false;
+    private void onFailurePublished() {
+        failureUnpublished = false;
+        if (recoveryDeferred) {
+            recoveryDeferred = false;
             inputs.accept(new Input.ApplicationWell());
         }
     }

@@ -24,7 +24,7 @@ final class Rendezvous {
 
     private final Function<String, GroupLookup> lookup;
     private final MemberId self;
-    private final Scheduler alarm;
+    private final Scheduler scheduler;
     private final Set<Waiter> waiters = new LinkedHashSet<>();
 
     /**
@@ -32,10 +32,10 @@ final class Rendezvous {
      *
      * @param lookup the group of that name, now
      */
-    Rendezvous(Function<String, GroupLookup> lookup, MemberId self, Scheduler alarm) {
+    Rendezvous(Function<String, GroupLookup> lookup, MemberId self, Scheduler scheduler) {
         this.lookup = lookup;
         this.self = self;
-        this.alarm = alarm;
+        this.scheduler = scheduler;
     }
 
     /** Answers {@code GET /v1/groups/NAME/await?epoch=N&timeoutMilliseconds=M}: now, when the group is whole, or at the deadline. */
@@ -94,7 +94,7 @@ final class Rendezvous {
 
         void begin(long timeoutNanos) {
             waiters.add(this);
-            cancelDeadline = alarm.after(timeoutNanos, this::expire);
+            cancelDeadline = scheduler.after(timeoutNanos, this::expire);
             responder.later(this::end);
         }
 
@@ -107,8 +107,8 @@ final class Rendezvous {
         boolean answered() {
             return switch (lookup.apply(name)) {
                 case GroupLookup.Found found
-                when isWhole(found.view()) -> {
-                    responder.json(200, GroupJson.group(together(found.view()), self));
+                when isIntact(found.view()) -> {
+                    responder.json(200, GroupJson.group(agreedView(found.view()), self));
                     yield true;
                 }
                 case GroupLookup.Ambiguous several -> {
@@ -120,12 +120,12 @@ final class Rendezvous {
             };
         }
 
-        private boolean isWhole(GroupView view) {
+        private boolean isIntact(GroupView view) {
             return view.groupEpoch().epoch() >= epoch && view.fuse() == FuseState.INTACT;
         }
 
         /** Those that the epoch began with. Who joined since is known to some members earlier than to others. */
-        private GroupView together(GroupView view) {
+        private GroupView agreedView(GroupView view) {
             boolean joined = view.members().stream()
                     .map(GroupView.MemberView::member)
                     .anyMatch(member -> member.id().equals(self) && !member.isFounder());
@@ -146,7 +146,7 @@ final class Rendezvous {
             String now =
                     switch (lookup.apply(name)) {
                         case GroupLookup.Found found ->
-                            "it is " + GroupJson.word(found.view().fuse()) + " under epoch "
+                            "it is " + GroupJson.apiName(found.view().fuse()) + " under epoch "
                                     + found.view().groupEpoch().epoch();
                         case GroupLookup.Ambiguous several -> several.reason();
                         case GroupLookup.Unknown unknown -> unknown.reason();

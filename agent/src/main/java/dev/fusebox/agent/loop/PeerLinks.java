@@ -9,7 +9,7 @@ public interface PeerLinks {
 
     void sendFreshProbe(String address, Message.ProbeQuery query, long timeoutNanos);
 
-    void touchHost(String address, MemberId subject, long nonce, long timeoutNanos);
+    void connectProbe(String address, MemberId subject, long nonce, long timeoutNanos);
 
     void answerFreshProbe(long callToken, Message.ProbeReply reply);
 

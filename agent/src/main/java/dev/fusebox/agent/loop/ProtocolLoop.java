@@ -39,7 +39,7 @@ public final class ProtocolLoop {
     static final int MAX_WAITING = 4_096;
 
     /** A timer that fails and stays due must not turn into a loop. */
-    private static final long REST_AFTER_DEFECT_NANOS = Nanos.ofMillis(100);
+    private static final long PAUSE_AFTER_DEFECT_NANOS = Nanos.ofMillis(100);
 
     private static final Logger LOG = Logger.getLogger(ProtocolLoop.class.getName());
 
@@ -47,11 +47,11 @@ public final class ProtocolLoop {
     private final EventLoop eventLoop;
     private final LongSupplier clock;
     private final Deque<Input> waiting = new ArrayDeque<>();
-    private @Nullable EffectHandlers outlets;
+    private @Nullable EffectHandlers handlers;
     private boolean busy;
-    private boolean lookIsDue;
+    private boolean deadlineCheckScheduled;
     private long timerNanos = Nanos.NEVER;
-    private long restUntilNanos = Long.MIN_VALUE;
+    private long pauseUntilNanos = Long.MIN_VALUE;
     private @Nullable Future<?> timer;
 
     /**
@@ -67,14 +67,14 @@ public final class ProtocolLoop {
 
     /** Begins: carries out the member's first effects. Once, on the loop's thread. */
     public void start(EffectHandlers to) {
-        outlets = to;
+        handlers = to;
         busy = true;
         try {
-            carryOut(to, member.start(), clock.getAsLong());
+            execute(to, member.start(), clock.getAsLong());
         } finally {
             busy = false;
         }
-        takeWaiting(to);
+        drainInputs(to);
     }
 
     /**
@@ -82,14 +82,14 @@ public final class ProtocolLoop {
      * waits. What follows from deadlines comes later. On the loop's thread.
      */
     public void accept(Input input) {
-        EffectHandlers to = outlets;
+        EffectHandlers to = handlers;
         if (waiting.size() < MAX_WAITING) {
             waiting.add(input);
         } else if (to != null) {
             to.counts().accept(Counter.DROPPED_QUEUE_FULL);
         }
         if (to != null && !busy) {
-            takeWaiting(to);
+            drainInputs(to);
         }
     }
 
@@ -138,79 +138,80 @@ public final class ProtocolLoop {
         return member.settled();
     }
 
-    private void takeWaiting(EffectHandlers to) {
+    private void drainInputs(EffectHandlers to) {
         busy = true;
         try {
             for (Input next = waiting.poll(); next != null; next = waiting.poll()) {
-                take(to, next);
+                process(to, next);
             }
         } finally {
             busy = false;
         }
-        if (!lookIsDue) {
-            lookIsDue = true;
+        if (!deadlineCheckScheduled) {
+            deadlineCheckScheduled = true;
             // Not execute(): that would come before the next reading.
-            eventLoop.schedule(() -> look(to), 0, TimeUnit.NANOSECONDS);
+            eventLoop.schedule(() -> checkDeadlines(to), 0, TimeUnit.NANOSECONDS);
         }
     }
 
-    private void take(EffectHandlers to, Input input) {
+    private void process(EffectHandlers to, Input input) {
         long nowNanos = clock.getAsLong();
         try {
-            carryOut(to, member.receive(input, nowNanos), nowNanos);
+            execute(to, member.receive(input, nowNanos), nowNanos);
         } catch (RuntimeException defect) {
             // One input must not end the detection of everything else.
             defect("taking " + input.getClass().getSimpleName(), defect);
         }
     }
 
-    private void look(EffectHandlers to) {
-        lookIsDue = false;
+    private void checkDeadlines(EffectHandlers to) {
+        deadlineCheckScheduled = false;
         long nowNanos = clock.getAsLong();
         busy = true;
         try {
-            carryOut(to, member.advance(nowNanos), nowNanos);
+            execute(to, member.advance(nowNanos), nowNanos);
         } catch (RuntimeException defect) {
             defect("looking at deadlines", defect);
-            restUntilNanos = nowNanos + REST_AFTER_DEFECT_NANOS;
+            pauseUntilNanos = nowNanos + PAUSE_AFTER_DEFECT_NANOS;
         } finally {
             busy = false;
         }
         if (!waiting.isEmpty()) {
-            takeWaiting(to);
+            drainInputs(to);
         }
         setTimer();
     }
 
     /** Each on its own: the member believes that all of them are done, and asks for none a second time. */
-    private void carryOut(EffectHandlers to, List<Effect> effects, long nowNanos) {
+    private void execute(EffectHandlers to, List<Effect> effects, long nowNanos) {
         for (Effect effect : effects) {
             try {
-                carryOut(to, effect, nowNanos);
+                execute(to, effect, nowNanos);
             } catch (RuntimeException defect) {
                 defect("carrying out " + effect.getClass().getSimpleName(), defect);
             }
         }
     }
 
-    private void carryOut(EffectHandlers to, Effect effect, long nowNanos) {
+    private void execute(EffectHandlers to, Effect effect, long nowNanos) {
         switch (effect) {
             case Effect.Send send -> to.peers().send(send.to(), send.message());
             case Effect.TouchHost touch ->
-                to.peers().touchHost(touch.address(), touch.subject(), touch.nonce(), touch.timeoutNanos());
+                to.peers().connectProbe(touch.address(), touch.subject(), touch.nonce(), touch.timeoutNanos());
             case Effect.SendFreshProbe probe ->
                 to.peers().sendFreshProbe(probe.address(), probe.query(), probe.timeoutNanos());
             case Effect.AnswerFreshProbe answer -> to.peers().answerFreshProbe(answer.callToken(), answer.reply());
             case Effect.Dial dial -> to.peers().dial(dial.peer(), dial.address());
             case Effect.Drop drop -> to.peers().drop(drop.peer());
-            case Effect.Persist persist -> to.keeper().accept(persist.state());
-            case Effect.Tell tell -> to.listeners().forEach(listener -> tell(listener, tell.notice(), nowNanos));
+            case Effect.Persist persist -> to.store().accept(persist.state());
+            case Effect.Tell tell ->
+                to.listeners().forEach(listener -> notifyListener(listener, tell.notice(), nowNanos));
             case Effect.Report report -> to.reports().accept(report.evidence());
             case Effect.Count count -> to.counts().accept(count.counter());
         }
     }
 
-    private static void tell(NoticeListener listener, Notice notice, long nowNanos) {
+    private static void notifyListener(NoticeListener listener, Notice notice, long nowNanos) {
         try {
             listener.onNotice(notice, nowNanos);
         } catch (RuntimeException defect) {
@@ -223,7 +224,7 @@ public final class ProtocolLoop {
     }
 
     private void setTimer() {
-        long dueNanos = Math.max(member.nextDeadlineNanos(), restUntilNanos);
+        long dueNanos = Math.max(member.nextDeadlineNanos(), pauseUntilNanos);
         if (dueNanos == timerNanos) {
             return;
         }

@@ -42,7 +42,7 @@ public final class EventPrinter implements NoticeListener {
             case Notice.MemberRecovered n -> Optional.of("RECOVERED " + n.subject());
             case Notice.FuseBurnt n ->
                 Optional.of(
-                        "BURN " + about(n.cause()) + " epoch=" + n.groupEpoch().epoch() + " " + words(n.cause()));
+                        "BURN " + about(n.cause()) + " epoch=" + n.groupEpoch().epoch() + " " + describe(n.cause()));
             case Notice.MembersReported n -> Optional.empty();
             case Notice.MemberMissing n -> Optional.empty();
             case Notice.LinkDegraded n -> Optional.empty();
@@ -55,7 +55,7 @@ public final class EventPrinter implements NoticeListener {
         return cause.subjects().isEmpty() ? cause.origin() : cause.subjects().get(0);
     }
 
-    static String words(Cause cause) {
+    static String describe(Cause cause) {
         return cause.kind()
                 + cause.verdict().map(verdict -> " " + verdict).orElse("")
                 + " origin=" + cause.origin()

@@ -29,7 +29,7 @@ public final class GroupFiles implements NoticeListener {
     private final Path folder;
     private final MemberId self;
     private final Function<String, Optional<GroupView>> view;
-    private final Executor rested;
+    private final Executor delayed;
     private final Executor disk;
     private final Set<String> changed = new LinkedHashSet<>();
     private boolean writing;
@@ -38,15 +38,15 @@ public final class GroupFiles implements NoticeListener {
      * Files in that folder.
      *
      * @param view the group of that name, now
-     * @param rested runs that on the loop's thread after a rest: of 1000 members each writing is work for milliseconds
+     * @param delayed runs that on the loop's thread after a rest: of 1000 members each writing is work for milliseconds
      * @param disk runs the writing beside the loop; has one task at the most, and must not drop it
      */
     public GroupFiles(
-            Path folder, MemberId self, Function<String, Optional<GroupView>> view, Executor rested, Executor disk) {
+            Path folder, MemberId self, Function<String, Optional<GroupView>> view, Executor delayed, Executor disk) {
         this.folder = folder;
         this.self = self;
         this.view = view;
-        this.rested = rested;
+        this.delayed = delayed;
         this.disk = disk;
     }
 
@@ -71,7 +71,7 @@ public final class GroupFiles implements NoticeListener {
                     try {
                         write(now);
                     } finally {
-                        rested.execute(this::written);
+                        delayed.execute(this::written);
                     }
                 });
             });
@@ -89,7 +89,7 @@ public final class GroupFiles implements NoticeListener {
             Files.createDirectories(group);
             replace(group, "epoch", view.groupEpoch().epoch() + "\n");
             replace(group, "members.json", GroupJson.group(view, self) + "\n");
-            replace(group, "fuse", GroupJson.word(view.fuse()) + "\n");
+            replace(group, "fuse", GroupJson.apiName(view.fuse()) + "\n");
         } catch (IOException failure) {
             LOG.warning("files of " + view.groupEpoch() + " are not up to date: " + failure);
         }

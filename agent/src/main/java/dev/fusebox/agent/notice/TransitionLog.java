@@ -18,17 +18,17 @@ public final class TransitionLog implements NoticeListener {
     private static final Logger LOG = Logger.getLogger(TransitionLog.class.getName());
 
     private final Supplier<List<Roster>> rosters;
-    private final Predicate<MemberId> dialledInVain;
+    private final Predicate<MemberId> cannotConnect;
 
     /**
      * A log.
      *
      * @param rosters those in force
-     * @param dialledInVain whether this agent tries to connect to a member and cannot
+     * @param cannotConnect whether this agent tries to connect to a member and cannot
      */
-    public TransitionLog(Supplier<List<Roster>> rosters, Predicate<MemberId> dialledInVain) {
+    public TransitionLog(Supplier<List<Roster>> rosters, Predicate<MemberId> cannotConnect) {
         this.rosters = rosters;
-        this.dialledInVain = dialledInVain;
+        this.cannotConnect = cannotConnect;
     }
 
     @Override
@@ -61,17 +61,17 @@ public final class TransitionLog implements NoticeListener {
                 log(
                         Level.WARNING,
                         n,
-                        "fuse burnt: " + EventPrinter.words(n.cause()) + ", subjects "
+                        "fuse burnt: " + EventPrinter.describe(n.cause()) + ", subjects "
                                 + n.cause().subjects() + ", " + Nanos.toMillis(n.detectionNanos())
                                 + " ms after the first suspicion");
         }
     }
 
-    private String missing(MemberId who) {
+    private String missing(MemberId id) {
         Optional<RosterMember> member =
-                rosters.get().stream().flatMap(r -> r.member(who).stream()).findFirst();
-        String name = member.map(RosterMember::name).filter(n -> !n.isEmpty()).orElse(who.value());
-        return dialledInVain.test(who)
+                rosters.get().stream().flatMap(r -> r.member(id).stream()).findFirst();
+        String name = member.map(RosterMember::name).filter(n -> !n.isEmpty()).orElse(id.value());
+        return cannotConnect.test(id)
                 ? "no connection to " + name
                         + member.map(RosterMember::address)
                                 .map(address -> ", TCP " + address.substring(address.lastIndexOf(':') + 1))

@@ -52,8 +52,8 @@ public final class OperatorChannels {
     }
 
     /** The same, with these credentials. */
-    public ManagedChannel open(String target, ChannelCredentials shown) {
-        return NettyChannelBuilder.forTarget("dns:///" + target, shown)
+    public ManagedChannel open(String target, ChannelCredentials channelCredentials) {
+        return NettyChannelBuilder.forTarget("dns:///" + target, channelCredentials)
                 .eventLoopGroup(eventLoop)
                 .channelType(NioSocketChannel.class)
                 .directExecutor()

@@ -1,7 +1,7 @@
 package dev.fusebox.agent.operator;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.wire.OperatorCodec;
 import dev.fusebox.core.fuse.FuseTable;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps this agent attached to the operator: sends what changes, and all it knows at the start of each stream; follows a refusal
  * to the leader. On the loop's thread.
  */
-public final class OperatorLink implements NoticeListener, OperatorStream.Owner {
+public final class OperatorLink implements NoticeListener, OperatorStream.Callbacks {
     private static final long ATTACH_TIMEOUT_SECONDS = 5;
     private static final long IDLE_SECONDS = 10;
     private static final long APPLICATION_MILLISECONDS = 500;
@@ -46,14 +46,14 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Owner 
     private final PodCommands pod;
     private final LongSupplier clock;
     private final Counts counts;
-    private final Reconnect reconnect;
-    private final Reports reports = new Reports();
-    private final ReportQueue uplink;
+    private final ReconnectBackoff reconnect;
+    private final ReportBuilder reports = new ReportBuilder();
+    private final ReportQueue queue;
     private @Nullable OperatorStream current;
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
-    private boolean complained;
+    private boolean outageLogged;
     private boolean begun;
-    private ApplicationState applicationTold = ApplicationState.APPLICATION_UNKNOWN;
+    private ApplicationState reportedApplication = ApplicationState.APPLICATION_UNKNOWN;
 
     /**
      * A link that has not begun.
@@ -80,8 +80,8 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Owner 
         this.pod = pod;
         this.clock = clock;
         this.counts = counts;
-        this.reconnect = new Reconnect(random);
-        this.uplink = new ReportQueue(() -> counts.count(dev.fusebox.core.member.Counter.DROPPED_QUEUE_FULL));
+        this.reconnect = new ReconnectBackoff(random);
+        this.queue = new ReportQueue(() -> counts.count(dev.fusebox.core.member.Counter.DROPPED_QUEUE_FULL));
     }
 
     /** Tries for the first time, and then for ever. */
@@ -94,7 +94,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Owner 
     }
 
     /** Starts, or connects anew, for connections are secured in another way than before. */
-    public void secureAnew() {
+    public void startOrReconnect() {
         if (!begun) {
             start();
             return;
@@ -118,12 +118,12 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Owner 
             // It may be on its way down with the epoch, and the next one must not begin with it.
             applicationChanged();
         }
-        Reports.member(notice, agent::dialsInVain)
+        ReportBuilder.member(notice, agent::dialsInVain)
                 .ifPresentOrElse(
                         report -> put(
                                 new ReportQueue.Topic.OfMember(
                                         notice.groupEpoch(), new dev.fusebox.core.roster.MemberId(report.getSubject())),
-                                Reports.message(report)),
+                                ReportBuilder.message(report)),
                         () -> agent.views().stream()
                                 .filter(view -> view.groupEpoch().equals(notice.groupEpoch()))
                                 .forEach(this::put));
@@ -146,42 +146,42 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Owner 
     /** Whether nothing waits to be sent that could be. */
     public boolean flushed() {
         OperatorStream stream = current;
-        return stream == null || !stream.isOpen() || uplink.isEmpty();
+        return stream == null || !stream.isOpen() || queue.isEmpty();
     }
 
     /** Passes a statement of this agent's own on. */
     public void report(Evidence evidence) {
-        put(new ReportQueue.Topic.OfLink(evidence), Reports.message(evidence));
+        put(new ReportQueue.Topic.OfLink(evidence), ReportBuilder.message(evidence));
     }
 
     @Override
     public void attached(OperatorStream stream) {
         reconnect.attached();
-        complained = false;
+        outageLogged = false;
         LOG.info("attached to the operator");
         stream.send(AgentMessage.newBuilder()
                 .setHello(reports.hello(agent, clock.getAsLong()))
                 .build());
-        uplink.clear();
+        queue.clear();
         for (GroupView view : agent.views()) {
-            view.members().forEach(member -> Reports.member(
+            view.members().forEach(member -> ReportBuilder.member(
                             view.groupEpoch(),
                             member,
                             agent.dialsInVain(member.member().id()))
-                    .ifPresent(report -> uplink.put(
+                    .ifPresent(report -> queue.put(
                             new ReportQueue.Topic.OfMember(
                                     view.groupEpoch(), member.member().id()),
-                            Reports.message(report))));
+                            ReportBuilder.message(report))));
         }
         // A new leader has no evidence but what it hears now. Last, because what is put first goes first where it is
         // too much.
-        agent.testimony().forEach(own -> uplink.put(new ReportQueue.Topic.OfLink(own), Reports.message(own)));
+        agent.testimony().forEach(own -> queue.put(new ReportQueue.Topic.OfLink(own), ReportBuilder.message(own)));
     }
 
     @Override
     public void ready(OperatorStream stream) {
         while (stream == current && stream.isReady()) {
-            Optional<AgentMessage> next = uplink.poll();
+            Optional<AgentMessage> next = queue.poll();
             if (next.isEmpty()) {
                 return;
             }
@@ -194,12 +194,12 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Owner 
         if (stream != current) {
             return;
         }
-        Optional<OperatorCodec.Word> word = OperatorCodec.decode(message);
-        if (word.isEmpty()) {
-            counts.count(Drop.OPERATOR_MALFORMED);
+        Optional<OperatorCodec.Command> command = OperatorCodec.decode(message);
+        if (command.isEmpty()) {
+            counts.count(DropReason.OPERATOR_MALFORMED);
             return;
         }
-        switch (word.get()) {
+        switch (command.get()) {
             case OperatorCodec.RosterPushed pushed
             when isOneTooMany(pushed.roster()) ->
                 LOG.warning(pushed.roster().groupEpoch().group() + " does without this pod: it is in "
@@ -209,14 +209,14 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Owner 
                 pod.rules(pushed.rules());
                 inputs.accept(new Input.RosterReceived(pushed.roster()));
             }
-            case OperatorCodec.News news -> {
-                inputs.accept(news.input());
-                if (news.input() instanceof Input.GroupRemoved removed) {
+            case OperatorCodec.MemberInput forMember -> {
+                inputs.accept(forMember.input());
+                if (forMember.input() instanceof Input.GroupRemoved removed) {
                     pod.removed(removed.group());
                 }
             }
-            case OperatorCodec.Ordered ordered -> pod.order(ordered.order());
-            case OperatorCodec.Watching watching -> pod.watch(watching.subjects());
+            case OperatorCodec.RestartOrdered ordered -> pod.order(ordered.order());
+            case OperatorCodec.WatchCases watching -> pod.watch(watching.subjects());
             case OperatorCodec.Refused refusal -> {
                 refused = Optional.of(refusal);
                 stream.cancel("refused");
@@ -230,22 +230,22 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Owner 
             return;
         }
         current = null;
-        uplink.clear();
+        queue.clear();
         if (refused.isPresent()) {
             OperatorCodec.Refused refusal = refused.get();
             refused = Optional.empty();
             boolean knowsLeader = !refusal.leaderAddress().isEmpty();
-            again(
+            attachAfter(
                     knowsLeader ? refusal.leaderAddress() : operator,
                     reconnect.nextMillisecondsAfter(refusal.retryAfterMilliseconds()));
             return;
         }
-        if (!complained) {
-            complained = true;
+        if (!outageLogged) {
+            outageLogged = true;
             LOG.warning("not attached to the operator " + operator + " (" + why.getCode() + " " + why.getDescription()
                     + "): detection goes on, it is tried again");
         }
-        again(operator, reconnect.nextMilliseconds());
+        attachAfter(operator, reconnect.nextMilliseconds());
     }
 
     /** Members show each other so many epochs: one more would push another out, which reads as lost. */
@@ -255,7 +255,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Owner 
                 && !groups.contains(roster.groupEpoch().group());
     }
 
-    private void again(String target, long afterMilliseconds) {
+    private void attachAfter(String target, long afterMilliseconds) {
         eventLoop.schedule(() -> attach(target), afterMilliseconds, TimeUnit.MILLISECONDS);
     }
 
@@ -275,20 +275,22 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Owner 
 
     /** The operator waits for an application to be back before its pod joins the next epoch. */
     private void applicationChanged() {
-        if (agent.application() != applicationTold) {
+        if (agent.application() != reportedApplication) {
             idle();
         }
     }
 
     private void idle() {
-        applicationTold = agent.application();
+        reportedApplication = agent.application();
         put(
                 new ReportQueue.Topic.Idle(),
                 AgentMessage.newBuilder().setIdle(agent.idle()).build());
     }
 
     private void put(GroupView view) {
-        put(new ReportQueue.Topic.OfGroup(view.groupEpoch()), Reports.message(reports.group(view, clock.getAsLong())));
+        put(
+                new ReportQueue.Topic.OfGroup(view.groupEpoch()),
+                ReportBuilder.message(reports.group(view, clock.getAsLong())));
     }
 
     private void put(ReportQueue.Topic topic, AgentMessage message) {
@@ -297,7 +299,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Owner 
             // The next stream begins with all that is known by then.
             return;
         }
-        uplink.put(topic, message);
+        queue.put(topic, message);
         ready(stream);
     }
 }

@@ -13,12 +13,12 @@ import io.grpc.Status;
 final class OperatorStream extends ClientCall.Listener<OperatorMessage> {
     private final ManagedChannel channel;
     private final ClientCall<AgentMessage, OperatorMessage> call;
-    private final Owner owner;
+    private final Callbacks callbacks;
     private boolean open;
     private boolean ended;
 
     /** Who made it. */
-    interface Owner {
+    interface Callbacks {
         /** The connection stands. Once. */
         void attached(OperatorStream stream);
 
@@ -31,9 +31,9 @@ final class OperatorStream extends ClientCall.Listener<OperatorMessage> {
         void onEnd(OperatorStream stream, Status why);
     }
 
-    OperatorStream(ManagedChannel channel, Owner owner) {
+    OperatorStream(ManagedChannel channel, Callbacks callbacks) {
         this.channel = channel;
-        this.owner = owner;
+        this.callbacks = callbacks;
         this.call = channel.newCall(OperatorIngestGrpc.getAttachMethod(), CallOptions.DEFAULT);
     }
 
@@ -65,14 +65,14 @@ final class OperatorStream extends ClientCall.Listener<OperatorMessage> {
         }
         if (!open) {
             open = true;
-            owner.attached(this);
+            callbacks.attached(this);
         }
-        owner.ready(this);
+        callbacks.ready(this);
     }
 
     @Override
     public void onMessage(OperatorMessage message) {
-        owner.onMessage(this, message);
+        callbacks.onMessage(this, message);
         call.request(1);
     }
 
@@ -81,7 +81,7 @@ final class OperatorStream extends ClientCall.Listener<OperatorMessage> {
         channel.shutdownNow();
         if (!ended) {
             ended = true;
-            owner.onEnd(this, status);
+            callbacks.onEnd(this, status);
         }
     }
 }

@@ -19,7 +19,7 @@ public interface PodCommands {
     void watch(List<CaseSubject> subjects);
 
     /** Hears nothing. */
-    static PodCommands unheard() {
+    static PodCommands noOp() {
         return new PodCommands() {
             @Override
             public void rules(PodRules rules) {}

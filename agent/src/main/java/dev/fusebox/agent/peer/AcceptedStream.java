@@ -11,9 +11,9 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** A stream that a peer opened. Its first frame says who that is; until then it is nobody's. */
-final class AcceptedStream extends ServerCall.Listener<Optional<PeerMessage>> implements PeerStream.Line {
+final class AcceptedStream extends ServerCall.Listener<Optional<PeerMessage>> implements PeerStream.Call {
     private final ServerCall<Optional<PeerMessage>, Optional<PeerMessage>> call;
-    private final PeerStreams switchboard;
+    private final PeerStreams peerStreams;
     private final Runnable onSettled;
     private final PeerStream stream;
     private @Nullable MemberId peer;
@@ -28,12 +28,12 @@ final class AcceptedStream extends ServerCall.Listener<Optional<PeerMessage>> im
      */
     AcceptedStream(
             ServerCall<Optional<PeerMessage>, Optional<PeerMessage>> call,
-            PeerStreams switchboard,
+            PeerStreams peerStreams,
             Runnable onSettled) {
         this.call = call;
-        this.switchboard = switchboard;
+        this.peerStreams = peerStreams;
         this.onSettled = onSettled;
-        this.stream = switchboard.stream(this);
+        this.stream = peerStreams.stream(this);
     }
 
     @Override
@@ -43,9 +43,9 @@ final class AcceptedStream extends ServerCall.Listener<Optional<PeerMessage>> im
         }
         MemberId from = peer;
         if (from != null) {
-            switchboard.received(from, frame);
+            peerStreams.received(from, frame);
         } else {
-            greet(switchboard.identify(frame, call.getAttributes()));
+            onFirstFrame(peerStreams.identify(frame, call.getAttributes()));
         }
         if (!closed) {
             call.request(1);
@@ -106,7 +106,7 @@ final class AcceptedStream extends ServerCall.Listener<Optional<PeerMessage>> im
         return unidentified;
     }
 
-    private void greet(Optional<Message.Hello> hello) {
+    private void onFirstFrame(Optional<Message.Hello> hello) {
         if (hello.isEmpty()) {
             stream.end();
             return;
@@ -114,8 +114,8 @@ final class AcceptedStream extends ServerCall.Listener<Optional<PeerMessage>> im
         peer = hello.get().member();
         settle();
         call.sendHeaders(new Metadata());
-        switchboard.opened(hello.get().member(), stream);
-        switchboard.greeted(hello.get());
+        peerStreams.opened(hello.get().member(), stream);
+        peerStreams.onHello(hello.get());
     }
 
     private void gone() {
@@ -126,7 +126,7 @@ final class AcceptedStream extends ServerCall.Listener<Optional<PeerMessage>> im
     private void broken() {
         MemberId from = peer;
         if (from != null) {
-            switchboard.broken(from, stream);
+            peerStreams.broken(from, stream);
         } else {
             stream.end();
         }

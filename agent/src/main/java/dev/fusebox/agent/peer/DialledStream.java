@@ -1,7 +1,7 @@
 package dev.fusebox.agent.peer;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A stream that this side opens, on a connection of its own. It stands when the connection does; the peer's first word must be its Hello. */
-final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> implements PeerStream.Line {
+final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> implements PeerStream.Call {
     /** A guard: the member itself drops a dial that leads to nothing, and sooner. */
     private static final long OPEN_TIMEOUT_SECONDS = 5;
 
     private final MemberId peer;
-    private final PeerStreams switchboard;
+    private final PeerStreams peerStreams;
     private final Counts counts;
     private final ManagedChannel channel;
     private final ClientCall<Optional<PeerMessage>, Optional<PeerMessage>> call;
@@ -29,13 +29,13 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
     private boolean open;
     private boolean greeted;
 
-    private DialledStream(MemberId peer, ManagedChannel channel, PeerStreams switchboard, Counts counts) {
+    private DialledStream(MemberId peer, ManagedChannel channel, PeerStreams peerStreams, Counts counts) {
         this.peer = peer;
-        this.switchboard = switchboard;
+        this.peerStreams = peerStreams;
         this.counts = counts;
         this.channel = channel;
         this.call = channel.newCall(PeerMethods.EXCHANGE, CallOptions.DEFAULT);
-        this.stream = switchboard.stream(this);
+        this.stream = peerStreams.stream(this);
     }
 
     /**
@@ -43,9 +43,9 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
      * longer, is a broken one.
      */
     static void dial(
-            MemberId peer, ManagedChannel channel, PeerStreams switchboard, Counts counts, EventLoop eventLoop) {
-        DialledStream dialled = new DialledStream(peer, channel, switchboard, counts);
-        switchboard.dialled(peer, dialled.stream);
+            MemberId peer, ManagedChannel channel, PeerStreams peerStreams, Counts counts, EventLoop eventLoop) {
+        DialledStream dialled = new DialledStream(peer, channel, peerStreams, counts);
+        peerStreams.dialled(peer, dialled.stream);
         dialled.call.start(dialled, new Metadata());
         dialled.call.request(1);
         eventLoop.schedule(dialled::giveUp, OPEN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -55,7 +55,7 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
     public void onReady() {
         if (!open && !stream.ended()) {
             open = true;
-            switchboard.opened(peer, stream);
+            peerStreams.opened(peer, stream);
         }
         stream.drain();
     }
@@ -66,9 +66,9 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
             return;
         }
         if (greeted) {
-            switchboard.received(peer, frame);
+            peerStreams.received(peer, frame);
         } else {
-            greet(switchboard.identify(frame, call.getAttributes()));
+            onFirstFrame(peerStreams.identify(frame, call.getAttributes()));
         }
         call.request(1);
     }
@@ -76,9 +76,9 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
     @Override
     public void onClose(Status status, Metadata trailers) {
         if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
-            counts.count(Drop.OVERSIZED);
+            counts.count(DropReason.OVERSIZED);
         }
-        switchboard.broken(peer, stream);
+        peerStreams.broken(peer, stream);
         channel.shutdownNow();
     }
 
@@ -98,20 +98,20 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
         channel.shutdownNow();
     }
 
-    private void greet(Optional<Message.Hello> hello) {
+    private void onFirstFrame(Optional<Message.Hello> hello) {
         if (hello.isPresent() && hello.get().member().equals(peer)) {
             greeted = true;
-            switchboard.greeted(hello.get());
+            peerStreams.onHello(hello.get());
             return;
         }
         // Somebody else lives at that address now.
         hello.ifPresent(other -> counts.count(Counter.DROPPED_STRANGER));
-        switchboard.broken(peer, stream);
+        peerStreams.broken(peer, stream);
     }
 
     private void giveUp() {
         if (!open) {
-            switchboard.broken(peer, stream);
+            peerStreams.broken(peer, stream);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.fusebox.agent.peer;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.wire.PeerAddress;
 import dev.fusebox.agent.wire.ProbeCodec;
 import dev.fusebox.core.member.Input;
@@ -42,16 +42,16 @@ final class DirectProbes {
     /** How long a question waits once its connection stands: beyond the round that it was asked in, for a late answer is one. */
     private static final long ANSWER_TIMEOUT_NANOS = Nanos.ofMillis(5_000);
 
-    private final Channels channels;
+    private final PeerChannels channels;
     private final Consumer<Input> inputs;
     private final Counts counts;
-    private final Map<Path, Question> waiting = new HashMap<>();
-    private int underWay;
+    private final Map<Path, ProbeCall> waiting = new HashMap<>();
+    private int inFlight;
 
     /** Between whom a question waits, and where. */
     private record Path(MemberId asker, MemberId subject, PeerAddress address) {}
 
-    DirectProbes(Channels channels, Consumer<Input> inputs, Counts counts) {
+    DirectProbes(PeerChannels channels, Consumer<Input> inputs, Counts counts) {
         this.channels = channels;
         this.inputs = inputs;
         this.counts = counts;
@@ -60,29 +60,30 @@ final class DirectProbes {
     /** Looks whether the host takes connections, and asks its process if it does. */
     void send(PeerAddress address, Message.ProbeQuery query, long timeoutNanos) {
         Path path = new Path(query.asker(), query.subject(), address);
-        touch(address.socket(), query.subject(), query.nonce(), timeoutNanos, () -> {
+        connectProbe(address.socket(), query.subject(), query.nonce(), timeoutNanos, () -> {
             if (!waiting.containsKey(path)) {
-                underWay++;
-                new Question(path, query, connectMilliseconds(timeoutNanos)).ask();
+                inFlight++;
+                new ProbeCall(path, query, connectMilliseconds(timeoutNanos)).ask();
             }
         });
     }
 
     /** Looks whether the host takes connections. */
-    void touch(InetSocketAddress address, MemberId subject, long nonce, long timeoutNanos) {
-        touch(address, subject, nonce, timeoutNanos, () -> {});
+    void connectProbe(InetSocketAddress address, MemberId subject, long nonce, long timeoutNanos) {
+        connectProbe(address, subject, nonce, timeoutNanos, () -> {});
     }
 
-    private void touch(InetSocketAddress address, MemberId subject, long nonce, long timeoutNanos, Runnable onceTaken) {
-        if (underWay >= MAX_AT_ONCE) {
-            counts.count(Drop.PROBE_LIMIT);
+    private void connectProbe(
+            InetSocketAddress address, MemberId subject, long nonce, long timeoutNanos, Runnable onAccepted) {
+        if (inFlight >= MAX_AT_ONCE) {
+            counts.count(DropReason.PROBE_LIMIT);
             return;
         }
-        underWay++;
-        channels.touch(address, connectMilliseconds(timeoutNanos)).addListener(connected -> {
-            underWay--;
+        inFlight++;
+        channels.connectProbe(address, connectMilliseconds(timeoutNanos)).addListener(connected -> {
+            inFlight--;
             if (connected.isSuccess()) {
-                onceTaken.run();
+                onAccepted.run();
                 inputs.accept(new Input.FreshProbeAccepted(subject, nonce));
             } else if (refused(connected.cause())) {
                 inputs.accept(new Input.FreshProbeRefused(subject, nonce));
@@ -91,10 +92,10 @@ final class DirectProbes {
     }
 
     private static int connectMilliseconds(long timeoutNanos) {
-        return Math.clamp(Nanos.toMillis(timeoutNanos), 1, Channels.CONNECT_TIMEOUT_MILLISECONDS);
+        return Math.clamp(Nanos.toMillis(timeoutNanos), 1, PeerChannels.CONNECT_TIMEOUT_MILLISECONDS);
     }
 
-    private final class Question extends ClientCall.Listener<Optional<ProbeReply>> {
+    private final class ProbeCall extends ClientCall.Listener<Optional<ProbeReply>> {
         private final Path path;
         private final Message.ProbeQuery query;
         private final ManagedChannel channel;
@@ -102,7 +103,7 @@ final class DirectProbes {
         private boolean accepted;
         private Optional<Message.ProbeReply> reply = Optional.empty();
 
-        Question(Path path, Message.ProbeQuery query, int connectMilliseconds) {
+        ProbeCall(Path path, Message.ProbeQuery query, int connectMilliseconds) {
             this.path = path;
             this.query = query;
             this.channel = channels.open(path.address, connectMilliseconds, () -> accepted = true);
@@ -122,7 +123,7 @@ final class DirectProbes {
         @Override
         public void onMessage(Optional<ProbeReply> answer) {
             // Another pod may have the subject's address by now, and a certificate of its own.
-            boolean isOther = PeerMethods.shown(call.getAttributes())
+            boolean isOther = PeerMethods.peerIdentity(call.getAttributes())
                     .filter(name -> !name.isAgentOf(query.subject().value()))
                     .isPresent();
             reply = isOther ? Optional.empty() : answer.flatMap(ProbeCodec::reply);
@@ -130,7 +131,7 @@ final class DirectProbes {
 
         @Override
         public void onClose(Status status, Metadata trailers) {
-            underWay--;
+            inFlight--;
             waiting.remove(path, this);
             channel.shutdownNow();
             if (status.isOk()) {
@@ -138,7 +139,7 @@ final class DirectProbes {
                         answer -> inputs.accept(new Input.FreshProbeAnswered(query.subject(), answer)),
                         () -> inputs.accept(new Input.Malformed(query.subject())));
             } else if (status.getCode() == Status.Code.UNAVAILABLE
-                    && !distrusts(status.getCause())
+                    && !isTlsFailure(status.getCause())
                     && (accepted || refused(status.getCause()))) {
                 // Once accepted, a connection ends unanswered only where the other side ends it; gRPC does not always
                 // say by what.
@@ -148,7 +149,7 @@ final class DirectProbes {
     }
 
     /** Whether one side does not like the other's certificate: both live, and that is all it says. */
-    private static boolean distrusts(@Nullable Throwable failure) {
+    private static boolean isTlsFailure(@Nullable Throwable failure) {
         boolean tls = false;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ClosedChannelException || cause instanceof SocketException) {

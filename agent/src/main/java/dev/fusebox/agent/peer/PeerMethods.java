@@ -30,7 +30,7 @@ final class PeerMethods {
     private PeerMethods() {}
 
     /** Who is at the other end of a call, by its certificate; empty in plain text. */
-    static Optional<SpiffeId> shown(Attributes call) {
+    static Optional<SpiffeId> peerIdentity(Attributes call) {
         return SpiffeId.of(call.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
     }
 

@@ -1,7 +1,7 @@
 package dev.fusebox.agent.peer;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.proto.v1.PeerGrpc;
 import dev.fusebox.proto.v1.PeerMessage;
@@ -35,25 +35,25 @@ final class PeerServer {
     private static final int RESETS_WINDOW_SECONDS = 10;
 
     private final EventLoop eventLoop;
-    private final PeerStreams switchboard;
-    private final ProbeCalls probes;
+    private final PeerStreams peerStreams;
+    private final IncomingProbes probes;
     private final UnknownCallerLimit handshakes;
-    private final UnknownCallerLimit strangersProbes;
+    private final UnknownCallerLimit probeLimit;
     private final Counts counts;
     private int unidentified;
 
     PeerServer(
             EventLoop eventLoop,
-            PeerStreams switchboard,
-            ProbeCalls probes,
+            PeerStreams peerStreams,
+            IncomingProbes probes,
             UnknownCallerLimit handshakes,
-            UnknownCallerLimit strangersProbes,
+            UnknownCallerLimit probeLimit,
             Counts counts) {
         this.eventLoop = eventLoop;
-        this.switchboard = switchboard;
+        this.peerStreams = peerStreams;
         this.probes = probes;
         this.handshakes = handshakes;
-        this.strangersProbes = strangersProbes;
+        this.probeLimit = probeLimit;
         this.counts = counts;
     }
 
@@ -84,7 +84,7 @@ final class PeerServer {
     private boolean admitsHandshake(SocketAddress caller) {
         boolean admitted = handshakes.admits(caller);
         if (!admitted) {
-            counts.count(Drop.UNIDENTIFIED);
+            counts.count(DropReason.UNIDENTIFIED);
         }
         return admitted;
     }
@@ -93,8 +93,8 @@ final class PeerServer {
     private ServerCall.Listener<Optional<ProbeQuery>> probe(
             ServerCall<Optional<ProbeQuery>, Optional<ProbeReply>> call) {
         SocketAddress caller = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-        if (caller != null && !strangersProbes.admits(caller)) {
-            counts.count(Drop.PROBE_LIMIT);
+        if (caller != null && !probeLimit.admits(caller)) {
+            counts.count(DropReason.PROBE_LIMIT);
             return refuse(call, "too many probes from outside of this member's groups");
         }
         return probes.accept(call);
@@ -108,19 +108,20 @@ final class PeerServer {
     private ServerCall.Listener<Optional<PeerMessage>> accept(
             ServerCall<Optional<PeerMessage>, Optional<PeerMessage>> call) {
         if (unidentified >= MAX_UNIDENTIFIED) {
-            counts.count(Drop.UNIDENTIFIED);
+            counts.count(DropReason.UNIDENTIFIED);
             return refuse(call, "too many strangers at once");
         }
         unidentified++;
-        AcceptedStream stream = new AcceptedStream(call, switchboard, () -> unidentified--);
+        AcceptedStream stream = new AcceptedStream(call, peerStreams, () -> unidentified--);
         call.request(1);
-        stream.cancelWhenSettled(eventLoop.schedule(() -> hurry(stream), HELLO_TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        stream.cancelWhenSettled(
+                eventLoop.schedule(() -> onHelloTimeout(stream), HELLO_TIMEOUT_SECONDS, TimeUnit.SECONDS));
         return stream;
     }
 
-    private void hurry(AcceptedStream stream) {
+    private void onHelloTimeout(AcceptedStream stream) {
         if (stream.endIfUnidentified()) {
-            counts.count(Drop.UNIDENTIFIED);
+            counts.count(DropReason.UNIDENTIFIED);
         }
     }
 
@@ -138,7 +139,7 @@ final class PeerServer {
                 @Override
                 public void streamClosed(Status status) {
                     if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
-                        counts.count(Drop.OVERSIZED);
+                        counts.count(DropReason.OVERSIZED);
                     }
                 }
             };

@@ -7,12 +7,12 @@ import java.util.Optional;
 
 /** One stream with one peer, whoever opened it: it writes while the line takes more, and queues, bounded, while it does not. */
 final class PeerStream {
-    private final Line line;
-    private final SendQueue outbox;
+    private final Call call;
+    private final SendQueue queue;
     private boolean ended;
 
     /** The call underneath. */
-    interface Line {
+    interface Call {
         boolean isReady();
 
         void write(PeerMessage frame);
@@ -25,24 +25,24 @@ final class PeerStream {
      *
      * @param dropped called for each message that the queue gives up
      */
-    PeerStream(Line line, Runnable dropped) {
-        this.line = line;
-        this.outbox = new SendQueue(dropped);
+    PeerStream(Call call, Runnable dropped) {
+        this.call = call;
+        this.queue = new SendQueue(dropped);
     }
 
     void send(Message message) {
-        outbox.add(message);
+        queue.add(message);
         drain();
     }
 
     /** Writes what waits; call when the line takes more. */
     void drain() {
-        while (!ended && line.isReady()) {
-            Optional<Message> next = outbox.poll();
+        while (!ended && call.isReady()) {
+            Optional<Message> next = queue.poll();
             if (next.isEmpty()) {
                 return;
             }
-            line.write(PeerCodec.encode(next.get()));
+            call.write(PeerCodec.encode(next.get()));
         }
     }
 
@@ -50,7 +50,7 @@ final class PeerStream {
     void end() {
         if (!ended) {
             ended = true;
-            line.end();
+            call.end();
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.fusebox.agent.peer;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.agent.wire.PeerCodec;
 import dev.fusebox.core.member.Counter;
@@ -54,14 +54,14 @@ final class PeerStreams {
         this.counts = counts;
     }
 
-    PeerStream stream(PeerStream.Line line) {
-        return new PeerStream(line, () -> counts.count(Counter.DROPPED_QUEUE_FULL));
+    PeerStream stream(PeerStream.Call call) {
+        return new PeerStream(call, () -> counts.count(Counter.DROPPED_QUEUE_FULL));
     }
 
     void send(MemberId to, Message message) {
         PeerStream stream = streams.get(to);
         if (stream == null) {
-            counts.count(Drop.NO_STREAM);
+            counts.count(DropReason.NO_STREAM);
             return;
         }
         stream.send(message);
@@ -133,19 +133,19 @@ final class PeerStreams {
                 && hello.addressee().equals(self)
                 && !hello.member().equals(self)
                 && known.test(hello.member())
-                && speaksFor(hello.member(), call)) {
+                && isAuthenticatedAs(hello.member(), call)) {
             return Optional.of(hello);
         }
         counts.count(Counter.DROPPED_STRANGER);
         return Optional.empty();
     }
 
-    private boolean speaksFor(MemberId member, Attributes call) {
+    private boolean isAuthenticatedAs(MemberId member, Attributes call) {
         SSLSession session = call.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         return session == null
                 ? !certified.test(member)
-                : credentials.stillHolds(session)
-                        && PeerMethods.shown(call)
+                : credentials.isStillValid(session)
+                        && PeerMethods.peerIdentity(call)
                                 .filter(name -> name.isAgentOf(member.value()))
                                 .isPresent();
     }
@@ -163,7 +163,7 @@ final class PeerStreams {
         }
     }
 
-    void greeted(Message.Hello hello) {
+    void onHello(Message.Hello hello) {
         PeerStream old = spares.remove(hello.member());
         if (old != null) {
             old.end();

@@ -1,7 +1,7 @@
 package dev.fusebox.agent.peer;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.agent.loop.PeerLinks;
 import dev.fusebox.agent.wire.PeerAddress;
@@ -26,10 +26,10 @@ public final class PeerTransport implements PeerLinks {
     private final Counts counts;
     private final Predicate<InetAddress> memberAddresses;
     private final LongSupplier clock;
-    private final Channels channels;
-    private final PeerStreams switchboard;
-    private final DirectProbes freshProbes;
-    private final ProbeCalls probeCalls;
+    private final PeerChannels channels;
+    private final PeerStreams peerStreams;
+    private final DirectProbes directProbes;
+    private final IncomingProbes incomingProbes;
 
     /**
      * Without connections.
@@ -55,18 +55,18 @@ public final class PeerTransport implements PeerLinks {
         this.counts = counts;
         this.memberAddresses = memberAddresses;
         this.clock = clock;
-        this.channels = new Channels(eventLoop, credentials);
-        this.switchboard = new PeerStreams(credentials, known, certified, inputs, counts);
-        this.freshProbes = new DirectProbes(channels, inputs, counts);
-        this.probeCalls = new ProbeCalls(eventLoop, credentials.identity(), inputs, counts);
+        this.channels = new PeerChannels(eventLoop, credentials);
+        this.peerStreams = new PeerStreams(credentials, known, certified, inputs, counts);
+        this.directProbes = new DirectProbes(channels, inputs, counts);
+        this.incomingProbes = new IncomingProbes(eventLoop, credentials.identity(), inputs, counts);
     }
 
     /** Listens for peers. Call from outside the loop's thread. */
     public Server listen(InetSocketAddress address) throws IOException {
         return new PeerServer(
                         eventLoop,
-                        switchboard,
-                        probeCalls,
+                        peerStreams,
+                        incomingProbes,
                         new UnknownCallerLimit(memberAddresses, clock),
                         new UnknownCallerLimit(memberAddresses, clock),
                         counts)
@@ -75,22 +75,22 @@ public final class PeerTransport implements PeerLinks {
 
     @Override
     public void send(MemberId to, Message message) {
-        switchboard.send(to, message);
+        peerStreams.send(to, message);
     }
 
     @Override
     public void sendFreshProbe(String address, Message.ProbeQuery query, long timeoutNanos) {
-        checked(address).ifPresent(socket -> freshProbes.send(socket, query, timeoutNanos));
+        checked(address).ifPresent(socket -> directProbes.send(socket, query, timeoutNanos));
     }
 
     @Override
-    public void touchHost(String address, MemberId subject, long nonce, long timeoutNanos) {
-        checked(address).ifPresent(socket -> freshProbes.touch(socket.socket(), subject, nonce, timeoutNanos));
+    public void connectProbe(String address, MemberId subject, long nonce, long timeoutNanos) {
+        checked(address).ifPresent(socket -> directProbes.connectProbe(socket.socket(), subject, nonce, timeoutNanos));
     }
 
     @Override
     public void answerFreshProbe(long callToken, Message.ProbeReply reply) {
-        probeCalls.answer(callToken, reply);
+        incomingProbes.answer(callToken, reply);
     }
 
     @Override
@@ -100,23 +100,23 @@ public final class PeerTransport implements PeerLinks {
             inputs.accept(new Input.StreamClosed(peer));
             return;
         }
-        DialledStream.dial(peer, channels.open(socket.get()), switchboard, counts, eventLoop);
+        DialledStream.dial(peer, channels.open(socket.get()), peerStreams, counts, eventLoop);
     }
 
     @Override
     public void drop(MemberId peer) {
-        switchboard.drop(peer);
+        peerStreams.drop(peer);
     }
 
     /** Ends all streams. */
     public void close() {
-        switchboard.dropAll();
+        peerStreams.dropAll();
     }
 
     private Optional<PeerAddress> checked(String address) {
         Optional<PeerAddress> socket = PeerAddress.parse(address);
         if (socket.isEmpty()) {
-            counts.count(Drop.ADDRESS);
+            counts.count(DropReason.ADDRESS);
         }
         return socket;
     }

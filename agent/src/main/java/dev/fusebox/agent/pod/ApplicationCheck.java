@@ -10,9 +10,10 @@ package dev.fusebox.agent.pod;
  */
 public record ApplicationCheck(Kind kind, int periodMilliseconds, int timeoutMilliseconds, int failureThreshold) {
     public ApplicationCheck {
-        Ranges.check("period of the application check", periodMilliseconds, 100, 3_600_000);
-        Ranges.check("timeout of the application check", timeoutMilliseconds, 10, Math.min(60_000, periodMilliseconds));
-        Ranges.check("failure threshold of the application check", failureThreshold, 1, 100);
+        RangeCheck.check("period of the application check", periodMilliseconds, 100, 3_600_000);
+        RangeCheck.check(
+                "timeout of the application check", timeoutMilliseconds, 10, Math.min(60_000, periodMilliseconds));
+        RangeCheck.check("failure threshold of the application check", failureThreshold, 1, 100);
     }
 
     /** What is asked. */
@@ -31,21 +32,21 @@ public record ApplicationCheck(Kind kind, int periodMilliseconds, int timeoutMil
             if (!path.startsWith("/") || path.length() > MAX_PATH_LENGTH || !printable) {
                 throw new IllegalArgumentException("path of the application check must be printable and begin with /");
             }
-            Ranges.check("port of the application check", port, 1, 65_535);
+            RangeCheck.check("port of the application check", port, 1, 65_535);
         }
     }
 
     /** A connection to 127.0.0.1; being accepted is well. */
     public record TcpPort(int port) implements Kind {
         public TcpPort {
-            Ranges.check("port of the application check", port, 1, 65_535);
+            RangeCheck.check("port of the application check", port, 1, 65_535);
         }
     }
 
     /** The service {@code grpc.health.v1.Health} on 127.0.0.1; SERVING is well. */
     public record GrpcPort(int port) implements Kind {
         public GrpcPort {
-            Ranges.check("port of the application check", port, 1, 65_535);
+            RangeCheck.check("port of the application check", port, 1, 65_535);
         }
     }
 

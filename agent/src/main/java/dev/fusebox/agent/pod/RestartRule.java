@@ -16,8 +16,8 @@ public record RestartRule(boolean allowed, int delayMilliseconds, int maxActions
     public static final int MAX_ACTIONS = 1_000;
 
     public RestartRule {
-        Ranges.check("restart delay", delayMilliseconds, 0, 600_000);
-        Ranges.check("restarts in a window", maxActions, 1, MAX_ACTIONS);
-        Ranges.check("seconds of a window", windowSeconds, 1, 86_400);
+        RangeCheck.check("restart delay", delayMilliseconds, 0, 600_000);
+        RangeCheck.check("restarts in a window", maxActions, 1, MAX_ACTIONS);
+        RangeCheck.check("seconds of a window", windowSeconds, 1, 86_400);
     }
 }

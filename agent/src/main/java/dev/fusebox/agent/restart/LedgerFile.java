@@ -1,6 +1,6 @@
 package dev.fusebox.agent.restart;
 
-import dev.fusebox.agent.state.CheckedFile;
+import dev.fusebox.agent.state.ChecksummedFile;
 import dev.fusebox.core.roster.GroupEpoch;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -24,11 +24,11 @@ public final class LedgerFile {
     private static final int MAX_ENTRIES = 1_000;
     private static final Logger LOG = Logger.getLogger(LedgerFile.class.getName());
 
-    private final CheckedFile file;
+    private final ChecksummedFile file;
 
     /** The file {@code restarts} in that folder, which must exist. */
     public LedgerFile(Path folder) {
-        this.file = new CheckedFile(folder, "restarts", MAGIC, VERSION);
+        this.file = new ChecksummedFile(folder, "restarts", MAGIC, VERSION);
     }
 
     /** The ledger; an empty one if there is no file, nothing if it is broken, with one line in the log. */

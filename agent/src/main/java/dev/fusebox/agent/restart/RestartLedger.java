@@ -79,7 +79,7 @@ public record RestartLedger(
         return new RestartLedger(restarts, epochs, planned, and(orders, order), leaderEpoch, byFate, byOrder);
     }
 
-    RestartLedger led(long by) {
+    RestartLedger withLeaderEpoch(long by) {
         return new RestartLedger(restarts, epochs, planned, orders, Math.max(leaderEpoch, by), byFate, byOrder);
     }
 

@@ -1,7 +1,7 @@
 package dev.fusebox.agent.restart;
 
 import dev.fusebox.agent.pod.PodRules;
-import dev.fusebox.agent.state.CheckedFile;
+import dev.fusebox.agent.state.ChecksummedFile;
 import dev.fusebox.agent.wire.PodCodec;
 import dev.fusebox.proto.v1.Roster;
 import java.io.ByteArrayInputStream;
@@ -23,11 +23,11 @@ public final class RulesFile {
     private static final int VERSION = 1;
     private static final Logger LOG = Logger.getLogger(RulesFile.class.getName());
 
-    private final CheckedFile file;
+    private final ChecksummedFile file;
 
     /** The file {@code rules} in that folder, which must exist. */
     public RulesFile(Path folder) {
-        this.file = new CheckedFile(folder, "rules", MAGIC, VERSION);
+        this.file = new ChecksummedFile(folder, "rules", MAGIC, VERSION);
     }
 
     List<PodRules> read() {

@@ -34,13 +34,13 @@ final class RosterFields {
     private final List<RosterMember> members = new ArrayList<>();
     private int membersLine = 1;
 
-    void read(JsonParser json) throws IOException, StrictJsonObject.WrongException {
+    void read(JsonParser json) throws IOException, StrictJsonObject.InvalidJsonException {
         new StrictJsonObject(json, "the roster")
                 .text("group", value -> group = value)
                 .number("epoch", value -> epoch = value)
                 .number("revision", value -> revision = value)
-                .field("fate", j -> fate = word(j, "fate", Map.of("None", Fate.NONE, "Notify", Fate.NOTIFY)))
-                .field("onLeave", j -> burnOnLeave = word(j, "onLeave", Map.of("Continue", false, "Burn", true)))
+                .field("fate", j -> fate = choice(j, "fate", Map.of("None", Fate.NONE, "Notify", Fate.NOTIFY)))
+                .field("onLeave", j -> burnOnLeave = choice(j, "onLeave", Map.of("Continue", false, "Burn", true)))
                 .field("detection", this::detection)
                 .field("members", this::members)
                 .required("group", "epoch", "members")
@@ -56,12 +56,12 @@ final class RosterFields {
         return membersLine;
     }
 
-    private void members(JsonParser json) throws IOException, StrictJsonObject.WrongException {
+    private void members(JsonParser json) throws IOException, StrictJsonObject.InvalidJsonException {
         membersLine = json.currentTokenLocation().getLineNr();
         StrictJsonObject.array(json, "members", Roster.MAX_MEMBERS, this::member);
     }
 
-    private void member(JsonParser json) throws IOException, StrictJsonObject.WrongException {
+    private void member(JsonParser json) throws IOException, StrictJsonObject.InvalidJsonException {
         Map<String, String> texts = new TreeMap<>();
         int[] joinedRevision = {1};
         new StrictJsonObject(json, "the member")
@@ -91,7 +91,7 @@ final class RosterFields {
         }
     }
 
-    private void detection(JsonParser json) throws IOException, StrictJsonObject.WrongException {
+    private void detection(JsonParser json) throws IOException, StrictJsonObject.InvalidJsonException {
         DetectionSettings defaults = DetectionSettings.DEFAULTS;
         Map<String, Integer> numbers = new TreeMap<>();
         boolean[] burnOnLinkFailure = {false};
@@ -108,10 +108,10 @@ final class RosterFields {
                 "timeoutMilliseconds")) {
             object.number(key, value -> numbers.put(key, value));
         }
-        object.field("detector", j -> detector[0] = word(j, "detector", DETECTORS))
+        object.field("detector", j -> detector[0] = choice(j, "detector", DETECTORS))
                 .field(
                         "onLinkFailure",
-                        j -> burnOnLinkFailure[0] = word(j, "onLinkFailure", Map.of("Tolerate", false, "Burn", true)))
+                        j -> burnOnLinkFailure[0] = choice(j, "onLinkFailure", Map.of("Tolerate", false, "Burn", true)))
                 .read();
         try {
             detection = new DetectionSettings(
@@ -131,13 +131,14 @@ final class RosterFields {
         }
     }
 
-    private static <T> T word(JsonParser json, String key, Map<String, T> words)
-            throws IOException, StrictJsonObject.WrongException {
-        T value = words.get(json.getText());
+    private static <T> T choice(JsonParser json, String key, Map<String, T> choices)
+            throws IOException, StrictJsonObject.InvalidJsonException {
+        T value = choices.get(json.getText());
         if (value == null) {
             throw wrong(
                     json,
-                    key + " must be " + String.join(" or ", new TreeMap<>(words).keySet()) + ", not " + json.getText());
+                    key + " must be " + String.join(" or ", new TreeMap<>(choices).keySet()) + ", not "
+                            + json.getText());
         }
         return value;
     }

@@ -42,7 +42,7 @@ public final class RosterFile {
             throw at(file, early.getLocation().getLineNr(), "it ends in the middle");
         } catch (JsonParseException broken) {
             throw at(file, broken.getLocation().getLineNr(), firstLine(broken.getOriginalMessage()));
-        } catch (StrictJsonObject.WrongException wrong) {
+        } catch (StrictJsonObject.InvalidJsonException wrong) {
             throw at(file, wrong.line(), String.valueOf(wrong.getMessage()));
         } catch (IOException failure) {
             throw at(file, 1, "cannot be read: " + failure.getMessage());

@@ -18,7 +18,7 @@ final class StrictJsonObject {
 
     /** Reads the value of one key; the parser stands on its first token. */
     interface Field {
-        void read(JsonParser json) throws IOException, WrongException;
+        void read(JsonParser json) throws IOException, InvalidJsonException;
     }
 
     interface Text {
@@ -30,11 +30,11 @@ final class StrictJsonObject {
     }
 
     /** Something in the file is wrong, at that line. */
-    static final class WrongException extends Exception {
+    static final class InvalidJsonException extends Exception {
         private static final long serialVersionUID = 1;
         private final int line;
 
-        WrongException(JsonLocation where, String reason) {
+        InvalidJsonException(JsonLocation where, String reason) {
             super(reason);
             this.line = where.getLineNr();
         }
@@ -69,7 +69,7 @@ final class StrictJsonObject {
     }
 
     /** Reads it; the parser stands on its opening brace before, and on its closing one after. */
-    void read() throws IOException, WrongException {
+    void read() throws IOException, InvalidJsonException {
         expect(json.currentToken() == JsonToken.START_OBJECT, what + " must be an object");
         JsonLocation start = json.currentTokenLocation();
         while (json.nextToken() != JsonToken.END_OBJECT) {
@@ -83,14 +83,14 @@ final class StrictJsonObject {
             field.read(json);
         }
         if (!required.isEmpty()) {
-            throw new WrongException(
+            throw new InvalidJsonException(
                     start,
                     what + " has no \"" + required.stream().sorted().findFirst().orElseThrow() + "\"");
         }
     }
 
     /** Reads each element of an array of at most so many. */
-    static void array(JsonParser json, String what, int max, Field element) throws IOException, WrongException {
+    static void array(JsonParser json, String what, int max, Field element) throws IOException, InvalidJsonException {
         if (json.currentToken() != JsonToken.START_ARRAY) {
             throw wrong(json, what + " must be an array");
         }
@@ -102,24 +102,24 @@ final class StrictJsonObject {
         }
     }
 
-    static WrongException wrong(JsonParser json, String reason) {
-        return new WrongException(json.currentTokenLocation(), reason);
+    static InvalidJsonException wrong(JsonParser json, String reason) {
+        return new InvalidJsonException(json.currentTokenLocation(), reason);
     }
 
-    private void expect(boolean holds, String reason) throws WrongException {
+    private void expect(boolean holds, String reason) throws InvalidJsonException {
         if (!holds) {
             throw wrong(json, reason);
         }
     }
 
-    private static String text(JsonParser json, String key) throws IOException, WrongException {
+    private static String text(JsonParser json, String key) throws IOException, InvalidJsonException {
         if (json.currentToken() != JsonToken.VALUE_STRING) {
             throw wrong(json, key + " must be a text in quotes");
         }
         return json.getText();
     }
 
-    private static int number(JsonParser json, String key) throws IOException, WrongException {
+    private static int number(JsonParser json, String key) throws IOException, InvalidJsonException {
         if (json.currentToken() != JsonToken.VALUE_NUMBER_INT) {
             throw wrong(json, key + " must be a whole number");
         }

@@ -16,12 +16,12 @@ public final class StateFile {
     private static final int VERSION = 1;
     private static final Logger LOG = Logger.getLogger(StateFile.class.getName());
 
-    private final CheckedFile file;
+    private final ChecksummedFile file;
     private boolean failing;
 
     /** The file {@code state} in that folder, which must exist. */
     public StateFile(Path folder) {
-        this.file = new CheckedFile(folder, "state", MAGIC, VERSION);
+        this.file = new ChecksummedFile(folder, "state", MAGIC, VERSION);
     }
 
     /** What was kept. A file that is missing, broken or of another version is {@link PersistedState#NONE}, with one line in the log if it is there. */

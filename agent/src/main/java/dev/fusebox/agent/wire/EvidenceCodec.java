@@ -55,19 +55,20 @@ public final class EvidenceCodec {
                     case VOUCH -> vouch(wire);
                     case WITHDRAWAL -> new Withdrawal();
                     case LOSS_VOTE ->
-                        new LossVote(Checks.inRange("weight", wire.getLossVote().getWeight(), 0, 1));
+                        new LossVote(FieldValidator.inRange(
+                                "weight", wire.getLossVote().getWeight(), 0, 1));
                     case LOSS_WITHDRAWAL -> new LossWithdrawal();
                     case ACKNOWLEDGEMENT ->
-                        new Acknowledgement(Checks.counter(
+                        new Acknowledgement(FieldValidator.counter(
                                 "revision", wire.getAcknowledgement().getRevision()));
-                    case STATEMENT_NOT_SET -> throw Checks.unknown("statement");
+                    case STATEMENT_NOT_SET -> throw FieldValidator.unknown("statement");
                 };
         return new Evidence(
                 GroupCodec.decode(wire.getGroupEpoch()),
-                Checks.member(wire.getObserver()),
-                Checks.member(wire.getSubject()),
-                Checks.counter("sequence", wire.getSequence()),
-                Checks.counter("incarnation", wire.getIncarnation()),
+                FieldValidator.member(wire.getObserver()),
+                FieldValidator.member(wire.getSubject()),
+                FieldValidator.counter("sequence", wire.getSequence()),
+                FieldValidator.counter("incarnation", wire.getIncarnation()),
                 statement,
                 wire.getFlooded());
     }
@@ -80,8 +81,8 @@ public final class EvidenceCodec {
 
     private static Vote vote(dev.fusebox.proto.v1.Vote wire) {
         return new Vote(
-                Checks.inRange("weight", wire.getWeight(), 0, 1),
-                Checks.inRange("level", wire.getLevelMilli(), 0, MAX_LEVEL_MILLI),
+                FieldValidator.inRange("weight", wire.getWeight(), 0, 1),
+                FieldValidator.inRange("level", wire.getLevelMilli(), 0, MAX_LEVEL_MILLI),
                 wire.getNonce());
     }
 }

@@ -21,7 +21,8 @@ public final class GroupCodec {
     }
 
     public static GroupEpoch decode(dev.fusebox.proto.v1.GroupEpoch wire) {
-        return new GroupEpoch(Checks.id("group", wire.getGroup()), Checks.positive("epoch", wire.getEpoch()));
+        return new GroupEpoch(
+                FieldValidator.id("group", wire.getGroup()), FieldValidator.positive("epoch", wire.getEpoch()));
     }
 
     public static dev.fusebox.proto.v1.Session encode(Session session) {
@@ -32,7 +33,7 @@ public final class GroupCodec {
     }
 
     public static Session decode(dev.fusebox.proto.v1.Session wire) {
-        return new Session(Checks.positive("session counter", wire.getCounter()), wire.getRandom());
+        return new Session(FieldValidator.positive("session counter", wire.getCounter()), wire.getRandom());
     }
 
     public static dev.fusebox.proto.v1.Cause encode(Cause cause) {
@@ -49,14 +50,15 @@ public final class GroupCodec {
     }
 
     public static Cause decode(dev.fusebox.proto.v1.Cause wire) {
-        Checks.count("subjects", wire.getSubjectsCount(), Cause.MAX_SUBJECTS);
+        FieldValidator.count("subjects", wire.getSubjectsCount(), Cause.MAX_SUBJECTS);
         List<MemberId> subjects =
-                wire.getSubjectsList().stream().map(Checks::member).toList();
+                wire.getSubjectsList().stream().map(FieldValidator::member).toList();
         Cause.Kind kind = decode(wire.getKind());
         Optional<VerdictKind> verdict =
                 kind == Cause.Kind.VERDICT ? Optional.of(decode(wire.getVerdict())) : Optional.empty();
-        String detail = Checks.text("detail", wire.getDetail(), Cause.MAX_DETAIL_LENGTH);
-        return new Cause(kind, verdict, subjects, Checks.member(wire.getOrigin()), detail, wire.getUncorroborated());
+        String detail = FieldValidator.text("detail", wire.getDetail(), Cause.MAX_DETAIL_LENGTH);
+        return new Cause(
+                kind, verdict, subjects, FieldValidator.member(wire.getOrigin()), detail, wire.getUncorroborated());
     }
 
     public static dev.fusebox.proto.v1.VerdictKind encode(VerdictKind kind) {
@@ -78,7 +80,7 @@ public final class GroupCodec {
             case LINK_DEGRADED -> VerdictKind.LINK_DEGRADED;
             case UNREACHABLE -> VerdictKind.UNREACHABLE;
             case ISOLATED -> VerdictKind.ISOLATED;
-            case VERDICT_UNSPECIFIED, UNRECOGNIZED -> throw Checks.unknown("verdict");
+            case VERDICT_UNSPECIFIED, UNRECOGNIZED -> throw FieldValidator.unknown("verdict");
         };
     }
 
@@ -99,7 +101,7 @@ public final class GroupCodec {
             case NOT_FORMED -> Cause.Kind.NOT_FORMED;
             case EPOCH_LOST -> Cause.Kind.EPOCH_LOST;
             case TOMBSTONE -> Cause.Kind.TOMBSTONE;
-            case CAUSE_UNSPECIFIED, UNRECOGNIZED -> throw Checks.unknown("cause");
+            case CAUSE_UNSPECIFIED, UNRECOGNIZED -> throw FieldValidator.unknown("cause");
         };
     }
 

@@ -23,20 +23,20 @@ public final class OperatorCodec {
     private OperatorCodec() {}
 
     /** A message of the operator. */
-    public sealed interface Word {}
+    public sealed interface Command {}
 
     /** News for the member. */
-    public record News(Input input) implements Word {}
+    public record MemberInput(Input input) implements Command {}
 
     /** A roster: news for the member, and what it says about this pod. */
-    public record RosterPushed(Roster roster, PodRules rules) implements Word {}
+    public record RosterPushed(Roster roster, PodRules rules) implements Command {}
 
     /** An order about this pod. */
-    public record Ordered(RestartOrder order) implements Word {}
+    public record RestartOrdered(RestartOrder order) implements Command {}
 
     /** Whom to go on probing; replaces the list before. */
-    public record Watching(List<CaseSubject> subjects) implements Word {
-        public Watching {
+    public record WatchCases(List<CaseSubject> subjects) implements Command {
+        public WatchCases {
             subjects = List.copyOf(subjects);
         }
     }
@@ -46,45 +46,49 @@ public final class OperatorCodec {
      *
      * @param leaderAddress host:port of whom to ask instead, empty if unknown
      */
-    public record Refused(String reason, String leaderAddress, int retryAfterMilliseconds) implements Word {}
+    public record Refused(String reason, String leaderAddress, int retryAfterMilliseconds) implements Command {}
 
     /** The word in that message; empty if anything about it is wrong. */
-    public static Optional<Word> decode(OperatorMessage wire) {
+    public static Optional<Command> decode(OperatorMessage wire) {
         try {
             return Optional.of(
                     switch (wire.getBodyCase()) {
                         case ROSTER ->
                             new RosterPushed(RosterCodec.decode(wire.getRoster()), PodCodec.decode(wire.getRoster()));
                         case GROUP_REMOVED ->
-                            new News(new Input.GroupRemoved(Checks.text(
+                            new MemberInput(new Input.GroupRemoved(FieldValidator.text(
                                     "group", wire.getGroupRemoved().getGroup(), GroupEpoch.MAX_NAME_LENGTH)));
-                        case FACT -> new News(fact(wire.getFact()));
+                        case FACT -> new MemberInput(fact(wire.getFact()));
                         case REFUSAL ->
                             new Refused(
-                                    Checks.text("reason", wire.getRefusal().getReason(), Checks.MAX_TEXT_LENGTH),
-                                    Checks.text(
-                                            "leader", wire.getRefusal().getLeaderAddress(), Checks.MAX_ADDRESS_LENGTH),
-                                    Checks.inRange(
+                                    FieldValidator.text(
+                                            "reason", wire.getRefusal().getReason(), FieldValidator.MAX_TEXT_LENGTH),
+                                    FieldValidator.text(
+                                            "leader",
+                                            wire.getRefusal().getLeaderAddress(),
+                                            FieldValidator.MAX_ADDRESS_LENGTH),
+                                    FieldValidator.inRange(
                                             "retry",
                                             wire.getRefusal().getRetryAfterMilliseconds(),
                                             0,
                                             MAX_RETRY_MILLISECONDS));
-                        case RESTART -> new Ordered(PodCodec.decode(wire.getRestart()));
+                        case RESTART -> new RestartOrdered(PodCodec.decode(wire.getRestart()));
                         case CASES -> watching(wire.getCases());
-                        case BODY_NOT_SET -> throw Checks.unknown("body");
+                        case BODY_NOT_SET -> throw FieldValidator.unknown("body");
                     });
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
     }
 
-    private static Watching watching(CaseWatch wire) {
-        Checks.count("subjects", wire.getSubjectsCount(), MAX_SUBJECTS);
-        return new Watching(wire.getSubjectsList().stream()
+    private static WatchCases watching(CaseWatch wire) {
+        FieldValidator.count("subjects", wire.getSubjectsCount(), MAX_SUBJECTS);
+        return new WatchCases(wire.getSubjectsList().stream()
                 .map(s -> new CaseSubject(
-                        Checks.member(s.getMember()),
+                        FieldValidator.member(s.getMember()),
                         PeerAddress.text(
-                                Checks.text("address", s.getAddress(), Checks.MAX_ADDRESS_LENGTH), s.getTls())))
+                                FieldValidator.text("address", s.getAddress(), FieldValidator.MAX_ADDRESS_LENGTH),
+                                s.getTls())))
                 .toList());
     }
 
@@ -96,12 +100,12 @@ public final class OperatorCodec {
                     case POD_FAILED -> Fact.POD_FAILED;
                     case CONTAINER_RESTARTED -> Fact.CONTAINER_RESTARTED;
                     case NODE_GONE -> Fact.NODE_GONE;
-                    case KIND_UNSPECIFIED, UNRECOGNIZED -> throw Checks.unknown("fact");
+                    case KIND_UNSPECIFIED, UNRECOGNIZED -> throw FieldValidator.unknown("fact");
                 };
         return new Input.FactReported(
                 GroupCodec.decode(wire.getGroupEpoch()),
-                Checks.member(wire.getMember()),
+                FieldValidator.member(wire.getMember()),
                 fact,
-                Checks.text("detail", wire.getDetail(), Checks.MAX_TEXT_LENGTH));
+                FieldValidator.text("detail", wire.getDetail(), FieldValidator.MAX_TEXT_LENGTH));
     }
 }

@@ -45,8 +45,8 @@ public final class PeerCodec {
             case ProbeReply reply -> frame.setProbeReply(ProbeCodec.encode(reply));
             case HelpRequest request -> frame.setHelpRequest(ProbeCodec.encode(request));
             case HelpResult result -> frame.setHelpResult(ProbeCodec.encode(result));
-            case PathBeat beat -> frame.setPathBeat(CounterCodec.encode(beat));
-            case Gossip gossip -> frame.setGossip(CounterCodec.encode(gossip));
+            case PathBeat beat -> frame.setPathBeat(CounterDetectorCodec.encode(beat));
+            case Gossip gossip -> frame.setGossip(CounterDetectorCodec.encode(gossip));
         }
         return frame.build();
     }
@@ -61,14 +61,15 @@ public final class PeerCodec {
                         case EPOCHS -> epochs(frame.getEpochs());
                         case EVIDENCE -> EvidenceCodec.decode(frame.getEvidence());
                         case RELIABLE -> reliable(frame.getReliable());
-                        case ACK -> new Ack(Checks.counter("ack", frame.getAck().getSequence()));
+                        case ACK ->
+                            new Ack(FieldValidator.counter("ack", frame.getAck().getSequence()));
                         case PROBE_QUERY -> ProbeCodec.decode(frame.getProbeQuery());
                         case PROBE_REPLY -> ProbeCodec.decode(frame.getProbeReply());
                         case HELP_REQUEST -> ProbeCodec.decode(frame.getHelpRequest());
                         case HELP_RESULT -> ProbeCodec.decode(frame.getHelpResult());
-                        case PATH_BEAT -> CounterCodec.decode(frame.getPathBeat());
-                        case GOSSIP -> CounterCodec.decode(frame.getGossip());
-                        case BODY_NOT_SET -> throw Checks.unknown("body");
+                        case PATH_BEAT -> CounterDetectorCodec.decode(frame.getPathBeat());
+                        case GOSSIP -> CounterDetectorCodec.decode(frame.getGossip());
+                        case BODY_NOT_SET -> throw FieldValidator.unknown("body");
                     });
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
@@ -88,11 +89,11 @@ public final class PeerCodec {
 
     private static Hello hello(dev.fusebox.proto.v1.Hello wire) {
         return new Hello(
-                Checks.inRange("protocol version", wire.getProtocolVersion(), 1, MAX_PROTOCOL_VERSION),
-                Checks.member(wire.getMember()),
-                Checks.member(wire.getAddressee()),
+                FieldValidator.inRange("protocol version", wire.getProtocolVersion(), 1, MAX_PROTOCOL_VERSION),
+                FieldValidator.member(wire.getMember()),
+                FieldValidator.member(wire.getAddressee()),
                 GroupCodec.decode(wire.getSession()),
-                Checks.counter("incarnation", wire.getIncarnation()),
+                FieldValidator.counter("incarnation", wire.getIncarnation()),
                 wire.getLink());
     }
 
@@ -108,9 +109,9 @@ public final class PeerCodec {
 
     private static Heartbeat heartbeat(dev.fusebox.proto.v1.Heartbeat wire) {
         return new Heartbeat(
-                Checks.positive("sequence", wire.getSequence()),
-                Checks.counter("incarnation", wire.getIncarnation()),
-                Checks.inRange("local health", wire.getLocalHealth(), 0, MAX_LOCAL_HEALTH),
+                FieldValidator.positive("sequence", wire.getSequence()),
+                FieldValidator.counter("incarnation", wire.getIncarnation()),
+                FieldValidator.inRange("local health", wire.getLocalHealth(), 0, MAX_LOCAL_HEALTH),
                 wire.getApplicationFailed(),
                 wire.getEpochsDigest());
     }
@@ -132,7 +133,7 @@ public final class PeerCodec {
     }
 
     private static EpochList epochs(dev.fusebox.proto.v1.EpochList wire) {
-        Checks.count("epochs", wire.getEntriesCount(), EpochList.MAX_ENTRIES);
+        FieldValidator.count("epochs", wire.getEntriesCount(), EpochList.MAX_ENTRIES);
         List<AdvertisedEpoch> entries =
                 wire.getEntriesList().stream().map(PeerCodec::entry).toList();
         return new EpochList(
@@ -140,14 +141,14 @@ public final class PeerCodec {
                 wire.getReply(),
                 wire.getValidating(),
                 wire.getNonce(),
-                Checks.positive("sequence", wire.getSequence()));
+                FieldValidator.positive("sequence", wire.getSequence()));
     }
 
     private static AdvertisedEpoch entry(dev.fusebox.proto.v1.EpochList.Entry wire) {
-        Checks.count("acknowledged", wire.getAcknowledgedCount(), MAX_WORDS);
+        FieldValidator.count("acknowledged", wire.getAcknowledgedCount(), MAX_WORDS);
         return new AdvertisedEpoch(
                 GroupCodec.decode(wire.getGroupEpoch()),
-                Checks.positive("revision", wire.getRevision()),
+                FieldValidator.positive("revision", wire.getRevision()),
                 wire.getKept(),
                 wire.getAcknowledgedList());
     }
@@ -180,16 +181,18 @@ public final class PeerCodec {
                                 GroupCodec.decode(wire.getBurn().getCause()));
                     case LEAVE -> leave(wire.getLeave());
                     case EVIDENCE -> EvidenceCodec.decode(wire.getEvidence());
-                    case PAYLOAD_NOT_SET -> throw Checks.unknown("payload");
+                    case PAYLOAD_NOT_SET -> throw FieldValidator.unknown("payload");
                 };
         return new Reliable(
-                Checks.positive("sequence", wire.getSequence()), Checks.counter("floor", wire.getFloor()), payload);
+                FieldValidator.positive("sequence", wire.getSequence()),
+                FieldValidator.counter("floor", wire.getFloor()),
+                payload);
     }
 
     private static Leave leave(dev.fusebox.proto.v1.Leave wire) {
-        Checks.count("epochs", wire.getEpochsCount(), Checks.MAX_GROUPS);
+        FieldValidator.count("epochs", wire.getEpochsCount(), FieldValidator.MAX_GROUPS);
         return new Leave(
                 wire.getEpochsList().stream().map(GroupCodec::decode).toList(),
-                Checks.text("reason", wire.getReason(), Checks.MAX_TEXT_LENGTH));
+                FieldValidator.text("reason", wire.getReason(), FieldValidator.MAX_TEXT_LENGTH));
     }
 }

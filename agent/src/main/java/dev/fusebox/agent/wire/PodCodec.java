@@ -41,10 +41,10 @@ public final class PodCodec {
 
     static RestartOrder decode(dev.fusebox.proto.v1.RestartOrder wire) {
         return new RestartOrder(
-                Checks.id("order id", wire.getId()),
-                Checks.member(wire.getMember()),
-                Checks.counter("leader epoch", wire.getLeaderEpoch()),
-                Checks.text("reason", wire.getReason(), Checks.MAX_TEXT_LENGTH));
+                FieldValidator.id("order id", wire.getId()),
+                FieldValidator.member(wire.getMember()),
+                FieldValidator.counter("leader epoch", wire.getLeaderEpoch()),
+                FieldValidator.text("reason", wire.getReason(), FieldValidator.MAX_TEXT_LENGTH));
     }
 
     private static RestartRule decode(dev.fusebox.proto.v1.RestartRule wire) {
@@ -79,13 +79,13 @@ public final class PodCodec {
                     case GRPC_PORT -> new ApplicationCheck.GrpcPort(wire.getGrpcPort());
                     case PROGRESS -> {
                         if (!wire.getProgress()) {
-                            throw Checks.unknown("application check");
+                            throw FieldValidator.unknown("application check");
                         }
                         yield new ApplicationCheck.Progress();
                     }
                     // A newer kind of check that this agent cannot carry out shows as none: better refused than not
                     // looked at.
-                    case KIND_NOT_SET -> throw Checks.unknown("application check");
+                    case KIND_NOT_SET -> throw FieldValidator.unknown("application check");
                 };
         return new ApplicationCheck(
                 kind, wire.getPeriodMilliseconds(), wire.getTimeoutMilliseconds(), wire.getFailureThreshold());

@@ -56,19 +56,19 @@ public final class ProbeCodec {
 
     static ProbeQuery decode(dev.fusebox.proto.v1.ProbeQuery wire) {
         return new ProbeQuery(
-                Checks.member(wire.getAsker()),
-                Checks.member(wire.getSubject()),
+                FieldValidator.member(wire.getAsker()),
+                FieldValidator.member(wire.getSubject()),
                 wire.getNonce(),
                 suspected(wire.getSuspectedIncarnationPlusOne()));
     }
 
     static ProbeReply decode(dev.fusebox.proto.v1.ProbeReply wire) {
         return new ProbeReply(
-                wire.getNonce(), Checks.counter("incarnation", wire.getIncarnation()), proof(wire.getLife()));
+                wire.getNonce(), FieldValidator.counter("incarnation", wire.getIncarnation()), proof(wire.getLife()));
     }
 
     private static Proof proof(ByteString life) {
-        Checks.count("proof", life.size(), MAX_PROOF_BYTES);
+        FieldValidator.count("proof", life.size(), MAX_PROOF_BYTES);
         return Proof.of(life.toByteArray());
     }
 
@@ -85,9 +85,9 @@ public final class ProbeCodec {
     static HelpRequest decode(dev.fusebox.proto.v1.HelpRequest wire) {
         return new HelpRequest(
                 GroupCodec.decode(wire.getGroupEpoch()),
-                Checks.member(wire.getSubject()),
+                FieldValidator.member(wire.getSubject()),
                 wire.getNonce(),
-                Checks.inRange("round", wire.getRoundMilliseconds(), 1, MAX_ROUND_MILLISECONDS),
+                FieldValidator.inRange("round", wire.getRoundMilliseconds(), 1, MAX_ROUND_MILLISECONDS),
                 suspected(wire.getSuspectedIncarnationPlusOne()));
     }
 
@@ -113,14 +113,14 @@ public final class ProbeCodec {
                     case REFUSED -> HelpResult.Outcome.REFUSED;
                     case CANNOT_TELL ->
                         wire.getAccepted() ? HelpResult.Outcome.ACCEPTED : HelpResult.Outcome.CANNOT_TELL;
-                    case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> throw Checks.unknown("outcome");
+                    case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> throw FieldValidator.unknown("outcome");
                 };
         boolean answered = outcome == HelpResult.Outcome.ANSWERED;
         if (answered != wire.hasReply()) {
-            throw new Checks.RefusedException("a reply belongs to ANSWERED, and to nothing else");
+            throw new FieldValidator.RefusedException("a reply belongs to ANSWERED, and to nothing else");
         }
         Optional<ProbeReply> reply = answered ? Optional.of(decode(wire.getReply())) : Optional.empty();
-        return new HelpResult(wire.getNonce(), Checks.member(wire.getSubject()), outcome, reply);
+        return new HelpResult(wire.getNonce(), FieldValidator.member(wire.getSubject()), outcome, reply);
     }
 
     private static long encode(OptionalLong suspectedIncarnation) {
@@ -128,7 +128,7 @@ public final class ProbeCodec {
     }
 
     private static OptionalLong suspected(long plusOne) {
-        long checked = Checks.counter("suspected incarnation", plusOne);
+        long checked = FieldValidator.counter("suspected incarnation", plusOne);
         return checked == 0 ? OptionalLong.empty() : OptionalLong.of(checked - 1);
     }
 }

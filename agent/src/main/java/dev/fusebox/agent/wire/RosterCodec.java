@@ -32,7 +32,7 @@ public final class RosterCodec {
     }
 
     public static Roster decode(dev.fusebox.proto.v1.Roster wire) {
-        Checks.count("members", wire.getMembersCount(), Roster.MAX_MEMBERS);
+        FieldValidator.count("members", wire.getMembersCount(), Roster.MAX_MEMBERS);
         List<RosterMember> members =
                 wire.getMembersList().stream().map(RosterCodec::decode).toList();
         Fate fate =
@@ -42,11 +42,11 @@ public final class RosterCodec {
                     // at
                     // least: refusing it would leave this member out, and the epoch could not form.
                     case NOTIFY, RESTART_CONTAINERS, RESTART_PODS, UNRECOGNIZED -> Fate.NOTIFY;
-                    case FATE_UNSPECIFIED -> throw Checks.unknown("fate");
+                    case FATE_UNSPECIFIED -> throw FieldValidator.unknown("fate");
                 };
         return new Roster(
                 GroupCodec.decode(wire.getGroupEpoch()),
-                Checks.positive("revision", wire.getRevision()),
+                FieldValidator.positive("revision", wire.getRevision()),
                 members,
                 decode(wire.getDetection()),
                 fate,
@@ -67,12 +67,14 @@ public final class RosterCodec {
 
     private static RosterMember decode(dev.fusebox.proto.v1.RosterMember wire) {
         return new RosterMember(
-                Checks.member(wire.getId()),
-                Checks.text("name", wire.getName(), Checks.MAX_TEXT_LENGTH),
-                PeerAddress.text(Checks.text("address", wire.getAddress(), Checks.MAX_ADDRESS_LENGTH), wire.getTls()),
-                Checks.text("node", wire.getNode(), Checks.MAX_TEXT_LENGTH),
-                Checks.text("zone", wire.getZone(), Checks.MAX_TEXT_LENGTH),
-                Checks.positive("joined revision", wire.getJoinedRevision()));
+                FieldValidator.member(wire.getId()),
+                FieldValidator.text("name", wire.getName(), FieldValidator.MAX_TEXT_LENGTH),
+                PeerAddress.text(
+                        FieldValidator.text("address", wire.getAddress(), FieldValidator.MAX_ADDRESS_LENGTH),
+                        wire.getTls()),
+                FieldValidator.text("node", wire.getNode(), FieldValidator.MAX_TEXT_LENGTH),
+                FieldValidator.text("zone", wire.getZone(), FieldValidator.MAX_TEXT_LENGTH),
+                FieldValidator.positive("joined revision", wire.getJoinedRevision()));
     }
 
     private static dev.fusebox.proto.v1.Detection encode(DetectionSettings settings) {
@@ -107,7 +109,7 @@ public final class RosterCodec {
                     case CHEN_ESTIMATE -> DetectorKind.CHEN_ESTIMATE;
                     case HEARTBEAT_PATH -> DetectorKind.HEARTBEAT_PATH;
                     case GOSSIP_COUNTER -> DetectorKind.GOSSIP_COUNTER;
-                    case UNRECOGNIZED -> throw Checks.unknown("detector");
+                    case UNRECOGNIZED -> throw FieldValidator.unknown("detector");
                 };
         DetectionSettings defaults = DetectionSettings.DEFAULTS;
         return new DetectionSettings(

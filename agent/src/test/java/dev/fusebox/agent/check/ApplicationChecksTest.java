@@ -15,7 +15,7 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-class ApplicationChecksTest implements ApplicationChecks.Around {
+class ApplicationChecksTest implements ApplicationChecks.Environment {
     private static final ApplicationCheck.Kind TCP = new ApplicationCheck.TcpPort(80);
 
     private final PriorityQueue<Due> due = new PriorityQueue<>(Comparator.comparingLong(Due::atNanos));

@@ -48,7 +48,7 @@ class HealthApiTest {
 
     @Test
     void withTheLocalHookTheOneOnTheNetworkChangesNothingAndNamesTheOther() {
-        agent.takesPrestop = false;
+        agent.acceptsPrestop = false;
         get("prestop");
         assertThat(answers)
                 .singleElement()
@@ -59,7 +59,7 @@ class HealthApiTest {
     }
 
     private static final class TestingAgent implements HealthApi.Agent {
-        private boolean takesPrestop = true;
+        private boolean acceptsPrestop = true;
         private int terminations;
 
         @Override
@@ -103,17 +103,17 @@ class HealthApiTest {
         }
 
         @Override
-        public Optional<String> complaint() {
+        public Optional<String> healthProblem() {
             return Optional.empty();
         }
 
         @Override
-        public boolean takesPrestop() {
-            return takesPrestop;
+        public boolean acceptsPrestop() {
+            return acceptsPrestop;
         }
 
         @Override
-        public void terminationSaid() {
+        public void onPrestop() {
             terminations++;
         }
     }

@@ -3,7 +3,7 @@ package dev.fusebox.agent.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.http.HttpEndpoint;
 import dev.fusebox.agent.peer.LoopThread;
 import dev.fusebox.core.fuse.Cause;
@@ -68,7 +68,7 @@ class LocalApiTest {
                 BOOT,
                 this::views,
                 this::rosters,
-                this::take,
+                this::onInput,
                 (nanos, action) -> () -> {},
                 counts);
     }
@@ -98,7 +98,7 @@ class LocalApiTest {
     }
 
     /** Stands for the member: a signal burns an intact fuse. */
-    private void take(Input input) {
+    private void onInput(Input input) {
         inputs.add(input);
         if (input instanceof Input.Signalled signal) {
             views.replaceAll(view ->
@@ -356,11 +356,11 @@ class LocalApiTest {
             socket.getOutputStream()
                     .write("GET /v1/events HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             Cause burn = Cause.of(Cause.Kind.SIGNAL, java.util.Collections.nCopies(32, SELF), SELF, "x".repeat(256));
-            for (int i = 0; i < 20_000 && counts.of(Drop.SLOW_SUBSCRIBER) == 0; i++) {
+            for (int i = 0; i < 20_000 && counts.of(DropReason.SLOW_SUBSCRIBER) == 0; i++) {
                 tell(new Notice.FuseBurnt(G, burn, 0));
             }
 
-            assertThat(counts.of(Drop.SLOW_SUBSCRIBER)).isEqualTo(1);
+            assertThat(counts.of(DropReason.SLOW_SUBSCRIBER)).isEqualTo(1);
         }
     }
 

@@ -23,7 +23,7 @@ class PlannedExitsTest {
     private long now;
     private final List<Call> calls = new ArrayList<>();
     private final List<String> said = new ArrayList<>();
-    private final PlannedExits ends = ends(0);
+    private final PlannedExits exits = ends(0);
 
     private PlannedExits ends(long quietPatienceNanos) {
         return new PlannedExits(
@@ -58,44 +58,44 @@ class PlannedExitsTest {
 
     @Test
     void inAQuietGroupAnEndIsAFailureAtOnce() {
-        ends.opened();
-        ends.closed();
+        exits.opened();
+        exits.closed();
         assertThat(said).containsExactly("well", "failing");
     }
 
     @Test
     void whereMembersGoAsPlannedTheKubeletHasTimeToExplainIt() {
-        ends.opened();
-        ends.onNotice(LEFT, now);
-        ends.closed();
+        exits.opened();
+        exits.onNotice(LEFT, now);
+        exits.closed();
         run(700);
-        ends.terminationBegins();
+        exits.terminationBegins();
         run(2_000);
         assertThat(said).containsExactly("well", "leave");
     }
 
     @Test
     void aMemberLeavesWhenTheLastLifelineOfATerminatingPodCloses() {
-        ends.opened();
-        ends.opened();
-        ends.terminationBegins();
+        exits.opened();
+        exits.opened();
+        exits.terminationBegins();
         assertThat(said).containsExactly("well", "well");
-        ends.closed();
+        exits.closed();
         run(60_000);
         assertThat(said).containsExactly("well", "well");
-        ends.closed();
+        exits.closed();
         assertThat(said).containsExactly("well", "well", "leave");
     }
 
     @Test
     void theHookExplainsAnEndJustBeforeItWhereALifelineIsStillHeld() {
-        ends.opened();
-        ends.opened();
-        ends.closed();
+        exits.opened();
+        exits.opened();
+        exits.closed();
         run(50);
-        ends.terminationBegins();
+        exits.terminationBegins();
         assertThat(said).containsExactly("well", "well", "failing", "well");
-        ends.closed();
+        exits.closed();
         assertThat(said).endsWith("well", "leave");
     }
 
@@ -119,36 +119,36 @@ class PlannedExitsTest {
 
     @Test
     void aWordOverTheNetworkDelaysAFailureForABoundedTime() {
-        ends.opened();
-        ends.terminationSaidOnNetwork();
+        exits.opened();
+        exits.onNetworkPrestop();
         run(20_000);
-        ends.closed();
+        exits.closed();
         run(99_999);
         assertThat(said).containsExactly("well");
-        assertThat(ends.terminating()).isTrue();
+        assertThat(exits.terminating()).isTrue();
         run(1);
         assertThat(said).containsExactly("well", "failing");
-        assertThat(ends.terminating()).isFalse();
+        assertThat(exits.terminating()).isFalse();
     }
 
     @Test
     void aWordOverTheNetworkExplainsAnEndJustBeforeIt() {
-        ends.opened();
-        ends.closed();
+        exits.opened();
+        exits.closed();
         run(50);
-        ends.terminationSaidOnNetwork();
+        exits.onNetworkPrestop();
         run(60_000);
         assertThat(said).containsExactly("well", "failing", "well");
-        assertThat(ends.terminating()).isTrue();
+        assertThat(exits.terminating()).isTrue();
     }
 
     @Test
     void repeatedWordsOverTheNetworkDoNotDelayAFailureFurther() {
-        ends.opened();
-        ends.terminationSaidOnNetwork();
-        ends.closed();
+        exits.opened();
+        exits.onNetworkPrestop();
+        exits.closed();
         run(60_000);
-        ends.terminationSaidOnNetwork();
+        exits.onNetworkPrestop();
         run(60_000);
         assertThat(said).containsExactly("well", "failing");
     }
@@ -156,23 +156,23 @@ class PlannedExitsTest {
     /** As an application does that begins again after each burn. */
     @Test
     void afterAWordOverTheNetworkANewLifelineIsWatchedAsBefore() {
-        ends.opened();
-        ends.terminationSaidOnNetwork();
-        ends.onNotice(BURNT, now);
-        ends.closed();
+        exits.opened();
+        exits.onNetworkPrestop();
+        exits.onNotice(BURNT, now);
+        exits.closed();
         run(5);
-        ends.opened();
+        exits.opened();
         run(200_000);
         assertThat(said).containsExactly("well", "well");
-        ends.closed();
+        exits.closed();
         assertThat(said).containsExactly("well", "well", "failing");
     }
 
     @Test
     void whatNobodyExplainsIsAFailure() {
-        ends.opened();
-        ends.onNotice(LEFT, now);
-        ends.closed();
+        exits.opened();
+        exits.onNotice(LEFT, now);
+        exits.closed();
         run(799);
         assertThat(said).containsExactly("well");
         run(1);
@@ -181,25 +181,25 @@ class PlannedExitsTest {
 
     @Test
     void aContainerThatIsStartedAgainHadFailed() {
-        ends.opened();
-        ends.onNotice(LEFT, now);
-        ends.closed();
+        exits.opened();
+        exits.onNotice(LEFT, now);
+        exits.closed();
         run(400);
-        ends.opened();
+        exits.opened();
         run(140);
         assertThat(said).as("nobody was told yet").containsExactly("well", "failing");
-        ends.onNotice(BURNT, now);
+        exits.onNotice(BURNT, now);
         run(2_000);
         assertThat(said).containsExactly("well", "failing", "well");
     }
 
     @Test
     void soHadOneThatComesJustAfterTheWait() {
-        ends.opened();
-        ends.onNotice(LEFT, now);
-        ends.closed();
+        exits.opened();
+        exits.onNotice(LEFT, now);
+        exits.closed();
         run(850);
-        ends.opened();
+        exits.opened();
         assertThat(said).containsExactly("well", "failing");
         run(1_000);
         assertThat(said).as("a group that forms tells nobody").containsExactly("well", "failing", "well");
@@ -207,25 +207,25 @@ class PlannedExitsTest {
 
     @Test
     void anotherLifelineOfTheSameApplicationIsNone() {
-        ends.opened();
-        ends.onNotice(LEFT, now);
-        ends.closed();
+        exits.opened();
+        exits.onNotice(LEFT, now);
+        exits.closed();
         run(20);
-        ends.opened();
+        exits.opened();
         run(2_000);
         assertThat(said).containsExactly("well", "well");
     }
 
     @Test
     void halfAMinuteLaterTheGroupIsQuietAgain() {
-        ends.onNotice(LEFT, now);
+        exits.onNotice(LEFT, now);
         run(20_000);
-        ends.onNotice(LEFT, now);
+        exits.onNotice(LEFT, now);
         run(29_999);
-        ends.closed();
+        exits.closed();
         assertThat(said).isEmpty();
         run(1_000);
-        ends.closed();
+        exits.closed();
         assertThat(said).containsExactly("failing", "failing");
     }
 }

@@ -52,7 +52,7 @@ class RendezvousTest {
             () -> List.copyOf(views),
             List::of,
             input -> {},
-            this::alarm,
+            this::schedule,
             new Counts());
     private final int port = HttpEndpoint.listen(
                     loop.eventLoop(), new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), api)
@@ -62,7 +62,7 @@ class RendezvousTest {
 
     RendezvousTest() throws IOException {}
 
-    private Runnable alarm(long nanos, Runnable action) {
+    private Runnable schedule(long nanos, Runnable action) {
         Deadline deadline = new Deadline(nanos, action);
         deadlines.add(deadline);
         return () -> cancelled.add(deadline);

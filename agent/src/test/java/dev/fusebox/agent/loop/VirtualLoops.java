@@ -157,7 +157,7 @@ final class VirtualLoops {
         }
 
         @Override
-        public void touchHost(String address, MemberId subject, long nonce, long timeoutNanos) {
+        public void connectProbe(String address, MemberId subject, long nonce, long timeoutNanos) {
             arrives(
                     station(subject).dead
                             ? new Input.FreshProbeRefused(subject, nonce)

@@ -3,7 +3,7 @@ package dev.fusebox.agent.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.peer.LoopThread;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
@@ -216,7 +216,7 @@ class OperatorLinkTest {
                 .build());
 
         assertThat(nextInput()).isEqualTo(new Input.GroupRemoved("team/g"));
-        assertThat(counts.of(Drop.OPERATOR_MALFORMED)).isEqualTo(2);
+        assertThat(counts.of(DropReason.OPERATOR_MALFORMED)).isEqualTo(2);
     }
 
     @Test
@@ -373,13 +373,13 @@ class OperatorLinkTest {
 
     @Test
     void aNewAgentTriesOftenAndOneThatLostItsStreamOnceAtOnce() {
-        Reconnect reconnect = new Reconnect(new SplittableRandom(7));
+        ReconnectBackoff reconnect = new ReconnectBackoff(new SplittableRandom(7));
         for (long limit : new long[] {200, 400, 800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000}) {
             assertThat(reconnect.nextMilliseconds()).isBetween(0L, limit);
         }
         reconnect.attached();
         assertThat(reconnect.nextMilliseconds()).isZero();
-        assertThat(reconnect.nextMilliseconds()).isBetween(0L, Reconnect.MAX_MILLISECONDS);
+        assertThat(reconnect.nextMilliseconds()).isBetween(0L, ReconnectBackoff.MAX_MILLISECONDS);
         assertThat(reconnect.nextMillisecondsAfter(5_000)).isBetween(5_000L, 6_000L);
     }
 

@@ -3,7 +3,7 @@ package dev.fusebox.agent.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.agent.loop.EffectHandlers;
 import dev.fusebox.agent.loop.ProtocolLoop;
@@ -140,7 +140,7 @@ class BadInputTest {
         peer.send(new byte[PeerMethods.MAX_MESSAGE_BYTES + 1]);
         peer.awaitClosed();
 
-        assertThat(thread.call(() -> counts.of(Drop.OVERSIZED))).isEqualTo(1);
+        assertThat(thread.call(() -> counts.of(DropReason.OVERSIZED))).isEqualTo(1);
         assertUnchanged(before);
         try (RawPeer again = new RawPeer("a", "b", server.getPort())) {
             again.hello();

@@ -3,7 +3,7 @@ package dev.fusebox.agent.peer;
 import static com.google.common.util.concurrent.Uninterruptibles.awaitUninterruptibly;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Message;
@@ -66,7 +66,7 @@ class PeerTransportTest {
 
         assertThat(b.inputs.next()).isEqualTo(new Input.StreamClosed(A));
         a.send("b", heartbeat(1));
-        assertThat(a.counts.of(Drop.NO_STREAM)).isEqualTo(1);
+        assertThat(a.counts.of(DropReason.NO_STREAM)).isEqualTo(1);
         assertThat(a.inputs.isEmpty()).isTrue();
     }
 
@@ -174,7 +174,7 @@ class PeerTransportTest {
             }
         });
 
-        assertThat(a.counts.of(Drop.PROBE_LIMIT)).isEqualTo(3);
+        assertThat(a.counts.of(DropReason.PROBE_LIMIT)).isEqualTo(3);
     }
 
     @Test
@@ -182,7 +182,7 @@ class PeerTransportTest {
         a.loop.run(() -> a.transport.dial(B, "somewhere:7946"));
 
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamClosed(B));
-        assertThat(a.counts.of(Drop.ADDRESS)).isEqualTo(1);
+        assertThat(a.counts.of(DropReason.ADDRESS)).isEqualTo(1);
     }
 
     @Test

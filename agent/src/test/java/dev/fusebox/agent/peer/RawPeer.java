@@ -1,7 +1,7 @@
 package dev.fusebox.agent.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.fusebox.agent.wire.RawBytes;
+import dev.fusebox.agent.wire.RawBytesMarshaller;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.proto.v1.Hello;
 import dev.fusebox.proto.v1.PeerGrpc;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 final class RawPeer extends ClientCall.Listener<byte[]> implements AutoCloseable {
     private static final long HANG_SECONDS = 30;
 
-    private static final MethodDescriptor.Marshaller<byte[]> BYTES = new RawBytes();
+    private static final MethodDescriptor.Marshaller<byte[]> BYTES = new RawBytesMarshaller();
 
     private final MemberId self;
     private final MemberId addressee;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /** A pod whose time passes when told: it writes down what happens to it, and keeps its clock of the machine in files. */
-final class VirtualPod implements Restarts.Pod {
+final class VirtualPod implements RestartController.Pod {
     final List<String> happened = new ArrayList<>();
     boolean said = true;
     private final Path clocks;
@@ -72,7 +72,7 @@ final class VirtualPod implements Restarts.Pod {
     }
 
     @Override
-    public void takeLeave() {
+    public void announceLeave() {
         happened.add("leave");
     }
 

@@ -42,7 +42,7 @@ class PodCodecTest {
                 .setFate(dev.fusebox.proto.v1.Fate.RESTART_CONTAINERS);
     }
 
-    private static Optional<OperatorCodec.Word> decode(Roster.Builder roster) {
+    private static Optional<OperatorCodec.Command> decode(Roster.Builder roster) {
         return OperatorCodec.decode(
                 OperatorMessage.newBuilder().setRoster(roster).build());
     }
@@ -146,7 +146,8 @@ class PodCodecTest {
     void anOrderNamesItsActionItsAddresseeAndItsLeader() {
         assertThat(OperatorCodec.decode(
                         OperatorMessage.newBuilder().setRestart(order()).build()))
-                .contains(new OperatorCodec.Ordered(new RestartOrder("17-1", new MemberId("a"), 4, "Unreachable")));
+                .contains(new OperatorCodec.RestartOrdered(
+                        new RestartOrder("17-1", new MemberId("a"), 4, "Unreachable")));
     }
 
     static Stream<dev.fusebox.proto.v1.RestartOrder.Builder> wrongOrders() {
@@ -176,14 +177,14 @@ class PodCodecTest {
                 .addAllSubjects(Collections.nCopies(OperatorCodec.MAX_SUBJECTS, one))
                 .build();
         assertThat(watching(most.toBuilder().clearSubjects().addSubjects(one)))
-                .contains(new OperatorCodec.Watching(List.of(new CaseSubject(new MemberId("a"), "10.0.0.1:7946"))));
+                .contains(new OperatorCodec.WatchCases(List.of(new CaseSubject(new MemberId("a"), "10.0.0.1:7946"))));
         assertThat(watching(most.toBuilder())).isPresent();
         assertThat(watching(most.toBuilder().addSubjects(one))).isEmpty();
         assertThat(watching(CaseWatch.newBuilder().addSubjects(one.toBuilder().setMember(""))))
                 .isEmpty();
     }
 
-    private static Optional<OperatorCodec.Word> watching(CaseWatch.Builder watch) {
+    private static Optional<OperatorCodec.Command> watching(CaseWatch.Builder watch) {
         return OperatorCodec.decode(OperatorMessage.newBuilder().setCases(watch).build());
     }
 }

@@ -24,22 +24,22 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Puts what this agent knows into the words of the wire. Remembers when burns were told, as ages. Not thread-safe. */
-final class Reports {
+final class ReportBuilder {
     /** As many as the Hello may name. */
     static final int MAX_GROUPS = 64;
 
-    private final Map<GroupEpoch, Told> told = new LinkedHashMap<>();
+    private final Map<GroupEpoch, BurnTiming> timings = new LinkedHashMap<>();
 
     /** Why epochs burnt: the next leader asks when they are no longer in force. */
     private final Map<GroupEpoch, Cause> causes = new LinkedHashMap<>();
 
-    private record Told(long atNanos, long detectionNanos) {}
+    private record BurnTiming(long atNanos, long detectionNanos) {}
 
     void remember(Notice.FuseBurnt burnt, long nowNanos) {
-        keep(told, burnt.groupEpoch(), new Told(nowNanos, burnt.detectionNanos()));
+        putBounded(timings, burnt.groupEpoch(), new BurnTiming(nowNanos, burnt.detectionNanos()));
     }
 
-    private static <V> void keep(Map<GroupEpoch, V> newest, GroupEpoch groupEpoch, V value) {
+    private static <V> void putBounded(Map<GroupEpoch, V> newest, GroupEpoch groupEpoch, V value) {
         if (newest.size() >= MAX_GROUPS && !newest.containsKey(groupEpoch)) {
             newest.remove(newest.keySet().iterator().next());
         }
@@ -70,7 +70,7 @@ final class Reports {
                 .setFuse(GroupCodec.encode(view.fuse()));
         view.cause().ifPresent(cause -> {
             report.setCause(GroupCodec.encode(cause));
-            keep(causes, view.groupEpoch(), cause);
+            putBounded(causes, view.groupEpoch(), cause);
         });
         ages(report, view.groupEpoch(), nowNanos);
         return report.build();
@@ -86,7 +86,7 @@ final class Reports {
     }
 
     private void ages(GroupReport.Builder report, GroupEpoch groupEpoch, long nowNanos) {
-        Told when = told.get(groupEpoch);
+        BurnTiming when = timings.get(groupEpoch);
         if (when != null) {
             report.setDetectionMilliseconds((int) Nanos.toMillis(when.detectionNanos()))
                     .setToldAgeMilliseconds(Nanos.toMillis(nowNanos - when.atNanos()));

@@ -12,12 +12,12 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
 /** The log: one line each on standard error, written beside the loop. */
-final class LogLines extends Handler {
+final class AsyncLogHandler extends Handler {
     private final PrintStream out;
     private final Executor writer;
     private final SimpleFormatter formatter = new SimpleFormatter();
 
-    private LogLines(PrintStream out, Executor writer) {
+    private AsyncLogHandler(PrintStream out, Executor writer) {
         this.out = out;
         this.writer = writer;
     }
@@ -30,7 +30,7 @@ final class LogLines extends Handler {
         LogManager.getLogManager().reset();
         Logger root = Logger.getLogger("");
         root.setLevel(Level.INFO);
-        LogLines lines = new LogLines(out, writer);
+        AsyncLogHandler lines = new AsyncLogHandler(out, writer);
         lines.setFilter(record -> record.getLevel().intValue() >= Level.SEVERE.intValue()
                 || String.valueOf(record.getLoggerName()).startsWith("dev.fusebox"));
         root.addHandler(lines);

@@ -11,14 +11,14 @@ import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
 /** Carries out {@link CaseProbes}: sends their questions, hears the answers before the member does, and reports. On the loop's thread. */
-final class CaseWatching {
+final class CaseProbeRunner {
     private final MemberId self;
     private final CaseProbes probes;
-    private final Around around;
+    private final Environment environment;
     private long wakeNanos = Nanos.NEVER;
 
     /** What it asks of the agent around it. */
-    interface Around {
+    interface Environment {
         long nowNanos();
 
         void after(long nanos, Runnable action);
@@ -28,10 +28,10 @@ final class CaseWatching {
         void report(CaseReport report);
     }
 
-    CaseWatching(MemberId self, RandomGenerator random, Around around) {
+    CaseProbeRunner(MemberId self, RandomGenerator random, Environment environment) {
         this.self = self;
         this.probes = new CaseProbes(() -> random.nextLong(1, Long.MAX_VALUE));
-        this.around = around;
+        this.environment = environment;
     }
 
     /** These from now on; a pod does not probe itself. */
@@ -41,7 +41,7 @@ final class CaseWatching {
                         .filter(s -> !s.member().equals(self))
                         .map(s -> new CaseProbes.Subject(s.member(), s.address()))
                         .toList(),
-                around.nowNanos());
+                environment.nowNanos());
         advance();
     }
 
@@ -50,8 +50,8 @@ final class CaseWatching {
         boolean mine =
                 switch (input) {
                     case Input.FreshProbeAnswered a ->
-                        probes.answered(a.subject(), a.reply().nonce(), around.nowNanos());
-                    case Input.FreshProbeRefused r -> probes.refused(r.subject(), r.nonce(), around.nowNanos());
+                        probes.answered(a.subject(), a.reply().nonce(), environment.nowNanos());
+                    case Input.FreshProbeRefused r -> probes.refused(r.subject(), r.nonce(), environment.nowNanos());
                     default -> false;
                 };
         if (mine) {
@@ -69,24 +69,24 @@ final class CaseWatching {
     }
 
     private void advance() {
-        CaseProbes.Step step = probes.advance(around.nowNanos());
+        CaseProbes.Step step = probes.advance(environment.nowNanos());
         for (CaseProbes.Finding finding : step.findings()) {
-            around.report(CaseReport.newBuilder()
+            environment.report(CaseReport.newBuilder()
                     .setSubject(finding.subject().value())
                     .setReachable(finding.reachable())
                     .setForMilliseconds(Nanos.toMillis(finding.forNanos()))
                     .build());
         }
-        for (CaseProbes.Question question : step.questions()) {
-            around.probe(
-                    question.subject().address(),
-                    new Message.ProbeQuery(self, question.subject().member(), question.nonce(), OptionalLong.empty()),
+        for (CaseProbes.Probe probe : step.probes()) {
+            environment.probe(
+                    probe.subject().address(),
+                    new Message.ProbeQuery(self, probe.subject().member(), probe.nonce(), OptionalLong.empty()),
                     CaseProbes.TIMEOUT_NANOS);
         }
         long next = probes.nextDeadlineNanos();
         if (next < wakeNanos) {
             wakeNanos = next;
-            around.after(Math.max(0, next - around.nowNanos()), () -> wake(next));
+            environment.after(Math.max(0, next - environment.nowNanos()), () -> wake(next));
         }
     }
 }

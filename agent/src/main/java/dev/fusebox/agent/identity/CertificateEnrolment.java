@@ -1,7 +1,7 @@
 package dev.fusebox.agent.identity;
 
 import com.google.protobuf.ByteString;
-import dev.fusebox.agent.state.CheckedFile;
+import dev.fusebox.agent.state.ChecksummedFile;
 import dev.fusebox.identity.Credential;
 import dev.fusebox.identity.Pem;
 import dev.fusebox.proto.v1.CertificateReply;
@@ -37,7 +37,7 @@ import java.util.random.RandomGenerator;
  * operator: with the first certificate, or at once where this pod cannot have one. The certificate is kept beside the agent's state, so that
  * a restart needs no operator. On a thread of its own, which waits for the operator's answers.
  */
-public final class Enrolment {
+public final class CertificateEnrolment {
     /** Below the agent's state, as {@link Credential#pem} has it. */
     private static final int MAGIC = 0x46425849;
 
@@ -45,21 +45,21 @@ public final class Enrolment {
     private static final long CALL_SECONDS = 5;
 
     /** The files are looked for each 100 ms at first, and then after a twentieth of the time that they have been missing. */
-    private static final long SHORTEST_LOOK_MILLISECONDS = 100;
+    private static final long MIN_POLL_MILLISECONDS = 100;
 
-    private static final long LONGEST_LOOK_MILLISECONDS = 4_000;
-    private static final int LOOKS_PER_WAIT = 20;
+    private static final long MAX_POLL_MILLISECONDS = 4_000;
+    private static final int POLLS_PER_WAIT = 20;
 
     /** With a certificate they are looked for again each five minutes: the installation may stop giving certificates. */
-    private static final long CERTIFIED_LOOK_MILLISECONDS = 300_000;
+    private static final long CERTIFIED_POLL_MILLISECONDS = 300_000;
 
     private static final long FIRST_RETRY_MILLISECONDS = 200;
     private static final long LONGEST_FIRST_RETRY_MILLISECONDS = 30_000;
     private static final long LONGEST_RENEWAL_RETRY_MILLISECONDS = 60_000;
-    private static final Logger LOG = Logger.getLogger(Enrolment.class.getName());
+    private static final Logger LOG = Logger.getLogger(CertificateEnrolment.class.getName());
 
     private final IdentityFolder folder;
-    private final Optional<CheckedFile> kept;
+    private final Optional<ChecksummedFile> savedFile;
     private final Credentials credentials;
     private final Function<ChannelCredentials, ManagedChannel> operator;
     private final ScheduledExecutorService thread;
@@ -67,7 +67,7 @@ public final class Enrolment {
     private final RandomGenerator random;
     private final BackoffLog waiting = new BackoffLog(LOG);
     private Runnable changed = () -> {};
-    private Way way = Way.NONE;
+    private ConnectionMode mode = ConnectionMode.NONE;
     private Optional<Credential> own = Optional.empty();
 
     /** Does not hold yet, while the own one does. */
@@ -78,7 +78,7 @@ public final class Enrolment {
     private long retryMilliseconds = FIRST_RETRY_MILLISECONDS;
 
     /** How this agent calls the operator. */
-    private enum Way {
+    private enum ConnectionMode {
         /** Not at all: it waits for its certificate. */
         NONE,
         PLAIN_TEXT,
@@ -92,7 +92,7 @@ public final class Enrolment {
      * @param operator opens a connection to it
      * @param thread for what takes long, such as making keys
      */
-    public Enrolment(
+    public CertificateEnrolment(
             IdentityFolder folder,
             Optional<Path> stateFolder,
             Credentials credentials,
@@ -101,7 +101,7 @@ public final class Enrolment {
             InstantSource clock,
             RandomGenerator random) {
         this.folder = folder;
-        this.kept = stateFolder.map(state -> new CheckedFile(state, "identity", MAGIC, VERSION));
+        this.savedFile = stateFolder.map(state -> new ChecksummedFile(state, "identity", MAGIC, VERSION));
         this.credentials = credentials;
         this.operator = operator;
         this.thread = thread;
@@ -119,60 +119,62 @@ public final class Enrolment {
         changed = whenChanged;
         thread.execute(() -> {
             restore();
-            look();
+            reconcile();
         });
     }
 
     private void restore() {
         try {
-            Optional<byte[]> file = kept.isPresent() ? kept.get().read() : Optional.empty();
+            Optional<byte[]> file = savedFile.isPresent() ? savedFile.get().read() : Optional.empty();
             if (file.isPresent()) {
                 use(Credential.ofPem(new String(file.get(), StandardCharsets.UTF_8)));
             }
         } catch (IOException | GeneralSecurityException broken) {
-            LOG.warning("the certificate in " + kept.orElseThrow() + " cannot be used (" + broken.getMessage()
+            LOG.warning("the certificate in " + savedFile.orElseThrow() + " cannot be used (" + broken.getMessage()
                     + "): this agent asks the operator for a new one");
         }
     }
 
     /** Does what is due, and comes back. */
-    private void look() {
+    private void reconcile() {
         try {
             Instant now = clock.instant();
-            if (next.isPresent() && (next.get().holds(now) || !holdsOwn(now))) {
-                keep(next.get());
+            if (next.isPresent() && (next.get().holds(now) || !hasValidCertificate(now))) {
+                useAndSave(next.get());
             }
-            settle();
-            if (way == Way.PLAIN_TEXT) {
+            updateMode();
+            if (mode == ConnectionMode.PLAIN_TEXT) {
                 credentials.cannotRenew();
-                lookForFiles(now);
+                pollForFiles(now);
             } else if (next.isPresent() || now.isBefore(renewal)) {
                 Instant due = next.map(Credential::begin).orElse(renewal);
-                lookAfter(Math.clamp(Duration.between(now, due).toMillis(), 1, CERTIFIED_LOOK_MILLISECONDS));
+                reconcileAfter(Math.clamp(Duration.between(now, due).toMillis(), 1, CERTIFIED_POLL_MILLISECONDS));
             } else {
-                ask(now);
+                requestCertificate(now);
             }
         } catch (StatusRuntimeException refused) {
             Status why = refused.getStatus();
             String line = Optional.ofNullable(why.getDescription())
                     .flatMap(description -> description.lines().findFirst())
                     .orElse("");
-            again(why.getCode(), "the operator gives no certificate: " + why.getCode() + " " + line);
+            retryLater(why.getCode(), "the operator gives no certificate: " + why.getCode() + " " + line);
         } catch (IOException | GeneralSecurityException unusable) {
-            again(unusable.getClass(), "this agent gets no certificate: " + unusable.getMessage());
+            retryLater(unusable.getClass(), "this agent gets no certificate: " + unusable.getMessage());
         }
     }
 
-    private boolean holdsOwn(Instant now) {
+    private boolean hasValidCertificate(Instant now) {
         return own.filter(credential -> credential.holds(now)).isPresent();
     }
 
-    private void settle() {
-        Way before = way;
-        way = folder.isPlainText() ? Way.PLAIN_TEXT : own.isPresent() ? Way.CERTIFICATE : Way.NONE;
-        if (way != before) {
+    private void updateMode() {
+        ConnectionMode before = mode;
+        mode = folder.isPlainText()
+                ? ConnectionMode.PLAIN_TEXT
+                : own.isPresent() ? ConnectionMode.CERTIFICATE : ConnectionMode.NONE;
+        if (mode != before) {
             LOG.info(
-                    switch (way) {
+                    switch (mode) {
                         case NONE ->
                             "this installation gives certificates now: this agent calls the operator once it has one";
                         case PLAIN_TEXT -> "this agent calls the operator in plain text: " + folder.whyPlainText();
@@ -183,21 +185,21 @@ public final class Enrolment {
         }
     }
 
-    private void ask(Instant now) throws IOException, GeneralSecurityException {
+    private void requestCertificate(Instant now) throws IOException, GeneralSecurityException {
         List<X509Certificate> authorities = new ArrayList<>(folder.authorities());
         // Those of the last answer, for as long as the ConfigMap is away.
         own.ifPresent(credential -> authorities.addAll(credential.authorities()));
         if (authorities.isEmpty()) {
             waiting.log("authorities", folder.missingAuthorities(), now);
-            lookForFiles(now);
+            pollForFiles(now);
             return;
         }
         missingSince = Instant.MAX;
         KeyPair keys = Credential.newKeys();
-        take(credential(call(authorities, folder.token(), keys), keys));
+        onIssued(credential(call(authorities, folder.token(), keys), keys));
         retryMilliseconds = FIRST_RETRY_MILLISECONDS;
         waiting.clear();
-        look();
+        reconcile();
     }
 
     private CertificateReply call(List<X509Certificate> authorities, String token, KeyPair keys) throws IOException {
@@ -226,31 +228,31 @@ public final class Enrolment {
     }
 
     /** The operator's clock may differ from this one: a certificate that holds is not given up for one that does not. */
-    private void take(Credential fresh) throws GeneralSecurityException {
+    private void onIssued(Credential fresh) throws GeneralSecurityException {
         Instant now = clock.instant();
         if (now.isAfter(fresh.end())) {
             throw new CertificateExpiredException("the operator's new one ended at " + fresh.end() + ", and it is "
                     + now + " here. Set the clock of this node, or that of the operator's node");
         }
-        if (!fresh.holds(now) && holdsOwn(now)) {
+        if (!fresh.holds(now) && hasValidCertificate(now)) {
             next = Optional.of(fresh);
         } else {
-            keep(fresh);
+            useAndSave(fresh);
         }
     }
 
-    private void keep(Credential credential) throws GeneralSecurityException {
+    private void useAndSave(Credential credential) throws GeneralSecurityException {
         next = Optional.empty();
         use(credential);
         // An operator whose clock is behind gives certificates that are past half of their life.
-        Instant earliest = clock.instant().plusMillis(CERTIFIED_LOOK_MILLISECONDS);
+        Instant earliest = clock.instant().plusMillis(CERTIFIED_POLL_MILLISECONDS);
         renewal = renewal.isAfter(earliest) ? renewal : earliest;
         try {
-            if (kept.isPresent()) {
-                kept.get().write(credential.pem().getBytes(StandardCharsets.UTF_8));
+            if (savedFile.isPresent()) {
+                savedFile.get().write(credential.pem().getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException disk) {
-            LOG.warning("the certificate cannot be written to " + kept.orElseThrow() + " (" + disk.getMessage()
+            LOG.warning("the certificate cannot be written to " + savedFile.orElseThrow() + " (" + disk.getMessage()
                     + "): after a restart this agent needs the operator for a new one");
         }
     }
@@ -267,7 +269,7 @@ public final class Enrolment {
         return now.plusMillis(left - random.nextLong(left / 10 + 1));
     }
 
-    private void again(Object cause, String why) {
+    private void retryLater(Object cause, String why) {
         credentials.cannotRenew();
         waiting.log(
                 cause,
@@ -276,20 +278,20 @@ public final class Enrolment {
                                 .orElse(". This agent does not call the operator without one")
                         + ", and asks again",
                 clock.instant());
-        lookAfter(1 + random.nextLong(retryMilliseconds));
+        reconcileAfter(1 + random.nextLong(retryMilliseconds));
         retryMilliseconds = Math.min(
                 own.isPresent() ? LONGEST_RENEWAL_RETRY_MILLISECONDS : LONGEST_FIRST_RETRY_MILLISECONDS,
                 2 * retryMilliseconds);
     }
 
-    private void lookForFiles(Instant now) {
+    private void pollForFiles(Instant now) {
         missingSince = missingSince.isBefore(now) ? missingSince : now;
         long waited = Duration.between(missingSince, now).toMillis();
-        long longest = Math.clamp(waited / LOOKS_PER_WAIT, SHORTEST_LOOK_MILLISECONDS, LONGEST_LOOK_MILLISECONDS);
-        lookAfter(longest + random.nextLong(longest / 2));
+        long longest = Math.clamp(waited / POLLS_PER_WAIT, MIN_POLL_MILLISECONDS, MAX_POLL_MILLISECONDS);
+        reconcileAfter(longest + random.nextLong(longest / 2));
     }
 
-    private void lookAfter(long milliseconds) {
-        thread.schedule(this::look, milliseconds, TimeUnit.MILLISECONDS);
+    private void reconcileAfter(long milliseconds) {
+        thread.schedule(this::reconcile, milliseconds, TimeUnit.MILLISECONDS);
     }
 }

@@ -1,7 +1,7 @@
 package dev.fusebox.agent.restart;
 
-import static dev.fusebox.agent.restart.LocalFateTest.epoch;
-import static dev.fusebox.agent.restart.LocalFateTest.rules;
+import static dev.fusebox.agent.restart.RestartPlannerTest.epoch;
+import static dev.fusebox.agent.restart.RestartPlannerTest.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.pod.PodRules;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RestartsTest {
+class RestartControllerTest {
     private static final MemberId SELF = new MemberId("self");
     private static final Logger LOG = Logger.getLogger("dev.fusebox.agent.restart");
 
@@ -33,7 +33,7 @@ class RestartsTest {
     Path clocks;
 
     private VirtualPod pod;
-    private Restarts restarts;
+    private RestartController restarts;
 
     @BeforeEach
     void aPodThatRestartsInPlace() {
@@ -48,9 +48,9 @@ class RestartsTest {
     }
 
     /** A new session of the agent, with what the one before left on disk. */
-    private Restarts start(boolean ruleOnPod) {
+    private RestartController start(boolean ruleOnPod) {
         pod.processEnds();
-        Restarts next = new Restarts(SELF, ruleOnPod, pod.memory(Optional.of(folder)), pod);
+        RestartController next = new RestartController(SELF, ruleOnPod, pod.memory(Optional.of(folder)), pod);
         next.start();
         return next;
     }
@@ -168,7 +168,7 @@ class RestartsTest {
 
     @Test
     void withoutAFolderNothingIsRestarted() {
-        restarts = new Restarts(SELF, true, pod.memory(Optional.empty()), pod);
+        restarts = new RestartController(SELF, true, pod.memory(Optional.empty()), pod);
         restarts.start();
         burnAndRestart(1);
         assertThat(pod.happened).isEmpty();

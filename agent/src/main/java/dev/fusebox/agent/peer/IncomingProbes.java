@@ -1,7 +1,7 @@
 package dev.fusebox.agent.peer;
 
 import dev.fusebox.agent.count.Counts;
-import dev.fusebox.agent.count.Drop;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.ProbeSignatures;
 import dev.fusebox.agent.wire.ProbeCodec;
 import dev.fusebox.core.member.Counter;
@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Probes of others that wait for this member's answer, by token. Bounded in number and, whatever their askers ask for, in time. */
-final class ProbeCalls {
+final class IncomingProbes {
     /** Every member of a full mesh of sixteen asks a few times. */
     static final int MAX_AT_ONCE = 64;
 
@@ -32,21 +32,21 @@ final class ProbeCalls {
     private final ProbeSignatures proofs;
     private final Consumer<Input> inputs;
     private final Counts counts;
-    private final Map<Long, Waiting> waiting = new HashMap<>();
+    private final Map<Long, PendingProbe> waiting = new HashMap<>();
     private long lastToken;
 
-    private static final class Waiting {
+    private static final class PendingProbe {
         private final ServerCall<Optional<ProbeQuery>, Optional<ProbeReply>> call;
 
         /** For whom a helper asks. */
         private Optional<MemberId> asker = Optional.empty();
 
-        private Waiting(ServerCall<Optional<ProbeQuery>, Optional<ProbeReply>> call) {
+        private PendingProbe(ServerCall<Optional<ProbeQuery>, Optional<ProbeReply>> call) {
             this.call = call;
         }
     }
 
-    ProbeCalls(EventLoop eventLoop, ProbeSignatures proofs, Consumer<Input> inputs, Counts counts) {
+    IncomingProbes(EventLoop eventLoop, ProbeSignatures proofs, Consumer<Input> inputs, Counts counts) {
         this.eventLoop = eventLoop;
         this.proofs = proofs;
         this.inputs = inputs;
@@ -56,12 +56,12 @@ final class ProbeCalls {
     ServerCall.Listener<Optional<ProbeQuery>> accept(ServerCall<Optional<ProbeQuery>, Optional<ProbeReply>> call) {
         long token = ++lastToken;
         if (waiting.size() >= MAX_AT_ONCE) {
-            counts.count(Drop.PROBE_LIMIT);
+            counts.count(DropReason.PROBE_LIMIT);
             call.close(Status.RESOURCE_EXHAUSTED.withDescription("too many probes at once"), new Metadata());
             return new ServerCall.Listener<>() {};
         }
-        Waiting waits = new Waiting(call);
-        waiting.put(token, waits);
+        PendingProbe pending = new PendingProbe(call);
+        waiting.put(token, pending);
         eventLoop.schedule(
                 () -> end(token, Status.DEADLINE_EXCEEDED.withDescription("not answered")),
                 TIMEOUT_SECONDS,
@@ -77,10 +77,10 @@ final class ProbeCalls {
                     return;
                 }
                 MemberId asker = query.get().asker();
-                boolean asksItself = PeerMethods.shown(call.getAttributes())
+                boolean asksItself = PeerMethods.peerIdentity(call.getAttributes())
                         .filter(name -> name.isAgentOf(asker.value()))
                         .isPresent();
-                waits.asker = asksItself ? Optional.empty() : Optional.of(asker);
+                pending.asker = asksItself ? Optional.empty() : Optional.of(asker);
                 inputs.accept(new Input.FreshProbeReceived(token, query.get()));
             }
 
@@ -92,21 +92,22 @@ final class ProbeCalls {
     }
 
     void answer(long token, Message.ProbeReply reply) {
-        Waiting waits = waiting.remove(token);
-        if (waits != null) {
-            Proof proof =
-                    waits.asker.map(asker -> proofs.prove(asker, reply.nonce())).orElse(Proof.NONE);
-            waits.call.sendHeaders(new Metadata());
-            waits.call.sendMessage(
+        PendingProbe pending = waiting.remove(token);
+        if (pending != null) {
+            Proof proof = pending.asker
+                    .map(asker -> proofs.prove(asker, reply.nonce()))
+                    .orElse(Proof.NONE);
+            pending.call.sendHeaders(new Metadata());
+            pending.call.sendMessage(
                     Optional.of(ProbeCodec.encode(new Message.ProbeReply(reply.nonce(), reply.incarnation(), proof))));
-            waits.call.close(Status.OK, new Metadata());
+            pending.call.close(Status.OK, new Metadata());
         }
     }
 
     private void end(long token, Status why) {
-        Waiting waits = waiting.remove(token);
-        if (waits != null) {
-            waits.call.close(why, new Metadata());
+        PendingProbe pending = waiting.remove(token);
+        if (pending != null) {
+            pending.call.close(why, new Metadata());
         }
     }
 }

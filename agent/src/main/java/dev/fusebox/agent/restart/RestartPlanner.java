@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * must not burn of it. Whatever burnt it counts, but that it never formed: then no application has begun. Pure; time is an argument. Not
  * thread-safe.
  */
-public final class LocalFate {
+public final class RestartPlanner {
     /** As many groups as one roster's receiver may be in. */
     private static final int MAX_GROUPS = 1_024;
 
@@ -69,7 +69,7 @@ public final class LocalFate {
     }
 
     /** The burnt epochs whose time has come, removed. */
-    public List<GroupEpoch> takeDue(long nowNanos) {
+    public List<GroupEpoch> pollDue(long nowNanos) {
         return drop(dueNanos.entrySet().stream()
                 .filter(e -> e.getValue() <= nowNanos)
                 .map(Map.Entry::getKey)

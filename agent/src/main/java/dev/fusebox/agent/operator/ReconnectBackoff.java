@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
  * every second for a while: another leads by then, but half of these tries lead to the replica whose node is gone, and the next epoch waits for
  * those that are still on their way.
  */
-final class Reconnect {
+final class ReconnectBackoff {
     static final long MAX_MILLISECONDS = 30_000;
     private static final long FIRST_LIMIT_MILLISECONDS = 200;
     private static final long AFTER_LOSS_MILLISECONDS = 2_000;
@@ -19,7 +19,7 @@ final class Reconnect {
     private boolean justLost;
     private int triesAfterLoss;
 
-    Reconnect(RandomGenerator random) {
+    ReconnectBackoff(RandomGenerator random) {
         this.random = random;
     }
 

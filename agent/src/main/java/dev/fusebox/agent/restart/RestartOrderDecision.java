@@ -12,14 +12,14 @@ import java.util.Optional;
  * @param counted as what, unless it is obeyed
  * @param detail for people, empty if obeyed
  */
-record OrderAnswer(OrderResult.Outcome outcome, RestartOutcome counted, String detail) {
+record RestartOrderDecision(OrderResult.Outcome outcome, RestartOutcome counted, String detail) {
     /**
      * Obeyed once per id, if it is meant for this pod, of the newest leader known, and can be carried out.
      *
      * @param ruleOnPod whether this agent's end restarts the pod's containers
      * @param ledger empty if it cannot be read
      */
-    static OrderAnswer to(
+    static RestartOrderDecision to(
             RestartOrder order, MemberId self, boolean ruleOnPod, Optional<RestartLedger> ledger, boolean clock) {
         if (!order.member().equals(self)) {
             return refused(RestartOutcome.REFUSED_ORDER, "this is pod " + self + ", not " + order.member());
@@ -30,7 +30,7 @@ record OrderAnswer(OrderResult.Outcome outcome, RestartOutcome counted, String d
                     "what was restarted before cannot be read here: see the agent's log, and check --state-dir");
         }
         if (ledger.get().orders().contains(order.id())) {
-            return new OrderAnswer(OrderResult.Outcome.REPEATED, RestartOutcome.REPEATED, "");
+            return new RestartOrderDecision(OrderResult.Outcome.REPEATED, RestartOutcome.REPEATED, "");
         }
         if (order.leaderEpoch() < ledger.get().leaderEpoch()) {
             return refused(
@@ -43,10 +43,10 @@ record OrderAnswer(OrderResult.Outcome outcome, RestartOutcome counted, String d
                     RestartOutcome.NO_RULE_ON_POD,
                     "the pod has no restart rule for the agent's exit code, or the agent no --restart-in-place");
         }
-        return new OrderAnswer(OrderResult.Outcome.OBEYED, RestartOutcome.ORDER, "");
+        return new RestartOrderDecision(OrderResult.Outcome.OBEYED, RestartOutcome.ORDER, "");
     }
 
-    static OrderAnswer refused(RestartOutcome counted, String detail) {
-        return new OrderAnswer(OrderResult.Outcome.REFUSED, counted, detail);
+    static RestartOrderDecision refused(RestartOutcome counted, String detail) {
+        return new RestartOrderDecision(OrderResult.Outcome.REFUSED, counted, detail);
     }
 }

@@ -7,8 +7,8 @@ import dev.fusebox.core.message.Message.PathBeat;
 import java.util.List;
 
 /** What the detectors that count send. Decoding inside this package throws {@link IllegalArgumentException}. */
-final class CounterCodec {
-    private CounterCodec() {}
+final class CounterDetectorCodec {
+    private CounterDetectorCodec() {}
 
     static dev.fusebox.proto.v1.PathBeat encode(PathBeat beat) {
         dev.fusebox.proto.v1.PathBeat.Builder wire =
@@ -18,11 +18,11 @@ final class CounterCodec {
     }
 
     static PathBeat decode(dev.fusebox.proto.v1.PathBeat wire) {
-        Checks.inRange("path", wire.getPathCount(), 1, PathHeartbeat.MAX_LENGTH);
+        FieldValidator.inRange("path", wire.getPathCount(), 1, PathHeartbeat.MAX_LENGTH);
         return new PathBeat(
                 GroupCodec.decode(wire.getGroupEpoch()),
                 new PathHeartbeat(
-                        wire.getPathList().stream().map(Checks::member).toList()));
+                        wire.getPathList().stream().map(FieldValidator::member).toList()));
     }
 
     static dev.fusebox.proto.v1.Gossip encode(Gossip gossip) {
@@ -38,16 +38,16 @@ final class CounterCodec {
     }
 
     static Gossip decode(dev.fusebox.proto.v1.Gossip wire) {
-        Checks.count("table", wire.getEntriesCount(), GossipTable.MAX_ENTRIES);
+        FieldValidator.count("table", wire.getEntriesCount(), GossipTable.MAX_ENTRIES);
         List<GossipTable.Entry> entries =
-                wire.getEntriesList().stream().map(CounterCodec::entry).toList();
+                wire.getEntriesList().stream().map(CounterDetectorCodec::entry).toList();
         return new Gossip(GroupCodec.decode(wire.getGroupEpoch()), new GossipTable(entries));
     }
 
     private static GossipTable.Entry entry(dev.fusebox.proto.v1.Gossip.Entry wire) {
         return new GossipTable.Entry(
-                Checks.member(wire.getMember()),
-                Checks.counter("session", wire.getSession()),
-                Checks.positive("counter", wire.getCounter()));
+                FieldValidator.member(wire.getMember()),
+                FieldValidator.counter("session", wire.getSession()),
+                FieldValidator.positive("counter", wire.getCounter()));
     }
 }

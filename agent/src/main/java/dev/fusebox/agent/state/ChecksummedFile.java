@@ -19,11 +19,11 @@ import java.util.zip.CRC32C;
  * reader sees the old content or the new one. It is not forced to the disk: a crash of this process loses nothing that was written, and
  * a crash of the node leaves an older or a broken file, which each user of this class must be safe with. Not thread-safe.
  */
-public final class CheckedFile {
+public final class ChecksummedFile {
     private static final int HEADER_BYTES = 16;
     private static final long MAX_BYTES = 8L * 1024 * 1024;
 
-    private static final Set<StandardOpenOption> ANEW =
+    private static final Set<StandardOpenOption> OVERWRITE =
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
 
     /** One of them holds a private key. */
@@ -36,7 +36,7 @@ public final class CheckedFile {
     private final int version;
 
     /** The file of that name in that folder, which must exist. */
-    public CheckedFile(Path folder, String name, int magic, int version) {
+    public ChecksummedFile(Path folder, String name, int magic, int version) {
         this.file = folder.resolve(name);
         this.next = folder.resolve(name + ".next");
         this.magic = magic;
@@ -60,7 +60,7 @@ public final class CheckedFile {
 
     /** Replaces it. */
     public void write(byte[] content) throws IOException {
-        try (SeekableByteChannel channel = Files.newByteChannel(next, ANEW, OWNER_ONLY)) {
+        try (SeekableByteChannel channel = Files.newByteChannel(next, OVERWRITE, OWNER_ONLY)) {
             channel.write(ByteBuffer.wrap(framed(content)));
         }
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

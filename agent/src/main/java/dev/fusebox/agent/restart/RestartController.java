@@ -21,24 +21,24 @@ import java.util.logging.Logger;
  * Restarts this pod's containers where a burn or the operator asks for it: decides, keeps that on disk, says goodbye, and ends with {@value
  * #EXIT_CODE}. Nothing is restarted that could not be counted. On the loop's thread.
  */
-public final class Restarts implements NoticeListener {
+public final class RestartController implements NoticeListener {
     /** The agent's exit code for which the pod's rule restarts all containers. */
     public static final int EXIT_CODE = 88;
 
     /** So long at least, for words that are on their way out of this process. */
-    static final long SHORTEST_FAREWELL_NANOS = Nanos.ofMillis(50);
+    static final long MIN_FLUSH_NANOS = Nanos.ofMillis(50);
 
     /** So long at most: a peer that is dead acknowledges nothing. */
-    static final long LONGEST_FAREWELL_NANOS = Nanos.ofMillis(1_000);
+    static final long MAX_FLUSH_NANOS = Nanos.ofMillis(1_000);
 
-    private static final long LOOK_NANOS = Nanos.ofMillis(20);
-    private static final Logger LOG = Logger.getLogger(Restarts.class.getName());
+    private static final long POLL_NANOS = Nanos.ofMillis(20);
+    private static final Logger LOG = Logger.getLogger(RestartController.class.getName());
 
     private final MemberId self;
     private final boolean ruleOnPod;
-    private final RestartStore memory;
+    private final RestartStore store;
     private final Pod pod;
-    private final LocalFate fate = new LocalFate();
+    private final RestartPlanner planner = new RestartPlanner();
     private final Map<RestartOutcome, Long> counts = new EnumMap<>(RestartOutcome.class);
     private boolean ending;
     private boolean terminating;
@@ -53,7 +53,7 @@ public final class Restarts implements NoticeListener {
         void after(long nanos, Runnable action);
 
         /** Tells peers that what follows in burnt epochs is no failure. */
-        void takeLeave();
+        void announceLeave();
 
         /** Whether all that must arrive at peers and operator is on its way. */
         boolean isFlushed();
@@ -69,39 +69,39 @@ public final class Restarts implements NoticeListener {
      *
      * @param ruleOnPod whether the pod says that the exit code restarts its containers: without, the agent alone would be restarted
      */
-    public Restarts(MemberId self, boolean ruleOnPod, RestartStore memory, Pod pod) {
+    public RestartController(MemberId self, boolean ruleOnPod, RestartStore store, Pod pod) {
         this.self = self;
         this.ruleOnPod = ruleOnPod;
-        this.memory = memory;
+        this.store = store;
         this.pod = pod;
     }
 
     /** Takes up what an earlier session of this agent planned and did not come to do. */
     public void start() {
-        memory.rules().forEach(fate::rules);
-        List<GroupEpoch> planned = memory.ledger().map(RestartLedger::planned).orElse(List.of());
+        store.rules().forEach(planner::rules);
+        List<GroupEpoch> planned = store.ledger().map(RestartLedger::planned).orElse(List.of());
         List<GroupEpoch> over = planned.stream()
-                .filter(epoch -> !fate.plan(epoch, pod.nowNanos()))
+                .filter(epoch -> !planner.plan(epoch, pod.nowNanos()))
                 .toList();
         superseded(over);
-        planned.forEach(epoch -> pod.after(waitNanos(), this::look));
+        planned.forEach(epoch -> pod.after(waitNanos(), this::restartIfDue));
     }
 
     /** What rosters said last, of all groups. */
     public Collection<PodRules> known() {
-        return fate.all();
+        return planner.all();
     }
 
     /** Whether this pod's containers are about to be restarted: their application is not there to form a new epoch with. */
     public boolean pending() {
-        return fate.pending() || ending;
+        return planner.pending() || ending;
     }
 
     /** How often it came to that; what ended this process is counted across restarts. */
     public long count(RestartOutcome outcome) {
         return switch (outcome) {
-            case BURN -> memory.ledger().map(RestartLedger::byFate).orElse(0L);
-            case ORDER -> memory.ledger().map(RestartLedger::byOrder).orElse(0L);
+            case BURN -> store.ledger().map(RestartLedger::byFate).orElse(0L);
+            case ORDER -> store.ledger().map(RestartLedger::byOrder).orElse(0L);
             default -> counts.getOrDefault(outcome, 0L);
         };
     }
@@ -109,21 +109,21 @@ public final class Restarts implements NoticeListener {
     /** The pod itself ends: there is nothing left to restart. */
     public void terminating() {
         terminating = true;
-        fate.stop();
+        planner.stop();
     }
 
     /** What a group's newest roster says. */
     public void rules(PodRules newest) {
-        Collection<PodRules> before = fate.all();
-        superseded(fate.rules(newest));
-        keepIfChanged(before);
+        Collection<PodRules> before = planner.all();
+        superseded(planner.rules(newest));
+        saveIfChanged(before);
     }
 
     /** That group is no more. */
     public void removed(String group) {
-        Collection<PodRules> before = fate.all();
-        superseded(fate.removed(group));
-        keepIfChanged(before);
+        Collection<PodRules> before = planner.all();
+        superseded(planner.removed(group));
+        saveIfChanged(before);
     }
 
     @Override
@@ -132,51 +132,51 @@ public final class Restarts implements NoticeListener {
             return;
         }
         GroupEpoch epoch = burnt.groupEpoch();
-        Optional<RestartLedger> ledger = memory.ledger();
+        Optional<RestartLedger> ledger = store.ledger();
         boolean done = ledger.filter(l -> l.epochs().contains(epoch)).isPresent();
-        if (!done && fate.burnt(epoch, burnt.cause().kind(), nowNanos)) {
-            ledger.ifPresent(l -> memory.save(l.planning(epoch)));
-            pod.after(waitNanos(), this::look);
+        if (!done && planner.burnt(epoch, burnt.cause().kind(), nowNanos)) {
+            ledger.ifPresent(l -> store.save(l.planning(epoch)));
+            pod.after(waitNanos(), this::restartIfDue);
         }
     }
 
     /** An order of the operator. */
     public void order(RestartOrder order) {
-        Optional<RestartLedger> ledger = memory.ledger();
-        Optional<BootTime> now = memory.now();
-        OrderAnswer answer = terminating
-                ? OrderAnswer.refused(RestartOutcome.REFUSED_ORDER, "the pod terminates")
-                : OrderAnswer.to(order, self, ruleOnPod, ledger, now.isPresent());
-        if (answer.outcome() == OrderResult.Outcome.OBEYED) {
+        Optional<RestartLedger> ledger = store.ledger();
+        Optional<BootTime> now = store.now();
+        RestartOrderDecision decision = terminating
+                ? RestartOrderDecision.refused(RestartOutcome.REFUSED_ORDER, "the pod terminates")
+                : RestartOrderDecision.to(order, self, ruleOnPod, ledger, now.isPresent());
+        if (decision.outcome() == OrderResult.Outcome.OBEYED) {
             RestartLedger obeyed = ending
                     ? ledger.orElseThrow().alsoObeyed(order.id())
                     : ledger.orElseThrow().obeyed(order.id(), now.orElseThrow());
-            if (!memory.save(obeyed.led(order.leaderEpoch()))) {
-                answer = OrderAnswer.refused(RestartOutcome.NO_LEDGER, "the restart cannot be kept on disk");
+            if (!store.save(obeyed.withLeaderEpoch(order.leaderEpoch()))) {
+                decision = RestartOrderDecision.refused(RestartOutcome.NO_LEDGER, "the restart cannot be kept on disk");
             }
         }
         pod.answer(OrderResult.newBuilder()
                 .setId(order.id())
-                .setOutcome(answer.outcome())
-                .setDetail(answer.detail())
+                .setOutcome(decision.outcome())
+                .setDetail(decision.detail())
                 .build());
         LOG.info("order " + order.id() + " to restart this pod's containers (" + order.reason() + "): "
-                + answer.outcome() + (answer.detail().isEmpty() ? "" : ", " + answer.detail()));
-        if (answer.outcome() == OrderResult.Outcome.OBEYED) {
+                + decision.outcome() + (decision.detail().isEmpty() ? "" : ", " + decision.detail()));
+        if (decision.outcome() == OrderResult.Outcome.OBEYED) {
             end();
         } else {
-            count(answer.counted(), 1);
+            count(decision.counted(), 1);
         }
     }
 
-    private void look() {
-        List<GroupEpoch> due = fate.takeDue(pod.nowNanos());
+    private void restartIfDue() {
+        List<GroupEpoch> due = planner.pollDue(pod.nowNanos());
         if (due.isEmpty() || ending) {
             return;
         }
         List<GroupEpoch> refused = new ArrayList<>();
         for (GroupEpoch epoch : due) {
-            Optional<RestartOutcome> refusal = refusal(fate.rule(epoch));
+            Optional<RestartOutcome> refusal = refusal(planner.rule(epoch));
             if (refusal.isEmpty()) {
                 // One restart serves them all, and each that waits.
                 restart(epoch, due);
@@ -186,7 +186,7 @@ public final class Restarts implements NoticeListener {
             count(refusal.get(), 1);
             LOG.warning(epoch + " burnt, and this pod's containers are not restarted: " + why(refusal.get()));
         }
-        memory.ledger().ifPresent(l -> memory.save(l.dropping(refused)));
+        store.ledger().ifPresent(l -> store.save(l.dropping(refused)));
     }
 
     private Optional<RestartOutcome> refusal(RestartRule rule) {
@@ -196,8 +196,8 @@ public final class Restarts implements NoticeListener {
         if (!ruleOnPod) {
             return Optional.of(RestartOutcome.NO_RULE_ON_POD);
         }
-        Optional<RestartLedger> ledger = memory.ledger();
-        Optional<BootTime> now = memory.now();
+        Optional<RestartLedger> ledger = store.ledger();
+        Optional<BootTime> now = store.now();
         if (ledger.isEmpty() || now.isEmpty()) {
             return Optional.of(RestartOutcome.NO_LEDGER);
         }
@@ -217,10 +217,10 @@ public final class Restarts implements NoticeListener {
     }
 
     private void restart(GroupEpoch epoch, List<GroupEpoch> due) {
-        RestartLedger ledger = memory.ledger().orElseThrow();
+        RestartLedger ledger = store.ledger().orElseThrow();
         List<GroupEpoch> served = new ArrayList<>(ledger.planned());
         due.stream().filter(e -> !served.contains(e)).forEach(served::add);
-        if (!memory.save(ledger.restarted(served, memory.now().orElseThrow()))) {
+        if (!store.save(ledger.restarted(served, store.now().orElseThrow()))) {
             count(RestartOutcome.NO_LEDGER, 1);
             return;
         }
@@ -233,40 +233,40 @@ public final class Restarts implements NoticeListener {
             return;
         }
         ending = true;
-        fate.stop();
+        planner.stop();
         endBegunNanos = pod.nowNanos();
-        pod.takeLeave();
-        pod.after(SHORTEST_FAREWELL_NANOS, this::endWhenSaid);
+        pod.announceLeave();
+        pod.after(MIN_FLUSH_NANOS, this::exitWhenFlushed);
     }
 
-    private void endWhenSaid() {
+    private void exitWhenFlushed() {
         if (terminating) {
             // The pod goes down, and takes its containers with it.
             return;
         }
-        if (pod.isFlushed() || pod.nowNanos() - endBegunNanos >= LONGEST_FAREWELL_NANOS) {
+        if (pod.isFlushed() || pod.nowNanos() - endBegunNanos >= MAX_FLUSH_NANOS) {
             pod.end();
         } else {
-            pod.after(LOOK_NANOS, this::endWhenSaid);
+            pod.after(POLL_NANOS, this::exitWhenFlushed);
         }
     }
 
     private void superseded(List<GroupEpoch> epochs) {
         if (!epochs.isEmpty()) {
             count(RestartOutcome.SUPERSEDED, epochs.size());
-            memory.ledger().ifPresent(l -> memory.save(l.dropping(epochs)));
+            store.ledger().ifPresent(l -> store.save(l.dropping(epochs)));
         }
     }
 
-    private void keepIfChanged(Collection<PodRules> before) {
-        Collection<PodRules> after = fate.all();
+    private void saveIfChanged(Collection<PodRules> before) {
+        Collection<PodRules> after = planner.all();
         if (!after.equals(before)) {
-            memory.save(after);
+            store.save(after);
         }
     }
 
     private long waitNanos() {
-        return Math.max(0, fate.nextDeadlineNanos() - pod.nowNanos());
+        return Math.max(0, planner.nextDeadlineNanos() - pod.nowNanos());
     }
 
     private void count(RestartOutcome outcome, long times) {

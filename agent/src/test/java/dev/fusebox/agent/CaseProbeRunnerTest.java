@@ -14,31 +14,31 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-class CaseWatchingTest {
+class CaseProbeRunnerTest {
     private static final CaseSubject B = new CaseSubject(new MemberId("b"), "127.0.0.1:1");
     private static final CaseSubject C = new CaseSubject(new MemberId("c"), "127.0.0.1:2");
 
-    private final VirtualAround around = new VirtualAround();
-    private final CaseWatching cases = new CaseWatching(new MemberId("a"), new SplittableRandom(1), around);
+    private final VirtualEnvironment environment = new VirtualEnvironment();
+    private final CaseProbeRunner cases = new CaseProbeRunner(new MemberId("a"), new SplittableRandom(1), environment);
 
     /** The subject that joins must be looked at before the timer that is set. */
     @Test
     void anEarlierTimerTakesThePlaceOfTheLaterOne() {
         cases.watch(List.of(C));
-        around.run(780);
+        environment.run(780);
         cases.watch(List.of(B));
-        cases.consumes(new Input.FreshProbeRefused(B.member(), around.lastNonce));
-        around.run(120);
-        assertThat(around.timers()).isEqualTo(1);
+        cases.consumes(new Input.FreshProbeRefused(B.member(), environment.lastNonce));
+        environment.run(120);
+        assertThat(environment.timers()).isEqualTo(1);
 
         cases.watch(List.of(B, C));
-        around.run(10_000);
+        environment.run(10_000);
 
-        assertThat(around.timers()).isEqualTo(1);
+        assertThat(environment.timers()).isEqualTo(1);
     }
 
     /** Time passes when the test says so. */
-    private static final class VirtualAround implements CaseWatching.Around {
+    private static final class VirtualEnvironment implements CaseProbeRunner.Environment {
         private final PriorityQueue<Due> queue = new PriorityQueue<>(Comparator.comparingLong(Due::atNanos));
         private long nowNanos = Nanos.ofMillis(1_000);
         private long lastNonce;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RunProgramTest {
+class FuseboxRunInstallerTest {
     @TempDir
     private Path folder;
 
@@ -25,7 +25,7 @@ class RunProgramTest {
     }
 
     private void bring() {
-        new RunProgram(carried).bringTo(folder.resolve("files"));
+        new FuseboxRunInstaller(carried).installInto(folder.resolve("files"));
     }
 
     @Test

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * @param tls asked for each connection; empty while there is no certificate
  * @param admits whether a caller from there gets a TLS handshake now; asked once for each that wants one
  */
-record TlsOrPlain(Supplier<Optional<SslContext>> tls, Predicate<SocketAddress> admits)
+record TlsOrPlainNegotiator(Supplier<Optional<SslContext>> tls, Predicate<SocketAddress> admits)
         implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final int RECORD_HEADER_BYTES = 5;
     private static final int RECORD_LENGTH_AT = 3;
@@ -42,17 +42,17 @@ record TlsOrPlain(Supplier<Optional<SslContext>> tls, Predicate<SocketAddress> a
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler connection) {
-        return new FirstBytes(connection);
+        return new ProtocolDetector(connection);
     }
 
     @Override
     public void close() {}
 
-    private final class FirstBytes extends ByteToMessageDecoder {
+    private final class ProtocolDetector extends ByteToMessageDecoder {
         private final GrpcHttp2ConnectionHandler connection;
         private ProtocolNegotiationEvent begun = InternalProtocolNegotiationEvent.getDefault();
 
-        FirstBytes(GrpcHttp2ConnectionHandler connection) {
+        ProtocolDetector(GrpcHttp2ConnectionHandler connection) {
             this.connection = connection;
         }
 

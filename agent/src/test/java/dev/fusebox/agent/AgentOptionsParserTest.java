@@ -18,14 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AgentCommandTest {
+class AgentOptionsParserTest {
     private static final Map<String, String> POD = Map.of("FUSEBOX_POD_UID", "uid-1", "FUSEBOX_POD_IP", "198.18.0.7");
 
     @TempDir
     private Path folder;
 
     private static AgentOptions options(String line) throws UsageException {
-        return new AgentCommand(new Arguments(line.split(" "))).options(POD);
+        return new AgentOptionsParser(new Arguments(line.split(" "))).options(POD);
     }
 
     @Test
@@ -94,10 +94,10 @@ class AgentCommandTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
 
-        assertThat(new Arguments("--version").answer(print)).isTrue();
+        assertThat(new Arguments("--version").printHelpOrVersion(print)).isTrue();
         assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("fusebox-agent ");
-        assertThat(new Arguments("-h").answer(print)).isTrue();
+        assertThat(new Arguments("-h").printHelpOrVersion(print)).isTrue();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("--roster <FILE>", "Outside Kubernetes:");
-        assertThat(new Arguments("--insecure").answer(print)).isFalse();
+        assertThat(new Arguments("--insecure").printHelpOrVersion(print)).isFalse();
     }
 }

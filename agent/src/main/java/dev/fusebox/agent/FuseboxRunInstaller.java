@@ -14,19 +14,19 @@ import java.util.logging.Logger;
  *
  * @param file where the image has it
  */
-record RunProgram(Path file) {
-    private static final Logger LOG = Logger.getLogger(RunProgram.class.getName());
+record FuseboxRunInstaller(Path file) {
+    private static final Logger LOG = Logger.getLogger(FuseboxRunInstaller.class.getName());
 
     /** The one that this agent carries; none outside of the image. */
-    static Optional<RunProgram> carried() {
+    static Optional<FuseboxRunInstaller> bundled() {
         return Optional.ofNullable(System.getProperty("fusebox.run"))
                 .map(Path::of)
                 .filter(Files::isRegularFile)
-                .map(RunProgram::new);
+                .map(FuseboxRunInstaller::new);
     }
 
     /** Puts it into {@code bin} of that folder, for everyone, unless it is there already. A command that runs keeps the one it has. */
-    void bringTo(Path folder) {
+    void installInto(Path folder) {
         Path bin = folder.resolve("bin");
         Path target = bin.resolve("fusebox-run");
         Path next = bin.resolve(".fusebox-run.next");

@@ -11,12 +11,12 @@ import javax.net.ssl.X509ExtendedKeyManager;
  * Shows the same certificate to everybody. The one that the JDK makes of a key encrypts it first and decrypts it then, which costs a starting
  * agent half a second.
  */
-public final class ShownCertificate extends X509ExtendedKeyManager {
+public final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
     private static final String ALIAS = "own";
 
     private final Credential own;
 
-    public ShownCertificate(Credential own) {
+    public SingleCertificateKeyManager(Credential own) {
         this.own = own;
     }
 

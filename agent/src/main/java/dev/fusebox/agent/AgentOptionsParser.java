@@ -20,14 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What the command line and the environment mean. */
-final class AgentCommand {
+final class AgentOptionsParser {
     private static final int DEFAULT_PEER_PORT = 7946;
     private static final int DEFAULT_LOCAL_PORT = 7117;
     private static final int DEFAULT_HEALTH_PORT = 7118;
 
     private final Arguments arguments;
 
-    AgentCommand(Arguments arguments) {
+    AgentOptionsParser(Arguments arguments) {
         this.arguments = arguments;
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-class ReconnectTest {
-    private final Reconnect reconnect = new Reconnect(new SplittableRandom(1));
+class ReconnectBackoffTest {
+    private final ReconnectBackoff reconnect = new ReconnectBackoff(new SplittableRandom(1));
 
     private long longestOf(int tries) {
         long longest = 0;
@@ -19,7 +19,7 @@ class ReconnectTest {
     @Test
     void aNewAgentBacksOff() {
         assertThat(longestOf(3)).isLessThanOrEqualTo(800);
-        assertThat(longestOf(100)).isBetween(15_000L, Reconnect.MAX_MILLISECONDS);
+        assertThat(longestOf(100)).isBetween(15_000L, ReconnectBackoff.MAX_MILLISECONDS);
     }
 
     @Test
@@ -28,7 +28,7 @@ class ReconnectTest {
 
         assertThat(reconnect.nextMilliseconds()).isZero();
         assertThat(longestOf(40)).isBetween(500L, 2_000L);
-        assertThat(longestOf(100)).isBetween(15_000L, Reconnect.MAX_MILLISECONDS);
+        assertThat(longestOf(100)).isBetween(15_000L, ReconnectBackoff.MAX_MILLISECONDS);
     }
 
     @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class EnrolmentTest {
+class CertificateEnrolmentTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -56,7 +56,7 @@ class EnrolmentTest {
 
     private Credentials start(Optional<Path> kept, int seed) {
         Credentials credentials = new Credentials(new MemberId("uid"), thread, refusal -> {});
-        new Enrolment(
+        new CertificateEnrolment(
                         new IdentityFolder(folder),
                         kept,
                         credentials,

@@ -5,31 +5,31 @@ import dev.fusebox.proto.v1.ApplicationState;
 import java.util.function.BooleanSupplier;
 
 /** How the application beside this agent does, as far as it showed. On the loop's thread. */
-final class Application {
+final class ApplicationStatus {
     private final LocalApi local;
     private final BooleanSupplier failed;
-    private BooleanSupplier seen = () -> false;
+    private BooleanSupplier checkSucceeded = () -> false;
 
     /**
      * An application that no check looks at yet.
      *
      * @param failed whether it has failed and is not back
      */
-    Application(LocalApi local, BooleanSupplier failed) {
+    ApplicationStatus(LocalApi local, BooleanSupplier failed) {
         this.local = local;
         this.failed = failed;
     }
 
     /** What checks of it see: whether any succeeded yet. */
-    void seenBy(BooleanSupplier succeededOnce) {
-        seen = succeededOnce;
+    void setCheckSucceeded(BooleanSupplier succeededOnce) {
+        checkSucceeded = succeededOnce;
     }
 
     ApplicationState state() {
         if (failed.getAsBoolean()) {
             return ApplicationState.APPLICATION_FAILED_STATE;
         }
-        return local.lifelinesOpened() > 0 || seen.getAsBoolean()
+        return local.lifelinesOpened() > 0 || checkSucceeded.getAsBoolean()
                 ? ApplicationState.APPLICATION_HEALTHY
                 : ApplicationState.APPLICATION_UNKNOWN;
     }
@@ -54,14 +54,14 @@ final class Application {
     }
 
     /** Whether {@code /prestop} on the health port has any effect. */
-    boolean takesNetworkPrestop() {
-        return local.takesNetworkPrestop();
+    boolean acceptsNetworkPrestop() {
+        return local.acceptsNetworkPrestop();
     }
 
     /** The pod terminates, says a caller on the network. */
-    void terminationSaidOnNetwork() {
+    void onNetworkPrestop() {
         if (!failed.getAsBoolean()) {
-            local.terminationSaidOnNetwork();
+            local.onNetworkPrestop();
         }
     }
 }

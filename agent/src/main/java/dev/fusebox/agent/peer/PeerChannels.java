@@ -19,7 +19,7 @@ import java.net.InetSocketAddress;
  *
  * @param eventLoops one thread
  */
-record Channels(EventLoopGroup eventLoops, Credentials credentials) {
+record PeerChannels(EventLoopGroup eventLoops, Credentials credentials) {
     /** A peer that does not answer for so long is not dialled further. */
     static final int CONNECT_TIMEOUT_MILLISECONDS = 1_000;
 
@@ -53,7 +53,7 @@ record Channels(EventLoopGroup eventLoops, Credentials credentials) {
     }
 
     /** Connects, says nothing and closes at once: the result says whether the peer's host takes connections. */
-    ChannelFuture touch(InetSocketAddress address, int connectTimeoutMilliseconds) {
+    ChannelFuture connectProbe(InetSocketAddress address, int connectTimeoutMilliseconds) {
         return new Bootstrap()
                 .group(eventLoops)
                 .channel(NioSocketChannel.class)

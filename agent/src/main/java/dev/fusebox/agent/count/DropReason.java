@@ -1,7 +1,7 @@
 package dev.fusebox.agent.count;
 
 /** What the agent itself drops, beside what {@link dev.fusebox.core.member.Counter} names. */
-public enum Drop {
+public enum DropReason {
     /** There was no stream to send it on. */
     NO_STREAM,
     /** A message over the limit; its stream was reset. */

@@ -1,8 +1,8 @@
 package dev.fusebox.agent.pod;
 
 /** Refuses numbers out of their range. */
-final class Ranges {
-    private Ranges() {}
+final class RangeCheck {
+    private RangeCheck() {}
 
     static void check(String name, int value, int min, int max) {
         if (value < min || value > max) {

@@ -3,7 +3,7 @@ package dev.fusebox.agent.wire;
 import dev.fusebox.core.roster.MemberId;
 
 /** The ranges of the wire format. Each check gives the value back or throws; the codecs turn that into an empty result. */
-final class Checks {
+final class FieldValidator {
     /** Texts for people. */
     static final int MAX_TEXT_LENGTH = 256;
 
@@ -16,7 +16,7 @@ final class Checks {
     /** An unsigned 64-bit counter beyond this is no counter: it would take centuries to reach. */
     private static final long MAX_COUNTER = 1L << 53;
 
-    private Checks() {}
+    private FieldValidator() {}
 
     /** Not thrown beyond this package. */
     static final class RefusedException extends IllegalArgumentException {
