@@ -50,9 +50,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 
-/** All parts of one agent, put together: one thread runs the member, its transport and its HTTP endpoints. */
+/** Wires up the parts of one agent. One thread runs the member, its transport and its HTTP endpoints. */
 final class Agent {
-    /** 127.0.0.1, whatever the JVM prefers: applications are told this address. */
+    /** Always 127.0.0.1, even if the JVM prefers IPv6: applications are given this address. */
     private static final byte[] LOCAL_API_ADDRESS = {127, 0, 0, 1};
 
     private static final long ROSTER_POLL_SECONDS = 1;
@@ -75,7 +75,7 @@ final class Agent {
     }
 
     /**
-     * Starts it. Throws with one line that says what to do if it cannot listen.
+     * Starts the agent. If a port cannot be bound, throws with a one-line message that says what to do.
      *
      * @param restart ends this process so that the pod's containers are restarted
      */
@@ -197,7 +197,7 @@ final class Agent {
 
         Agent agent = new Agent(eventLoop, loop, local, pod);
         eventLoop.execute(() -> agent.begin(options, handlers, operator));
-        // What was kept may be newer than the files that an agent left which died.
+        // After a crash, the saved state may be newer than the group files that the previous session left.
         eventLoop.execute(() -> files.ifPresent(
                 f -> loop.rosters().forEach(r -> f.changed(r.groupEpoch().group()))));
         if (options.source() instanceof AgentOptions.FromOperator from) {
@@ -224,7 +224,7 @@ final class Agent {
         return roster.member(id).filter(m -> PeerAddress.isTls(m.address())).isPresent();
     }
 
-    /** Says what must be said at the end; returns when that is done, after a second at the latest. */
+    /** Shuts down gracefully. Blocks until the last messages are acknowledged, normally for at most a second. */
     void terminate() {
         eventLoop.execute(pod.restarts()::terminating);
         GracefulShutdown shutdown = new GracefulShutdown(eventLoop, loop, local);

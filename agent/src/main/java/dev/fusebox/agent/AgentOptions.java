@@ -8,17 +8,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How to run, checked.
+ * The validated options of the agent.
  *
- * @param self who this agent is
+ * @param self this agent's member id
  * @param source where its rosters come from
  * @param bind address for peers and health; the wildcard address if empty
- * @param localPort of the local API; 0 is any free one, also for the others
- * @param stateFolder where state is kept; not at all if empty
- * @param filesFolder where the group's state is shown as files; nowhere if empty
- * @param restartInPlace whether the pod says that this agent's restart code restarts all its containers
+ * @param localPort port of the local API; 0 picks a free port, as for the other two ports
+ * @param stateFolder where state is saved; if empty, state is not saved
+ * @param filesFolder where the group files are written; if empty, none are written
+ * @param restartInPlace whether the pod has a rule that restarts all its containers on the agent's restart exit code
  * @param events whether notices are printed to standard output
- * @param localApi what the local API takes, and from which callers
+ * @param localApi which requests and callers the local API accepts
  */
 record AgentOptions(
         MemberId self,
@@ -37,19 +37,19 @@ record AgentOptions(
     sealed interface Source {}
 
     /**
-     * From a file, which is read already, and watched.
+     * Rosters come from a file, which has been read once and is watched for changes.
      *
-     * @param certificates folder with this member's; empty for plain text for ever
+     * @param certificates folder with this member's certificate; if empty, the agent always uses plain text
      */
     record FromFile(Path file, Roster roster, Optional<Path> certificates) implements Source {}
 
     /**
-     * From the operator.
+     * Rosters come from the operator.
      *
-     * @param identityFolder with what proves who this pod is; empty for plain text for ever
+     * @param identityFolder folder with the pod's token and the authorities; if empty, the agent always uses plain text
      */
     record FromOperator(String address, Pod pod, Optional<Path> identityFolder) implements Source {}
 
-    /** What the pod is called; each may be empty but for its UID, which is {@code self}. */
+    /** The pod's name, namespace and node; each may be empty. The pod's UID is {@code self}. */
     record Pod(String name, String namespace, String node) {}
 }

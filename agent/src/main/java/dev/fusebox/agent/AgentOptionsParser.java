@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the command line and the environment mean. */
+/** Turns the command line and the environment into {@link AgentOptions}. */
 final class AgentOptionsParser {
     private static final int DEFAULT_PEER_PORT = 7946;
     private static final int DEFAULT_LOCAL_PORT = 7117;
@@ -31,7 +31,7 @@ final class AgentOptionsParser {
         this.arguments = arguments;
     }
 
-    /** What they say, checked. */
+    /** Returns the validated options. */
     AgentOptions options(Map<String, String> environment) throws UsageException {
         Optional<String> roster = arguments.value("roster");
         Optional<String> operator = arguments.value("operator");
@@ -137,7 +137,7 @@ final class AgentOptionsParser {
                 return parts.toString();
             }
         } catch (IllegalArgumentException wrong) {
-            // The same advice as for a port that is missing.
+            // Falls through to the same message as for a missing port.
         }
         throw new UsageException("--operator must be HOST:PORT, not \"" + address + "\"");
     }

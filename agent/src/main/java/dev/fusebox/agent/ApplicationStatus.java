@@ -4,23 +4,23 @@ import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.proto.v1.ApplicationState;
 import java.util.function.BooleanSupplier;
 
-/** How the application beside this agent does, as far as it showed. On the loop's thread. */
+/** The state of the application, as seen through lifelines and checks. On the loop's thread. */
 final class ApplicationStatus {
     private final LocalApi local;
     private final BooleanSupplier failed;
     private BooleanSupplier checkSucceeded = () -> false;
 
     /**
-     * An application that no check looks at yet.
+     * Creates the status of an application that has no checks yet.
      *
-     * @param failed whether it has failed and is not back
+     * @param failed whether the application has failed and not recovered
      */
     ApplicationStatus(LocalApi local, BooleanSupplier failed) {
         this.local = local;
         this.failed = failed;
     }
 
-    /** What checks of it see: whether any succeeded yet. */
+    /** Sets the supplier that reports whether any application check has succeeded yet. */
     void setCheckSucceeded(BooleanSupplier succeededOnce) {
         checkSucceeded = succeededOnce;
     }
@@ -34,15 +34,15 @@ final class ApplicationStatus {
                 : ApplicationState.APPLICATION_UNKNOWN;
     }
 
-    /** How often it said that it makes progress. */
+    /** Returns the number of progress reports from the application. */
     long progress() {
         return local.progress();
     }
 
     /**
-     * Handles the pod's own preStop hook. After a failure the pod's end is a consequence, and not planned.
+     * Handles the pod's own preStop hook. After a failure, termination is a consequence and does not count as a leave.
      *
-     * @param first runs before, also after a failure
+     * @param first runs first when the hook is called, even after a failure
      */
     void onTermination(Runnable first) {
         local.onTermination(() -> {
@@ -53,12 +53,12 @@ final class ApplicationStatus {
         });
     }
 
-    /** Whether {@code /prestop} on the health port has any effect. */
+    /** Returns whether {@code /prestop} on the health port has any effect. */
     boolean acceptsNetworkPrestop() {
         return local.acceptsNetworkPrestop();
     }
 
-    /** The pod terminates, says a caller on the network. */
+    /** Handles {@code /prestop} on the health port. Ignored if the application has failed. */
     void onNetworkPrestop() {
         if (!failed.getAsBoolean()) {
             local.onNetworkPrestop();

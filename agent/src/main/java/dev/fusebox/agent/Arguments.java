@@ -13,7 +13,7 @@ import org.apache.commons.cli.ParseException;
 import org.apache.commons.cli.help.HelpFormatter;
 import org.apache.commons.cli.help.TextHelpAppendable;
 
-/** The options that the program was called with: known ones, each once. What their values mean is {@link AgentOptionsParser}'s. */
+/** The parsed command line. Rejects unknown and repeated options; {@link AgentOptionsParser} interprets the values. */
 final class Arguments {
     private static final int HELP_WIDTH = 100;
     private static final String SEE_HELP = " (see --help)";
@@ -95,7 +95,7 @@ final class Arguments {
         }
     }
 
-    /** Prints what is asked for in place of an agent; whether there was such a thing. */
+    /** Prints the help or the version if requested. Returns whether it printed anything. */
     boolean printHelpOrVersion(PrintStream out) throws IOException {
         if (has("help")) {
             TextHelpAppendable text = new TextHelpAppendable(out);

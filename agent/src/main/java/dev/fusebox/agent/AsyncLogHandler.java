@@ -11,7 +11,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
-/** The log: one line each on standard error, written beside the loop. */
+/** Writes each log record as one line to standard error, off the loop's thread. */
 final class AsyncLogHandler extends Handler {
     private final PrintStream out;
     private final Executor writer;
@@ -23,8 +23,8 @@ final class AsyncLogHandler extends Handler {
     }
 
     /**
-     * Sends everybody's log lines there. Of libraries only what is severe: their warnings can be caused from outside, message by message, and
-     * are counted anyway.
+     * Routes all loggers to {@code out}. Libraries log only at SEVERE: a remote caller can trigger their warnings with
+     * every message, and those events are counted anyway.
      */
     static void install(PrintStream out, Executor writer) {
         LogManager.getLogManager().reset();

@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One thread for what may block and nobody waits for: one for log lines, one for the group's files, so that neither waits for the other.
- * What does not fit into its queue is dropped and counted. Thread-safe.
+ * A background thread for blocking, fire-and-forget writes. The log and the group files each have an instance, so that
+ * neither delays the other. Tasks that do not fit into the queue are dropped and counted. Thread-safe.
  */
 final class BackgroundWriter implements Executor {
     private static final int MAX_WAITING = 512;
@@ -36,7 +36,7 @@ final class BackgroundWriter implements Executor {
         thread.execute(task);
     }
 
-    /** Does what waits, for so long at most, and takes nothing new. */
+    /** Stops accepting tasks, and waits up to the timeout for the queued ones. */
     void finish(long timeoutMilliseconds) {
         thread.shutdown();
         try {

@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
-/** Carries out {@link CaseProbes}: sends their questions, hears the answers before the member does, and reports. On the loop's thread. */
+/**
+ * Runs {@link CaseProbes}: sends the probes, intercepts their replies before the member sees them, and reports the
+ * results. On the loop's thread.
+ */
 final class CaseProbeRunner {
     private final MemberId self;
     private final CaseProbes probes;
     private final Environment environment;
     private long wakeNanos = Nanos.NEVER;
 
-    /** What it asks of the agent around it. */
+    /** The clock, timer and I/O that the agent provides. */
     interface Environment {
         long nowNanos();
 
@@ -34,7 +37,7 @@ final class CaseProbeRunner {
         this.environment = environment;
     }
 
-    /** These from now on; a pod does not probe itself. */
+    /** Replaces the list of subjects, leaving out this pod itself. */
     void watch(List<CaseSubject> subjects) {
         probes.watch(
                 subjects.stream()
@@ -45,7 +48,7 @@ final class CaseProbeRunner {
         advance();
     }
 
-    /** Whether that was an answer to a question of this: then it is nobody else's. */
+    /** Handles the result of a case probe. Returns true if the input was one; the member must then not get it. */
     boolean consumes(Input input) {
         boolean mine =
                 switch (input) {
@@ -61,7 +64,7 @@ final class CaseProbeRunner {
     }
 
     private void wake(long dueNanos) {
-        // An earlier timer has taken the place of this one if it is not the one that is waited for.
+        // Ignore a timer that was superseded by one with an earlier deadline.
         if (dueNanos == wakeNanos) {
             wakeNanos = Nanos.NEVER;
             advance();

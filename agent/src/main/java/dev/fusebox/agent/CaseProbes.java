@@ -9,17 +9,18 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Goes on probing subjects of open cases after their epoch is over: each once per second on a fresh path, and says when the answer changes
- * and every 5 s. Pure: time is an argument, nonces come from a generator. Bounded by the list it is given. Not thread-safe.
+ * Keeps probing the subjects of open cases after their epoch has ended. Probes each subject once per second on a new
+ * connection, and reports when the result changes and every 5 s. Pure: time is an argument, nonces come from a
+ * generator. Memory is bounded by the list of subjects. Not thread-safe.
  */
 final class CaseProbes {
-    /** The longest list. */
+    /** Maximum number of subjects. */
     public static final int MAX_SUBJECTS = 32;
 
-    /** From one probe of a subject to the next. */
+    /** Interval between probes of one subject. */
     public static final long PERIOD_NANOS = Nanos.ofMillis(1_000);
 
-    /** A probe without an answer by then has none; less than a period, so that one is under way at a time. */
+    /** Probe timeout. Shorter than the interval, so that a subject has at most one probe in flight. */
     public static final long TIMEOUT_NANOS = Nanos.ofMillis(800);
 
     private static final long REPORT_NANOS = Nanos.ofMillis(5_000);
@@ -27,16 +28,16 @@ final class CaseProbes {
     private final LongSupplier nonces;
     private final Map<MemberId, SubjectState> subjects = new LinkedHashMap<>();
 
-    /** Whom to probe, and where. */
+    /** A member to probe, and its address. */
     public record Subject(MemberId member, String address) {}
 
-    /** A question to send. */
+    /** A probe to send. */
     public record Probe(Subject subject, long nonce) {}
 
-    /** What is to be said about a subject: whether it answers, and for how long that has been so. */
+    /** A result to report: whether the subject is reachable, and for how long that has been unchanged. */
     public record Finding(MemberId subject, boolean reachable, long forNanos) {}
 
-    /** What is to be done now. */
+    /** The probes and reports that are due. */
     public record Step(List<Probe> probes, List<Finding> findings) {}
 
     private static final class SubjectState {
@@ -65,12 +66,12 @@ final class CaseProbes {
         }
     }
 
-    /** Subjects of none yet. */
+    /** Creates an instance without subjects. */
     public CaseProbes(LongSupplier nonces) {
         this.nonces = nonces;
     }
 
-    /** These from now on. Who is in the list before and after is probed as it was. */
+    /** Replaces the list of subjects. A subject that stays in the list keeps its schedule and its result. */
     public void watch(List<Subject> wanted, long nowNanos) {
         Map<MemberId, SubjectState> before = new LinkedHashMap<>(subjects);
         subjects.clear();
@@ -81,12 +82,12 @@ final class CaseProbes {
         }
     }
 
-    /** Whether that answers a question of this. */
+    /** Records a reply. Returns whether it matches a pending probe. */
     public boolean answered(MemberId subject, long nonce, long nowNanos) {
         return onResult(subject, nonce, true, nowNanos);
     }
 
-    /** Whether a question of this was refused: its host lives, its agent does not. */
+    /** Records a refusal: the host is up, the agent is not. Returns whether it matches a pending probe. */
     public boolean refused(MemberId subject, long nonce, long nowNanos) {
         return onResult(subject, nonce, false, nowNanos);
     }
@@ -100,7 +101,7 @@ final class CaseProbes {
         return true;
     }
 
-    /** What is due. */
+    /** Expires unanswered probes, and returns the probes and reports that are due. */
     public Step advance(long nowNanos) {
         List<Probe> probes = new ArrayList<>();
         List<Finding> findings = new ArrayList<>();
@@ -122,7 +123,7 @@ final class CaseProbes {
         return new Step(probes, findings);
     }
 
-    /** When something is due. */
+    /** Returns when {@link #advance} must be called next. */
     public long nextDeadlineNanos() {
         long next = Nanos.NEVER;
         for (SubjectState probed : subjects.values()) {

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * The program {@code fusebox-run}, which the agent's image carries for the containers beside it: theirs need nothing but the folder that
- * they share with the agent.
+ * Installs {@code fusebox-run} from the agent's image into the shared folder, so that the images of the pod's other
+ * containers need not contain it.
  *
- * @param file where the image has it
+ * @param file the program's path in the image
  */
 record FuseboxRunInstaller(Path file) {
     private static final Logger LOG = Logger.getLogger(FuseboxRunInstaller.class.getName());
 
-    /** The one that this agent carries; none outside of the image. */
+    /** Returns an installer for the bundled program; empty outside the image. */
     static Optional<FuseboxRunInstaller> bundled() {
         return Optional.ofNullable(System.getProperty("fusebox.run"))
                 .map(Path::of)
@@ -25,7 +25,10 @@ record FuseboxRunInstaller(Path file) {
                 .map(FuseboxRunInstaller::new);
     }
 
-    /** Puts it into {@code bin} of that folder, for everyone, unless it is there already. A command that runs keeps the one it has. */
+    /**
+     * Copies the program into {@code bin} under the folder, executable by all users, unless an identical copy is there.
+     * Running processes keep the old file.
+     */
     void installInto(Path folder) {
         Path bin = folder.resolve("bin");
         Path target = bin.resolve("fusebox-run");

@@ -9,12 +9,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The end: the member hears that it is told to terminate, and gets the time to say what follows from that. With a leave said and
- * acknowledged that is nothing; otherwise its own grace passes first.
+ * Shuts the agent down: notifies the member of the termination, and gives it time to send the resulting messages. If a
+ * leave is already acknowledged, there is nothing to wait for; otherwise the member's grace period passes first.
  */
 final class GracefulShutdown {
     private static final long MAX_NANOS = Nanos.ofMillis(1_000);
-    /** Longer than the member waits for somebody to say why. */
+    /** Longer than the member's grace period for a termination without a leave. */
     private static final long UNEXPLAINED_NANOS = Nanos.ofMillis(400);
 
     private static final long POLL_MILLISECONDS = 20;
@@ -31,7 +31,7 @@ final class GracefulShutdown {
         this.local = local;
     }
 
-    /** Blocks until all is said, for a second and a half at the most. Not on the loop's thread. */
+    /** Blocks until the last messages are acknowledged, for at most 1.5 s. Must not run on the loop's thread. */
     void run() {
         eventLoop.execute(() -> {
             startNanos = System.nanoTime();

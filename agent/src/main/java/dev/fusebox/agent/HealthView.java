@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What health and metrics show. That this answers at all says that the loop turns. */
+/** The data behind the health and metrics endpoints. Any response at all shows that the event loop is running. */
 record HealthView(
         ProtocolLoop loop,
         Optional<OperatorLink> operator,

@@ -4,7 +4,7 @@ import dev.fusebox.agent.count.Counts;
 import dev.fusebox.agent.restart.RestartController;
 import java.io.IOException;
 
-/** Where the program begins. */
+/** The agent's entry point. */
 public final class Main {
     private static final int EXIT_USAGE = 2;
     private static final int EXIT_FAILED = 1;
@@ -12,8 +12,8 @@ public final class Main {
     private Main() {}
 
     /**
-     * Exits with 2 if it was called wrongly, 1 if it cannot work here, 0 when it is told to end, and {@link RestartController#EXIT_CODE} to have
-     * its pod's containers restarted.
+     * Runs the agent. Exits with 2 on a usage error, 1 if the agent cannot start, 0 on a termination signal, and
+     * {@link RestartController#EXIT_CODE} to have the pod's containers restarted.
      */
     public static void main(String[] arguments) {
         AgentOptions options;
@@ -34,7 +34,7 @@ public final class Main {
         BackgroundWriter log = new BackgroundWriter("fusebox-log", counts);
         BackgroundWriter files = new BackgroundWriter("fusebox-files", counts);
         AsyncLogHandler.install(System.err, log);
-        // Before anybody is told that this agent is up: the application may begin with it.
+        // Install before the agent reports healthy: the application's command may start with fusebox-run.
         FuseboxRunInstaller.bundled().ifPresent(program -> options.filesFolder().ifPresent(program::installInto));
         try {
             Agent agent = Agent.start(options, counts, files, () -> exit(RestartController.EXIT_CODE, files, log));
@@ -44,13 +44,16 @@ public final class Main {
         }
     }
 
-    /** Told to terminate: say what must be said, then exit with 0 as one who did as it was told. */
+    /** Handles a termination signal: shuts down gracefully, then exits with 0. */
     private static void end(Agent agent, BackgroundWriter files, BackgroundWriter log) {
         agent.terminate();
         exit(0, files, log);
     }
 
-    /** All is said and kept. What the disk is slow with waits no longer: the kubelet may stop the application only now. */
+    /**
+     * Exits once messages are sent and state is saved. Waits only briefly for a slow disk, because the kubelet may not
+     * stop the application before this process has ended.
+     */
     private static void exit(int status, BackgroundWriter files, BackgroundWriter log) {
         files.finish(100);
         log.finish(100);

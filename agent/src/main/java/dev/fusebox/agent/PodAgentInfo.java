@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** What the operator hears about this pod's agent as a whole. */
+/** Supplies the state of this agent that is reported to the operator. */
 final class PodAgentInfo implements AgentInfo {
     private final AgentHello self;
     private final ProtocolLoop loop;
@@ -92,7 +92,7 @@ final class PodAgentInfo implements AgentInfo {
         return loop.testimony();
     }
 
-    /** One that is about to be restarted is as good as failed: no new epoch shall begin with it. */
+    /** Reports an application that is about to be restarted as failed, so that no new epoch starts with it. */
     @Override
     public ApplicationState application() {
         return restarts.pending() ? ApplicationState.APPLICATION_FAILED_STATE : application.state();

@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** What this agent does to its own pod, beside telling it: what the operator says goes to those whom it is for. On the loop's thread. */
+/**
+ * Connects application checks, in-place restarts and case probes to the agent, and dispatches the operator's commands
+ * to them. On the loop's thread.
+ */
 final class PodLifecycle
         implements PodCommands, RestartController.Pod, ApplicationChecks.Environment, CaseProbeRunner.Environment {
     private final EventLoop eventLoop;
@@ -35,7 +38,7 @@ final class PodLifecycle
     private Optional<OperatorLink> operator = Optional.empty();
 
     /**
-     * Care that has not begun.
+     * Creates the parts; {@link #start} starts them.
      *
      * @param exit ends this process with {@link RestartController#EXIT_CODE}
      */
@@ -97,7 +100,9 @@ final class PodLifecycle
         cases.watch(subjects);
     }
 
-    /** Takes what peers' connections say: answers about cases stay here, all else is the member's. */
+    /**
+     * Routes an input from the peer transport: results of case probes are consumed here, the rest goes to the member.
+     */
     void onInput(Input input) {
         if (!cases.consumes(input)) {
             loop.accept(input);

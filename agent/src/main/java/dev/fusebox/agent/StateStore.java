@@ -4,7 +4,7 @@ import dev.fusebox.agent.state.StateFile;
 import dev.fusebox.core.member.PersistedState;
 import java.util.Optional;
 
-/** What is kept, with or without a file behind it. On the loop's thread, once begun. */
+/** Holds the member's persisted state, optionally backed by a file. On the loop's thread once the loop has started. */
 final class StateStore {
     private final Optional<StateFile> file;
     private PersistedState current;
@@ -23,7 +23,7 @@ final class StateStore {
         file.ifPresent(f -> f.write(state));
     }
 
-    /** Whether what was said to be kept is. */
+    /** Returns false if the last write to the file failed. */
     boolean healthy() {
         return file.map(StateFile::healthy).orElse(true);
     }

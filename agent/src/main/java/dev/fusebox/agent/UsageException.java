@@ -1,6 +1,6 @@
 package dev.fusebox.agent;
 
-/** Something about the call is wrong; the message is one line that says what to do. */
+/** The command line or the environment is invalid. The message is one line that says what to do. */
 final class UsageException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -1,4 +1,4 @@
-/** The agent as a program: its command line, and how its parts are put together and end. */
+/** The agent as a program: command line, wiring and shutdown. */
 @NullMarked
 package dev.fusebox.agent;
 

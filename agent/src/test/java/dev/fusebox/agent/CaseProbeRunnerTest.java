@@ -21,7 +21,7 @@ class CaseProbeRunnerTest {
     private final VirtualEnvironment environment = new VirtualEnvironment();
     private final CaseProbeRunner cases = new CaseProbeRunner(new MemberId("a"), new SplittableRandom(1), environment);
 
-    /** The subject that joins must be looked at before the timer that is set. */
+    /** An added subject must be probed before the pending timer fires. */
     @Test
     void anEarlierTimerTakesThePlaceOfTheLaterOne() {
         cases.watch(List.of(C));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole agent whose operator's address leads to a program that refuses TLS. */
+/** A whole agent, with a server that refuses TLS at the operator's address. */
 @Timeout(60)
 class FalseOperatorTest {
     private static final int TLS_HANDSHAKE = 22;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole agent and a small operator: what goes up and down the stream until the agent ends for its pod's sake. */
+/** A whole agent and a fake operator: the messages between them until the agent exits to restart its pod. */
 @Timeout(60)
 class PodRestartTest {
     private static final GroupEpoch G =

@@ -25,8 +25,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Decides about the certificate of the other end, in both directions alike. The name in it must be of who is wanted there; addresses and
- * host names mean nothing. Thread-safe.
+ * Validates the remote certificate, for clients and servers alike. The certificate must carry the expected SPIFFE ID;
+ * addresses and host names are ignored. Thread-safe.
  */
 public final class CertificateCheck extends X509ExtendedTrustManager {
     private static final int P256_BITS = 256;
@@ -38,10 +38,10 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
     private final Consumer<Refusal> refused;
 
     /**
-     * A check against these authorities.
+     * Creates a check against these authorities.
      *
-     * @param wanted who may be at the other end
-     * @param refused counts
+     * @param wanted the identities to accept
+     * @param refused called for each certificate that is rejected in a handshake
      */
     public CertificateCheck(
             List<X509Certificate> authorities,
@@ -52,9 +52,10 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
     }
 
     /**
-     * The same.
+     * Creates a check that can accept expired certificates.
      *
-     * @param allowExpired whose certificate counts, at that moment, also if its time is over; that of its authority must not be
+     * @param allowExpired whether to accept an expired certificate with this identity, evaluated at each check; the
+     *     authority must not have expired
      */
     public CertificateCheck(
             List<X509Certificate> authorities,
@@ -69,7 +70,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
         this.refused = refused;
     }
 
-    /** Why it is refused; empty if it is not. */
+    /** Returns why the certificate is rejected; empty if it is accepted. */
     public Optional<Refusal> refusal(X509Certificate leaf) {
         if (leaf.getBasicConstraints() >= 0) {
             return Optional.of(Refusal.IS_AN_AUTHORITY);
@@ -101,7 +102,9 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
         return wanted.test(name.get()) ? Optional.empty() : Optional.of(Refusal.SOMEBODY_ELSE);
     }
 
-    /** The authority that signed it. There is none in between, so whoever has a certificate cannot make others. */
+    /**
+     * Returns the authority that signed the leaf. Intermediates are not allowed, so a leaf cannot issue certificates.
+     */
     private X509Certificate signer(X509Certificate leaf, SpiffeId name, Instant now) throws GeneralSecurityException {
         Set<TrustAnchor> anchors = authorities.stream()
                 .filter(authority -> !now.isAfter(authority.getNotAfter().toInstant()))
@@ -154,7 +157,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
         check(chain);
     }
 
-    /** None are named to the other end: it has one certificate, and shows that. */
+    /** Returns no issuers: the remote side has only one certificate to choose from. */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return new X509Certificate[0];

@@ -11,16 +11,16 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What one end of a connection shows, and what it checks the other's by.
+ * A key and its certificate, with the authorities for validating the remote side.
  *
- * @param authorities whose certificates are believed
+ * @param authorities the trusted authorities
  */
 public record Credential(PrivateKey key, X509Certificate certificate, List<X509Certificate> authorities) {
     public Credential {
         authorities = List.copyOf(authorities);
     }
 
-    /** A new pair of keys, of the only kind that is accepted. */
+    /** Generates a P-256 key pair, the only kind that is accepted. */
     public static KeyPair newKeys() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -31,14 +31,14 @@ public record Credential(PrivateKey key, X509Certificate certificate, List<X509C
         }
     }
 
-    /** As text: the key, the certificate, the authorities. */
+    /** Returns the key, the certificate and the authorities as PEM, in this order. */
     public String pem() {
         StringBuilder text = new StringBuilder(Pem.encode(key)).append(Pem.encode(certificate));
         authorities.forEach(authority -> text.append(Pem.encode(authority)));
         return text.toString();
     }
 
-    /** From the same text. */
+    /** Parses the output of {@link #pem}. */
     public static Credential ofPem(String text) throws GeneralSecurityException {
         List<X509Certificate> certificates = Pem.certificates(text);
         if (certificates.size() < 2) {
@@ -47,22 +47,22 @@ public record Credential(PrivateKey key, X509Certificate certificate, List<X509C
         return new Credential(Pem.privateKey(text), certificates.get(0), certificates.subList(1, certificates.size()));
     }
 
-    /** Half of its life is over then: time for a new one. */
+    /** Returns the midpoint of the certificate's validity, when renewal is due. */
     public Instant halfLife() {
         return begin().plus(Duration.between(begin(), end()).dividedBy(2));
     }
 
-    /** From when its certificate holds. */
+    /** Returns the start of the certificate's validity. */
     public Instant begin() {
         return certificate.getNotBefore().toInstant();
     }
 
-    /** Until when its certificate holds. */
+    /** Returns the end of the certificate's validity. */
     public Instant end() {
         return certificate.getNotAfter().toInstant();
     }
 
-    /** Whether its certificate holds at that time. */
+    /** Returns whether the certificate is valid at this time. */
     public boolean holds(Instant at) {
         return !at.isBefore(begin()) && !at.isAfter(end());
     }

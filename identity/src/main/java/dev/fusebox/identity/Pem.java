@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Keys and certificates as text. Anything between the blocks is ignored, as elsewhere. */
+/** Encodes and parses keys and certificates as PEM. As usual, text between the blocks is ignored. */
 public final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]*)-----END \\1-----");
@@ -27,7 +27,7 @@ public final class Pem {
         return encode(CERTIFICATE, der(certificate));
     }
 
-    /** A certificate as it goes over the wire. */
+    /** Returns the DER encoding, which is used on the wire. */
     public static byte[] der(X509Certificate certificate) {
         try {
             return certificate.getEncoded();
@@ -40,7 +40,7 @@ public final class Pem {
         return encode(PRIVATE_KEY, key.getEncoded());
     }
 
-    /** All certificates in the text, in their order. */
+    /** Returns all certificates in the text, in their order. */
     public static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
         List<X509Certificate> found = new ArrayList<>();
         for (byte[] block : blocks(text, CERTIFICATE)) {
@@ -49,13 +49,13 @@ public final class Pem {
         return found;
     }
 
-    /** The same, read. */
+    /** Parses a DER-encoded certificate. */
     public static X509Certificate certificate(byte[] der) throws GeneralSecurityException {
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
     }
 
-    /** The first private key in the text. */
+    /** Returns the first private key in the text. */
     public static PrivateKey privateKey(String text) throws GeneralSecurityException {
         List<byte[]> keys = blocks(text, PRIVATE_KEY);
         if (keys.isEmpty()) {

@@ -4,21 +4,21 @@ import java.util.Locale;
 
 /** Why a certificate is not accepted. */
 public enum Refusal {
-    /** None of our authorities signed it. */
+    /** No trusted authority signed the certificate. */
     FOREIGN_AUTHORITY,
     EXPIRED,
     NOT_YET_VALID,
-    /** It must have exactly one name, and that a SPIFFE ID. */
+    /** The certificate does not have a SPIFFE ID as its only name. */
     NOT_ONE_NAME,
-    /** It may sign others: no end of a connection may. */
+    /** A CA certificate, which neither end of a connection may present. */
     IS_AN_AUTHORITY,
-    /** Its key is not on the curve P-256. */
+    /** The key is not on the curve P-256. */
     WEAK_KEY,
     OTHER_TRUST_DOMAIN,
-    /** A valid certificate, but not of who must be at the other end. */
+    /** A valid certificate with an identity other than the expected one. */
     SOMEBODY_ELSE;
 
-    /** As metrics and messages have it. */
+    /** Returns the name used in metrics and messages. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }

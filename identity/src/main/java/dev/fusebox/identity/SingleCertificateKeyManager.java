@@ -8,8 +8,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * Shows the same certificate to everybody. The one that the JDK makes of a key encrypts it first and decrypts it then, which costs a starting
- * agent half a second.
+ * Presents the same certificate on every connection. The JDK's key manager encrypts the key and decrypts it again,
+ * which would add half a second to the agent's startup.
  */
 public final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
     private static final String ALIAS = "own";

@@ -12,8 +12,8 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a certificate speaks for: {@code spiffe://DOMAIN/ns/NAMESPACE/sa/ACCOUNT/pod/UID} is the agent of that pod, {@code
- * spiffe://DOMAIN/fusebox/operator} the operator, {@code spiffe://DOMAIN} the authority itself.
+ * The identity in a certificate: {@code spiffe://DOMAIN/ns/NAMESPACE/sa/ACCOUNT/pod/UID} is the agent of that pod,
+ * {@code spiffe://DOMAIN/fusebox/operator} the operator, {@code spiffe://DOMAIN} the authority itself.
  *
  * @param path begins with a slash; empty for the authority
  */
@@ -23,29 +23,29 @@ public record SpiffeId(String trustDomain, String path) {
     private static final Pattern POD = Pattern.compile("/ns/([^/]+)/sa/([^/]+)/pod/([^/]+)");
     private static final String OPERATOR = "/fusebox/operator";
 
-    /** What the kind of a name in a certificate is called where it is a URI. */
+    /** The type tag of a URI among the subject alternative names. */
     private static final Integer URI = 6;
 
-    /** A pod, as its service account's token says. */
+    /** A pod, as identified by its service account token. */
     public record Pod(String namespace, String serviceAccount, String uid) {}
 
-    /** The agent of that pod. */
+    /** Returns the ID of the pod's agent. */
     public static SpiffeId of(String trustDomain, Pod pod) {
         return new SpiffeId(
                 trustDomain, "/ns/" + pod.namespace() + "/sa/" + pod.serviceAccount() + "/pod/" + pod.uid());
     }
 
-    /** The operator. */
+    /** Returns the operator's ID. */
     public static SpiffeId ofOperator(String trustDomain) {
         return new SpiffeId(trustDomain, OPERATOR);
     }
 
-    /** The authority itself. */
+    /** Returns the authority's ID. */
     public static SpiffeId ofAuthority(String trustDomain) {
         return new SpiffeId(trustDomain, "");
     }
 
-    /** Empty if the text is no such name. */
+    /** Parses a SPIFFE ID; returns empty if the text is not one. */
     public static Optional<SpiffeId> parse(String text) {
         if (text.length() > MAX_LENGTH) {
             return Optional.empty();
@@ -54,7 +54,7 @@ public record SpiffeId(String trustDomain, String path) {
         return parts.matches() ? Optional.of(new SpiffeId(parts.group(1), parts.group(2))) : Optional.empty();
     }
 
-    /** The one name in a certificate; empty if it has none, several, or one of another kind. */
+    /** Returns the one name in a certificate; empty if it has none, several, or one of another kind. */
     public static Optional<SpiffeId> of(X509Certificate certificate) {
         @Nullable Collection<List<?>> names;
         try {
@@ -69,7 +69,7 @@ public record SpiffeId(String trustDomain, String path) {
         return URI.equals(only.get(0)) ? parse(String.valueOf(only.get(1))) : Optional.empty();
     }
 
-    /** Who is at the other end of a connection; empty if it did not show a certificate, or there is no TLS. */
+    /** Returns the ID of the remote side; empty without TLS, or if no certificate was presented. */
     public static Optional<SpiffeId> of(@Nullable SSLSession session) {
         try {
             return session != null && session.getPeerCertificates()[0] instanceof X509Certificate leaf
@@ -80,12 +80,12 @@ public record SpiffeId(String trustDomain, String path) {
         }
     }
 
-    /** Whether it is the operator. */
+    /** Returns whether this is the operator's ID. */
     public boolean isOperator() {
         return path.equals(OPERATOR);
     }
 
-    /** The pod whose agent it is; empty if it is none. */
+    /** Returns the agent's pod; empty if this is not an agent's ID. */
     public Optional<Pod> pod() {
         Matcher parts = POD.matcher(path);
         return parts.matches()
@@ -93,7 +93,7 @@ public record SpiffeId(String trustDomain, String path) {
                 : Optional.empty();
     }
 
-    /** Whether it is the agent of the pod with that UID. */
+    /** Returns whether this is the ID of the agent in the pod with this UID. */
     public boolean isAgentOf(String uid) {
         return pod().filter(pod -> pod.uid().equals(uid)).isPresent();
     }

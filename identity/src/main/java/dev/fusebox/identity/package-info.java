@@ -1,4 +1,4 @@
-/** Who agents and operator are to each other: a name in a certificate, and nothing that they say. */
+/** Mutual authentication of agents and operator. An identity comes from a certificate, never from a message. */
 @NullMarked
 package dev.fusebox.identity;
 

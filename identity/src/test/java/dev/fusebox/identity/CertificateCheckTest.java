@@ -140,7 +140,7 @@ class CertificateCheckTest {
         assertThat(refusal(named(dns))).contains(Refusal.NOT_ONE_NAME);
     }
 
-    /** Signed by ours, with names that it never gives. */
+    /** Returns a certificate signed by the trusted authority, with names that the authority never issues. */
     private X509Certificate named(GeneralName... names) throws Exception {
         return new JcaX509CertificateConverter()
                 .getCertificate(new JcaX509v3CertificateBuilder(

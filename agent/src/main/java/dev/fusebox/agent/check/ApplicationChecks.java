@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * The checks of this pod's application that its groups ask for, one each. A failure of any is a failure of the application; it is back
- * when none fails any more. On the loop's thread.
+ * Runs the application checks that this pod's groups configure, one per group. The application fails when any check
+ * fails, and recovers when no check is failing. On the loop's thread.
  */
 public final class ApplicationChecks {
     private final Environment environment;
@@ -20,9 +20,9 @@ public final class ApplicationChecks {
     private long missed;
     private boolean failureReported;
 
-    /** What it asks of the agent around it. */
+    /** The timer and callbacks that the agent provides. */
     public interface Environment {
-        /** Once, so much later. */
+        /** Runs the action once after the delay. */
         void after(long nanos, Runnable action);
 
         void failed(String reason);
@@ -31,9 +31,9 @@ public final class ApplicationChecks {
     }
 
     /**
-     * Without checks yet.
+     * Creates an instance without checks.
      *
-     * @param progress how often the application said that it gets on
+     * @param progress the number of progress reports from the application
      */
     public ApplicationChecks(Environment environment, CheckAttempt attempt, LongSupplier progress) {
         this.environment = environment;
@@ -41,7 +41,7 @@ public final class ApplicationChecks {
         this.progress = progress;
     }
 
-    /** What a group's newest roster says. A check that is the same goes on as it was. */
+    /** Applies the rules of a group's newest roster. An unchanged check keeps its state and schedule. */
     public void rules(PodRules rules) {
         String group = rules.groupEpoch().group();
         RunningCheck before = running.get(group);
@@ -58,13 +58,13 @@ public final class ApplicationChecks {
         reportChange();
     }
 
-    /** That group is no more. */
+    /** Stops the check of a removed group. */
     public void removed(String group) {
         running.remove(group);
         reportChange();
     }
 
-    /** Whether any check has succeeded yet. */
+    /** Returns whether any check has succeeded yet. */
     public boolean armed() {
         return running.values().stream().anyMatch(r -> r.failures.armed());
     }
@@ -89,7 +89,7 @@ public final class ApplicationChecks {
         }
     }
 
-    /** One check, for as long as its group asks for it. */
+    /** One group's check. Runs until the group changes or removes it. */
     private final class RunningCheck {
         private final String group;
         private final ApplicationCheck check;
@@ -103,7 +103,7 @@ public final class ApplicationChecks {
             this.progressBefore = progress.getAsLong();
         }
 
-        /** The next look begins a period after the last one did, or when that ended: looks do not pile up. */
+        /** Schedules the next attempt one period after the previous one ended, so that attempts never overlap. */
         void scheduleNext() {
             environment.after(Nanos.ofMillis(check.periodMilliseconds()), this::begin);
         }

@@ -3,9 +3,9 @@ package dev.fusebox.agent.check;
 import dev.fusebox.agent.pod.ApplicationCheck;
 import java.util.function.Consumer;
 
-/** CheckClient once. */
+/** Runs one attempt of an application check. */
 @FunctionalInterface
 public interface CheckAttempt {
-    /** Begins, and says once whether the application is well, within the timeout; on the loop's thread. Never blocks. */
+    /** Starts the attempt without blocking. Calls back once, within the timeout, on the loop's thread. */
     void start(ApplicationCheck.Kind kind, int timeoutMilliseconds, Consumer<Boolean> healthy);
 }

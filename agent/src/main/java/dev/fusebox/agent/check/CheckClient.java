@@ -24,7 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** CheckClient over the loopback address. Sockets that may block have threads of their own, few and bounded; a deadline closes them. */
+/**
+ * Runs HTTP, TCP and gRPC checks against the loopback address. Blocking sockets use a small, bounded thread pool, and
+ * are closed at their deadline.
+ */
 public final class CheckClient implements CheckAttempt {
     private static final int MAX_THREADS = 4;
     private static final int MAX_STATUS_LINE = 64;
@@ -77,7 +80,7 @@ public final class CheckClient implements CheckAttempt {
                 eventLoop.execute(() -> once.accept(result));
             });
         } catch (RejectedExecutionException allBusy) {
-            // As much as an application that does not answer: the ones before it do not either.
+            // Counts as a failed attempt: the threads are busy because earlier attempts got no response either.
             once.accept(false);
             return;
         }
@@ -113,7 +116,7 @@ public final class CheckClient implements CheckAttempt {
         try {
             socket.close();
         } catch (IOException already) {
-            // It is of no more use either way.
+            // The socket is discarded either way.
         }
     }
 

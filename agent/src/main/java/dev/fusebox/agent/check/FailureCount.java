@@ -1,15 +1,16 @@
 package dev.fusebox.agent.check;
 
 /**
- * Counts looks that found nothing: so many in a row are a failure, the next that succeeds ends it. Nothing counts before the first success,
- * for an application that has not begun cannot have failed. Pure. Not thread-safe.
+ * Counts consecutive failed attempts of a check. The check fails at the threshold, and recovers with the next success.
+ * Attempts before the first success do not count: an application that has not started cannot have failed. Pure. Not
+ * thread-safe.
  */
 final class FailureCount {
     private final int threshold;
     private boolean armed;
     private int inARow;
 
-    /** What a look changed. */
+    /** How an attempt changed the state of the check. */
     enum Change {
         NONE,
         FAILED,
@@ -34,7 +35,7 @@ final class FailureCount {
         return failed() ? Change.FAILED : Change.NONE;
     }
 
-    /** Whether a look has succeeded yet. */
+    /** Returns whether an attempt has succeeded yet. */
     boolean armed() {
         return armed;
     }

@@ -1,4 +1,7 @@
-/** How this agent looks at the application beside it, where the lifeline alone is not enough: each look has a deadline, and one is under way at a time. */
+/**
+ * Health checks of the application, for cases where the lifeline is not enough. Each attempt has a deadline, and each
+ * check has one attempt in flight at a time.
+ */
 @NullMarked
 package dev.fusebox.agent.check;
 

@@ -1,20 +1,20 @@
 package dev.fusebox.agent.count;
 
-/** What the agent itself drops, beside what {@link dev.fusebox.core.member.Counter} names. */
+/** Why the agent dropped something, in addition to the reasons in {@link dev.fusebox.core.member.Counter}. */
 public enum DropReason {
-    /** There was no stream to send it on. */
+    /** A message for a peer without a stream. */
     NO_STREAM,
     /** A message over the limit; its stream was reset. */
     OVERSIZED,
-    /** Too many probes at once, own or others'. */
+    /** Too many probes, outgoing or incoming. */
     PROBE_LIMIT,
-    /** Too many streams whose peers have not said who they are, or one that did not say it in time. */
+    /** Too many streams or handshakes from unidentified peers, or a stream without a Hello in time. */
     UNIDENTIFIED,
     /** A peer's address that is not an IP address and a port. */
     ADDRESS,
-    /** A connection to or from somebody whose certificate is not accepted. */
+    /** An incoming or outgoing connection with a rejected certificate. */
     CERTIFICATE,
-    /** A message of the operator that could not be understood. */
+    /** A malformed message from the operator. */
     OPERATOR_MALFORMED,
     /** A subscriber of the local API that did not read. */
     SLOW_SUBSCRIBER,

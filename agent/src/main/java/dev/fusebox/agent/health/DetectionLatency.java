@@ -3,7 +3,7 @@ package dev.fusebox.agent.health;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.core.member.Notice;
 
-/** From the first suspicion to telling the application, as a histogram. On the loop's thread. */
+/** Histogram of the time from the first suspicion to notifying the application. On the loop's thread. */
 public final class DetectionLatency implements NoticeListener {
     private static final double[] BOUNDS_SECONDS = {0.05, 0.1, 0.25, 0.5, 0.75, 1, 1.5, 2, 3, 5, 10};
     private static final double NANOS_PER_SECOND = 1e9;

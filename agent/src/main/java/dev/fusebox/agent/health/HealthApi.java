@@ -14,7 +14,7 @@ public final class HealthApi implements Handler {
     private final Metrics metrics;
     private final Agent agent;
 
-    /** What it asks and tells. */
+    /** The agent's state and callbacks that the endpoints use. */
     public interface Agent {
         List<GroupView> views();
 
@@ -22,28 +22,28 @@ public final class HealthApi implements Handler {
 
         boolean operatorAttached();
 
-        /** How often the application said that it makes progress. */
+        /** Returns the number of progress reports from the application. */
         long progress();
 
-        /** What became of reasons to restart this pod's containers. */
+        /** Returns the number of restart requests with this outcome. */
         long restarts(RestartOutcome outcome);
 
-        /** Looks at the application that found it well. */
+        /** Returns the number of successful application checks. */
         long checksSucceeded();
 
-        /** Looks that did not, since the first that did. */
+        /** Returns the number of failed application checks since the first success. */
         long checksMissed();
 
-        /** How long this agent's certificate still holds; empty if it has none. */
+        /** Returns the remaining validity of this agent's certificate; empty without a certificate. */
         Optional<Duration> certificateLeft();
 
-        /** What is wrong with this agent itself, in one line; empty if nothing is. */
+        /** Returns a one-line description of a problem of the agent itself; empty if the agent is healthy. */
         Optional<String> healthProblem();
 
-        /** Whether the pod's preStop hook uses this endpoint. */
+        /** Returns whether the pod's preStop hook uses this endpoint. */
         boolean acceptsPrestop();
 
-        /** The pod terminates, says a caller that may be any pod. */
+        /** Handles a {@code /prestop} request, which any pod may have sent. */
         void onPrestop();
     }
 

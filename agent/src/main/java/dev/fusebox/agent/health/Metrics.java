@@ -27,7 +27,7 @@ public final class Metrics {
         this.latency = latency;
     }
 
-    /** The page, as things stand. On the loop's thread. */
+    /** Renders the current metrics. On the loop's thread. */
     String page(HealthApi.Agent agent) {
         MetricsText text = new MetricsText();
         text.head("fusebox_build_info", "gauge", "Which version runs.");

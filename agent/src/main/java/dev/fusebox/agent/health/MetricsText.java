@@ -9,7 +9,7 @@ final class MetricsText {
         page.append("# TYPE ").append(name).append(' ').append(type).append('\n');
     }
 
-    /** A sample; labels as they stand between the braces, or empty. */
+    /** Appends a sample. {@code labels} is the text between the braces, or empty. */
     void sample(String name, String labels, double value) {
         page.append(name);
         if (!labels.isEmpty()) {
@@ -24,13 +24,13 @@ final class MetricsText {
         page.append('\n');
     }
 
-    /** A metric with one sample. */
+    /** Appends a metric with one sample. */
     void single(String name, String type, String help, double value) {
         head(name, type, help);
         sample(name, "", value);
     }
 
-    /** A label with its value, escaped. */
+    /** Formats a label, escaping its value. */
     static String label(String name, String value) {
         return name + "=\"" + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
     }

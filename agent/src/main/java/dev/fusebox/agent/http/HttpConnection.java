@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One connection: a request after the other, or one answer that goes on until either side closes. */
+/** One HTTP connection. Serves requests one at a time, or one streaming response until either side closes. */
 final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final Handler handler;
     private Optional<StreamingBody.Listener> streaming = Optional.empty();
@@ -37,7 +37,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         this.handler = handler;
     }
 
-    /** Whether no answer is under way that takes its time. */
+    /** Returns true if no streaming or deferred response is in progress. */
     boolean isIdle() {
         return streaming.isEmpty() && waiting.isEmpty();
     }
@@ -52,7 +52,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest message) {
         if (!isIdle()) {
-            // The answer before this request never ends, or has not begun.
+            // The previous response is streaming or deferred, so this request cannot be answered.
             context.close();
             return;
         }
@@ -100,7 +100,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // A reset is a close; whatever else breaks a connection of a local client ends it too.
+        // Treat a reset, or any other error on the connection, as a close.
         context.close();
     }
 

@@ -28,14 +28,17 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One listening address with one handler behind it. When all places are taken, whoever connects gets that of the oldest connection that
- * has asked nothing: sockets that are opened and forgotten keep nobody out.
+ * An HTTP server with one address and one handler. At the connection limit, a new connection evicts the oldest idle
+ * one, so that leaked sockets cannot lock clients out.
  */
 public final class HttpEndpoint {
-    /** More than the event streams, lifelines and waiting requests that handlers allow together: one of them can always be ended. */
+    /**
+     * Exceeds the combined limits for event streams, lifelines and waiting requests, so that there is always an idle
+     * connection to evict.
+     */
     static final int MAX_CONNECTIONS = 64;
 
-    /** A connection on which nothing moves for so long is closed, unless its answer is under way. */
+    /** Idle timeout. Does not apply while a response is streaming or deferred. */
     static final long IDLE_SECONDS = 60;
 
     private static final int MAX_LINE_BYTES = 2 * 1024;
@@ -47,7 +50,7 @@ public final class HttpEndpoint {
         this.listening = listening;
     }
 
-    /** Listens. Call from outside the loop's thread: it waits for the socket. */
+    /** Starts listening. Blocks until the socket is bound, so it must not run on the loop's thread. */
     public static HttpEndpoint listen(EventLoop eventLoop, InetSocketAddress address, Handler handler)
             throws IOException {
         Map<Channel, HttpConnection> open = new LinkedHashMap<>();
@@ -76,7 +79,7 @@ public final class HttpEndpoint {
         return new HttpEndpoint(bound.channel());
     }
 
-    /** What stands between a connection's bytes and that end of it. */
+    /** Returns the Netty pipeline that ends in this connection. */
     static ChannelHandler[] handlers(HttpConnection connection) {
         return new ChannelHandler[] {
             new IdleStateHandler(0, 0, IDLE_SECONDS, TimeUnit.SECONDS),
@@ -88,7 +91,7 @@ public final class HttpEndpoint {
         };
     }
 
-    /** Ends the connection where a body is too long: to read it to its end would be work without a limit. */
+    /** Closes the connection if a body is too long, because draining the body would be unbounded work. */
     private static final class BodyAggregator extends HttpObjectAggregator {
         BodyAggregator() {
             super(2 * Request.MAX_BODY_BYTES);
@@ -114,7 +117,7 @@ public final class HttpEndpoint {
         return oldest.isPresent();
     }
 
-    /** Where it listens. */
+    /** Returns the bound address. */
     public InetSocketAddress address() {
         return (InetSocketAddress) listening.localAddress();
     }

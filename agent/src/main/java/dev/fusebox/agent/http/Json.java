@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** JSON texts, written and read. */
+/** Writes and reads JSON. */
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
 
@@ -23,7 +23,7 @@ public final class Json {
         void writeTo(JsonGenerator json) throws IOException;
     }
 
-    /** The object with those fields, on one line. */
+    /** Returns a JSON object with these fields, on one line. */
     public static String object(Fields fields) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(text)) {
@@ -36,7 +36,10 @@ public final class Json {
         return text.toString();
     }
 
-    /** The plain fields of the object in that text, as texts, others left out; an empty text has none; no value if it is no JSON object. */
+    /**
+     * Returns the scalar fields of a JSON object as strings, skipping arrays and nested objects. Blank text has no
+     * fields. Returns empty if the text is not a JSON object.
+     */
     public static Optional<Map<String, String>> plainFields(String text) {
         Map<String, String> fields = new HashMap<>();
         if (text.isBlank()) {

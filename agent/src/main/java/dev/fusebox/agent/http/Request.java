@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What was asked.
+ * An HTTP request.
  *
  * @param path segments, decoded
- * @param query decoded; of a name that comes twice the last
+ * @param query decoded parameters; if a name is repeated, the last value wins
  * @param headers by their names in lower case; several values of one name are joined by commas
  * @param body at most {@value #MAX_BODY_BYTES} bytes
  */
 public record Request(
         String method, List<String> path, Map<String, String> query, Map<String, String> headers, String body) {
-    /** The longest body. */
+    /** Maximum size of a body. */
     public static final int MAX_BODY_BYTES = 4 * 1024;
 
     public Request {
@@ -23,17 +23,17 @@ public record Request(
         headers = Map.copyOf(headers);
     }
 
-    /** The value of a header, by its name in lower case. */
+    /** Returns the value of a header, by its name in lower case. */
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
     }
 
-    /** Whether it is this method on this path. */
+    /** Returns whether the request has this method and path. */
     public boolean is(String wantedMethod, String... segments) {
         return method.equals(wantedMethod) && hasPath(segments);
     }
 
-    /** Whether it is this path; a segment {@code *} stands for any. */
+    /** Returns whether the request has this path; {@code *} matches any one segment. */
     public boolean hasPath(String... segments) {
         if (path.size() != segments.length) {
             return false;

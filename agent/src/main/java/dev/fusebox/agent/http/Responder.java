@@ -1,14 +1,14 @@
 package dev.fusebox.agent.http;
 
-/** Where the answer to one request goes. On the loop's thread. */
+/** Sends the response to one request. On the loop's thread. */
 public interface Responder {
-    /** Answers, and is done. */
+    /** Sends a complete response. */
     void answer(int status, String contentType, String body);
 
-    /** Answers with 200 and goes on for as long as both sides like. */
+    /** Starts a streaming response with status 200, which lasts until either side closes. */
     StreamingBody stream(String contentType, StreamingBody.Listener listener);
 
-    /** The answer comes later, with {@link #answer}; calls that once if the connection is closed before. */
+    /** Defers the response until {@link #answer} is called. Runs {@code gone} once if the connection closes first. */
     void later(Runnable gone);
 
     /** Answers with JSON. */
@@ -16,7 +16,7 @@ public interface Responder {
         answer(status, "application/json", body);
     }
 
-    /** Answers with what went wrong, in one line. */
+    /** Answers with a one-line error message. */
     default void error(int status, String reason) {
         json(status, Json.object(json -> json.writeStringField("error", reason)));
     }

@@ -1,21 +1,21 @@
 package dev.fusebox.agent.http;
 
-/** An answer that goes on. On the loop's thread. */
+/** The body of a streaming response. On the loop's thread. */
 public interface StreamingBody {
-    /** Whether the connection takes more without buffering it. */
+    /** Returns whether the connection accepts more data without buffering it. */
     boolean isWritable();
 
     void write(String text);
 
-    /** Ends it from this side; the listener is told as well. */
+    /** Closes the connection; the listener is notified too. */
     void end();
 
-    /** What happens to it. */
+    /** Receives the events of the connection. */
     interface Listener {
-        /** It takes more again. */
+        /** Called when the connection becomes writable again. */
         void writable();
 
-        /** The connection is closed, whoever closed it. Once. */
+        /** Called once when either side has closed the connection. */
         void closed();
     }
 }

@@ -1,6 +1,6 @@
 /**
- * A small HTTP/1.1 server on the loop's own thread, so that a connection that closes is known at once, also while nothing flows.
- * (The JDK's server would notice at its next write only.)
+ * A small HTTP/1.1 server on the loop's thread. It detects a closed connection at once, even an idle one; the JDK's
+ * server would notice only at its next write.
  */
 @NullMarked
 package dev.fusebox.agent.http;

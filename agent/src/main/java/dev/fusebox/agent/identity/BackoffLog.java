@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.logging.Logger;
 
-/** Says what is waited for: at once, and then less and less often for as long as that does not change. Not thread-safe. */
+/** Logs what the agent is waiting for: at once, then with backoff while the cause stays the same. Not thread-safe. */
 final class BackoffLog {
     private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
@@ -22,7 +22,7 @@ final class BackoffLog {
     /**
      * Logs the line if it is due.
      *
-     * @param waitsFor equal as long as the cause is the same, also if the line has other details
+     * @param waitsFor identifies the cause; equal for the same cause, even if details of the line differ
      */
     void log(Object waitsFor, String line, Instant now) {
         if (!subject.equals(Optional.of(waitsFor))) {
@@ -37,7 +37,7 @@ final class BackoffLog {
         log.warning(line);
     }
 
-    /** Nothing is waited for any more. */
+    /** Resets the backoff when the wait is over. */
     void clear() {
         subject = Optional.empty();
     }

@@ -33,24 +33,25 @@ import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 
 /**
- * Gets this agent its certificate from the operator, and another halfway through the life of each, and says when the agent can call the
- * operator: with the first certificate, or at once where this pod cannot have one. The certificate is kept beside the agent's state, so that
- * a restart needs no operator. On a thread of its own, which waits for the operator's answers.
+ * Obtains this agent's certificate from the operator, and renews it halfway through its lifetime. Signals when the
+ * agent can connect to the operator: after the first certificate, or at once if this pod cannot get one. The
+ * certificate is saved next to the agent's state, so that a restart needs no operator. Runs on its own thread, which
+ * blocks on calls to the operator.
  */
 public final class CertificateEnrolment {
-    /** Below the agent's state, as {@link Credential#pem} has it. */
+    /** Identifies the file in the state folder that holds the text of {@link Credential#pem}. */
     private static final int MAGIC = 0x46425849;
 
     private static final int VERSION = 1;
     private static final long CALL_SECONDS = 5;
 
-    /** The files are looked for each 100 ms at first, and then after a twentieth of the time that they have been missing. */
+    /** Missing files are polled every 100 ms at first, then at a twentieth of the time they have been missing. */
     private static final long MIN_POLL_MILLISECONDS = 100;
 
     private static final long MAX_POLL_MILLISECONDS = 4_000;
     private static final int POLLS_PER_WAIT = 20;
 
-    /** With a certificate they are looked for again each five minutes: the installation may stop giving certificates. */
+    /** Poll interval once there is a certificate: the installation may stop issuing certificates. */
     private static final long CERTIFIED_POLL_MILLISECONDS = 300_000;
 
     private static final long FIRST_RETRY_MILLISECONDS = 200;
@@ -70,7 +71,7 @@ public final class CertificateEnrolment {
     private ConnectionMode mode = ConnectionMode.NONE;
     private Optional<Credential> own = Optional.empty();
 
-    /** Does not hold yet, while the own one does. */
+    /** A new certificate that is not valid yet, held back while the current one is valid. */
     private Optional<Credential> next = Optional.empty();
 
     private Instant renewal = Instant.MIN;
@@ -79,18 +80,18 @@ public final class CertificateEnrolment {
 
     /** How this agent calls the operator. */
     private enum ConnectionMode {
-        /** Not at all: it waits for its certificate. */
+        /** No connection: the agent is waiting for its certificate. */
         NONE,
         PLAIN_TEXT,
         CERTIFICATE
     }
 
     /**
-     * One that has not begun.
+     * Creates an enrolment that has not started.
      *
-     * @param stateFolder where the certificate is kept; nowhere if empty
-     * @param operator opens a connection to it
-     * @param thread for what takes long, such as making keys
+     * @param stateFolder where the certificate is saved; if empty, it is not saved
+     * @param operator opens a connection to the operator
+     * @param thread runs slow work, such as key generation
      */
     public CertificateEnrolment(
             IdentityFolder folder,
@@ -110,10 +111,10 @@ public final class CertificateEnrolment {
     }
 
     /**
-     * Takes the certificate that was kept, or asks for one.
+     * Restores the saved certificate, or requests one.
      *
-     * @param whenChanged called when the agent can call the operator for the first time, and when it must call it anew: in TLS instead of
-     *     plain text, or the other way round
+     * @param whenChanged called when the agent can first connect to the operator, and when it must reconnect to switch
+     *     between plain text and TLS
      */
     public void start(Runnable whenChanged) {
         changed = whenChanged;
@@ -135,7 +136,7 @@ public final class CertificateEnrolment {
         }
     }
 
-    /** Does what is due, and comes back. */
+    /** Activates or requests a certificate if that is due, and schedules the next run. */
     private void reconcile() {
         try {
             Instant now = clock.instant();
@@ -187,7 +188,7 @@ public final class CertificateEnrolment {
 
     private void requestCertificate(Instant now) throws IOException, GeneralSecurityException {
         List<X509Certificate> authorities = new ArrayList<>(folder.authorities());
-        // Those of the last answer, for as long as the ConfigMap is away.
+        // Also trust the authorities from the last reply, in case the ConfigMap is missing.
         own.ifPresent(credential -> authorities.addAll(credential.authorities()));
         if (authorities.isEmpty()) {
             waiting.log("authorities", folder.missingAuthorities(), now);
@@ -227,7 +228,10 @@ public final class CertificateEnrolment {
                 keys.getPrivate(), Pem.certificate(reply.getCertificate().toByteArray()), authorities);
     }
 
-    /** The operator's clock may differ from this one: a certificate that holds is not given up for one that does not. */
+    /**
+     * Handles a new certificate. The operator's clock may be skewed, so a valid certificate is never replaced by one
+     * that is not valid by the local clock.
+     */
     private void onIssued(Credential fresh) throws GeneralSecurityException {
         Instant now = clock.instant();
         if (now.isAfter(fresh.end())) {
@@ -244,7 +248,7 @@ public final class CertificateEnrolment {
     private void useAndSave(Credential credential) throws GeneralSecurityException {
         next = Optional.empty();
         use(credential);
-        // An operator whose clock is behind gives certificates that are past half of their life.
+        // If the operator's clock is behind, a new certificate may be due for renewal already.
         Instant earliest = clock.instant().plusMillis(CERTIFIED_POLL_MILLISECONDS);
         renewal = renewal.isAfter(earliest) ? renewal : earliest;
         try {
@@ -263,7 +267,10 @@ public final class CertificateEnrolment {
         renewal = renewal(credential, clock.instant());
     }
 
-    /** Agents of one rolling update do not all come at once, and none comes late: half of a certificate's life is for when no operator answers. */
+    /**
+     * Returns the renewal time. Jitter spreads out the agents of a rolling update, and only moves the time earlier: the
+     * second half of the lifetime is the reserve for operator outages.
+     */
     private Instant renewal(Credential credential, Instant now) {
         long left = Math.max(0, Duration.between(now, credential.halfLife()).toMillis());
         return now.plusMillis(left - random.nextLong(left / 10 + 1));

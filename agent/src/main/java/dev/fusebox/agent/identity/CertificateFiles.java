@@ -8,8 +8,8 @@ import java.security.GeneralSecurityException;
 import java.util.logging.Logger;
 
 /**
- * A certificate that somebody else makes and renews, outside Kubernetes: the files {@code tls.key}, {@code tls.crt} and {@code ca.crt}, as
- * usual in PEM. Not thread-safe.
+ * Loads an externally managed certificate, outside Kubernetes, from the PEM files {@code tls.key}, {@code tls.crt} and
+ * {@code ca.crt}. Not thread-safe.
  */
 public final class CertificateFiles {
     private static final Logger LOG = Logger.getLogger(CertificateFiles.class.getName());
@@ -23,7 +23,7 @@ public final class CertificateFiles {
         this.credentials = credentials;
     }
 
-    /** Takes what is there now; throws with one line if it cannot be used. */
+    /** Loads the files. Throws with a one-line message if they are unusable. */
     public void load() throws IOException {
         String found = read("tls.key") + read("tls.crt") + read("ca.crt");
         if (found.equals(seen)) {
@@ -37,7 +37,7 @@ public final class CertificateFiles {
         }
     }
 
-    /** Takes them if they are new. What is broken by then changes nothing. */
+    /** Loads the files if they have changed. Keeps the current certificate if they are unusable. */
     public void reloadIfChanged() {
         try {
             load();

@@ -30,8 +30,9 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * What connections are secured with. Between members: plain text, where a peer is who its Hello says it is, until there is a certificate; then
- * TLS with every member that has one as well. A new certificate is for new connections, and ends none. Thread-safe.
+ * The credentials for all connections. Without a certificate, members talk in plain text and trust the id in a peer's
+ * Hello. With a certificate, the agent uses TLS with every member that also has one. A new certificate applies to new
+ * connections and closes no existing ones. Thread-safe.
  */
 public final class Credentials {
     private static final String TLS = "TLSv1.3";
@@ -42,13 +43,13 @@ public final class Credentials {
     private volatile Optional<TlsContexts> secured = Optional.empty();
     private volatile boolean renewalUnavailable;
 
-    /** What TLS needs, for each kind of connection, and until when it holds. */
+    /** This agent's certificate, and a TLS context for each kind of connection. */
     private record TlsContexts(Credential own, SslContext server, SslContext peer, SslContext operator) {}
 
     /**
-     * Without a certificate yet.
+     * Creates credentials without a certificate.
      *
-     * @param refused counts certificates of others
+     * @param refused called for each rejected remote certificate
      */
     public Credentials(MemberId self, InstantSource clock, Consumer<Refusal> refused) {
         this.identity = new ProbeSignatures(self, this);
@@ -56,17 +57,17 @@ public final class Credentials {
         this.refused = refused;
     }
 
-    /** Plain text, and everybody is believed. */
+    /** Returns credentials that use plain text and trust every peer. */
     public static Credentials insecure(MemberId self) {
         return new Credentials(self, InstantSource.system(), refusal -> {});
     }
 
-    /** Who this member is, and how it proves its life. */
+    /** Returns this member's identity, which signs and verifies probe replies. */
     public ProbeSignatures identity() {
         return identity;
     }
 
-    /** Shows that certificate from now on. */
+    /** Uses this certificate for new connections. */
     public void use(Credential own) throws GeneralSecurityException {
         try {
             secured = Optional.of(secured(own));
@@ -77,8 +78,8 @@ public final class Credentials {
     }
 
     /**
-     * No new certificate is to be had. Then other agents get none either: theirs count after their time, so that a group outlives its
-     * operator. Whoever still gets new ones does not take old ones.
+     * Records that renewal is unavailable. Other agents then cannot renew either, so their expired certificates are
+     * accepted and the group survives an operator outage. An agent that can renew accepts only valid certificates.
      */
     public void cannotRenew() {
         renewalUnavailable = true;
@@ -97,19 +98,22 @@ public final class Credentials {
                 client(own, SpiffeId::isOperator));
     }
 
-    /** What this member shows; empty until it has a certificate. */
+    /** Returns this member's credential; empty until it has a certificate. */
     Optional<Credential> own() {
         return secured.map(TlsContexts::own);
     }
 
-    /** Whether a certificate that came with a message holds, and is of who is wanted. */
+    /** Returns whether a certificate from a message is valid and has the wanted identity. */
     boolean accepts(X509Certificate presented, Predicate<SpiffeId> wanted) {
         return own().filter(own ->
                         check(own.authorities(), wanted).refusal(presented).isEmpty())
                 .isPresent();
     }
 
-    /** Whether what the other end of a connection showed has not ended since: TLS sessions are resumed without another look at it. */
+    /**
+     * Returns whether the peer's certificate has not expired, or expiry is tolerated ({@link #cannotRenew}). Needed
+     * because a resumed TLS session skips certificate validation.
+     */
     public boolean isStillValid(SSLSession session) {
         try {
             return session.getPeerCertificates()[0] instanceof X509Certificate presented
@@ -120,21 +124,21 @@ public final class Credentials {
         }
     }
 
-    /** Whether there is a certificate. */
+    /** Returns whether there is a certificate. */
     public boolean isCertified() {
         return secured.isPresent();
     }
 
-    /** How long the certificate still holds; empty if there is none. */
+    /** Returns the remaining validity of this agent's certificate; empty without a certificate. */
     public Optional<Duration> left() {
         return own().map(own -> Duration.between(
                 clock.instant(), own.certificate().getNotAfter().toInstant()));
     }
 
     /**
-     * For connections that come in.
+     * Returns the credentials for incoming connections.
      *
-     * @param admits whether a caller from there gets a TLS handshake now
+     * @param admits whether a caller from this address may start a TLS handshake now
      */
     public ServerCredentials server(Predicate<SocketAddress> admits) {
         return InternalNettyServerCredentials.create(
@@ -142,19 +146,19 @@ public final class Credentials {
     }
 
     /**
-     * For a connection to another agent.
+     * Returns the credentials for a connection to another agent.
      *
-     * @param tls whether it takes TLS
+     * @param tls whether that agent accepts TLS
      */
     public ChannelCredentials peer(boolean tls) {
         return channel(secured.filter(s -> tls).map(TlsContexts::peer));
     }
 
     /**
-     * For a connection to the operator.
+     * Returns the credentials for a connection to the operator.
      *
-     * @param plainText whether this agent cannot have a certificate. One that can never falls back to plain text: without its certificate, the
-     *     connection fails.
+     * @param plainText whether this agent cannot get a certificate. If false, there is no fallback to plain text: the
+     *     connection fails until the certificate is there.
      */
     public ChannelCredentials operator(boolean plainText) {
         if (plainText) {
@@ -169,7 +173,7 @@ public final class Credentials {
         }
     }
 
-    /** For a connection to the operator that asks for a certificate. Without authorities no operator is believed. */
+    /** Returns the credentials for requesting a certificate. With no authorities, no operator is trusted. */
     ChannelCredentials withoutCertificate(List<X509Certificate> authorities) throws SSLException {
         return NettySslContextChannelCredentials.create(
                 secure(SslContextBuilder.forClient(), authorities, SpiffeId::isOperator)

@@ -9,9 +9,9 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * What a pod gets its certificate with, as the kubelet mounts it: the pod's token, and the ConfigMap {@code fusebox-authorities}. The ConfigMap
- * has either the operator's authorities, or the file {@code plain-text} where the installation gives no certificates; it may come minutes
- * after the pod's start. Thread-safe.
+ * The files that the kubelet mounts for enrolment: the pod's token, and the ConfigMap {@code fusebox-authorities}. The
+ * ConfigMap holds either the operator's authorities, or the file {@code plain-text} if the installation issues no
+ * certificates. The ConfigMap may appear minutes after the pod has started. Thread-safe.
  */
 public final class IdentityFolder {
     private final Path token;
@@ -25,18 +25,21 @@ public final class IdentityFolder {
         this.authorities = folder.resolve("authorities.pem");
     }
 
-    /** Pods of the first release have none. A token does not go away again. */
+    /** Returns whether a token has ever been seen. Pods of the first release have none. */
     private boolean hasToken() {
         hasToken = hasToken || !Files.notExists(token);
         return hasToken;
     }
 
-    /** Whether the operator is called in plain text, because this pod cannot have a certificate. Reads no more than two directory entries. */
+    /**
+     * Returns whether this pod cannot get a certificate, and so calls the operator in plain text. Reads at most two
+     * directory entries.
+     */
     public boolean isPlainText() {
         return !hasToken() || Files.exists(plainText);
     }
 
-    /** The reason, and what would change it. */
+    /** Returns a message that explains why plain text is used, and what would change that. */
     String whyPlainText() {
         return hasToken()
                 ? plainText + " says that this installation gives no certificates"
@@ -44,7 +47,7 @@ public final class IdentityFolder {
                         + ". For a certificate, give the pod the sidecar's present template, which mounts it";
     }
 
-    /** Says that the ConfigMap is missing, and what to do. */
+    /** Returns a message that says that the ConfigMap is missing, and what to do. */
     String missingAuthorities() {
         return "this agent waits for " + authorities
                 + ", and calls the operator once it has a certificate. The operator makes that file as the ConfigMap"
@@ -56,7 +59,7 @@ public final class IdentityFolder {
         return Files.readString(token);
     }
 
-    /** The operator's authorities; none as long as the ConfigMap is missing. */
+    /** Returns the operator's authorities; none as long as the ConfigMap is missing. */
     List<X509Certificate> authorities() throws IOException, GeneralSecurityException {
         return Files.exists(authorities) ? Pem.certificates(Files.readString(authorities)) : List.of();
     }

@@ -19,8 +19,8 @@ import java.security.cert.X509Certificate;
 import java.util.random.RandomGenerator;
 
 /**
- * Who asks through a helper hears the answer from the helper, which could say of a dead member that it lives. So a member signs whom it
- * answers, and what. Thread-safe.
+ * Signs and verifies replies to indirect probes. A helper relays the reply, and could claim that a dead member is
+ * alive, so the subject signs the asker's id and the nonce. Thread-safe.
  */
 public final class ProbeSignatures implements Identity {
     private static final String ALGORITHM = "SHA256withECDSA";
@@ -39,7 +39,7 @@ public final class ProbeSignatures implements Identity {
         return self;
     }
 
-    /** This member's word to that asker; nothing without a certificate. */
+    /** Returns a signed proof of life for the asker; {@link Proof#NONE} without a certificate. */
     public Proof prove(MemberId asker, long nonce) {
         return credentials
                 .own()
@@ -51,19 +51,19 @@ public final class ProbeSignatures implements Identity {
                 .orElse(Proof.NONE);
     }
 
-    /** Members without certificates are believed, and so is everybody as long as this one has none. */
+    /** Returns whether unsigned statements are trusted: true if that member or this one has no certificate. */
     @Override
     public boolean mayQuote(RosterMember member) {
         return !credentials.isCertified() || !PeerAddress.isTls(member.address());
     }
 
-    /** Who has no certificate cannot sign. */
+    /** Verifies a relayed reply. A signature is required only if both members have certificates. */
     @Override
     public boolean isAnswerOf(RosterMember subject, ProbeReply reply) {
         return mayQuote(subject) || isSigned(subject.id(), reply);
     }
 
-    /** The member's own generator is fast, and can be predicted from what it drew before. */
+    /** Returns a secure nonce. The member's own generator is fast, but predictable from its earlier output. */
     @Override
     public long nonce(RandomGenerator random) {
         return nonces.nextLong();

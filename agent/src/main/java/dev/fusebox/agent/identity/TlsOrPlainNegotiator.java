@@ -21,18 +21,18 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Takes TLS and plain text on one port: the caller's first bytes tell which it is. So agents of any age call each other at the address that
- * they know.
+ * Accepts TLS and plain text on one port, choosing by the caller's first bytes, so that agents of any release reach
+ * each other at the same address.
  *
  * @param tls asked for each connection; empty while there is no certificate
- * @param admits whether a caller from there gets a TLS handshake now; asked once for each that wants one
+ * @param admits whether a caller from this address may start a TLS handshake now; called once per TLS connection
  */
 record TlsOrPlainNegotiator(Supplier<Optional<SslContext>> tls, Predicate<SocketAddress> admits)
         implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final int RECORD_HEADER_BYTES = 5;
     private static final int RECORD_LENGTH_AT = 3;
 
-    /** The fatal alert of that name, as a record. */
+    /** A TLS record with the fatal alert handshake_failure. */
     private static final byte[] HANDSHAKE_FAILURE = {21, 3, 3, 0, 2, 2, 40};
 
     @Override
@@ -77,7 +77,7 @@ record TlsOrPlainNegotiator(Supplier<Optional<SslContext>> tls, Predicate<Socket
             }
             Optional<SslContext> secured = tls.get();
             if (isTls && (secured.isEmpty() || !admits.test(context.channel().remoteAddress()))) {
-                // Not just closed, and not with bytes unread: that would look like a process that died.
+                // Read everything and send an alert: a bare close or a reset would look like a dead process.
                 context.writeAndFlush(Unpooled.wrappedBuffer(HANDSHAKE_FAILURE))
                         .addListener(ChannelFutureListener.CLOSE);
                 in.skipBytes(in.readableBytes());
@@ -88,7 +88,7 @@ record TlsOrPlainNegotiator(Supplier<Optional<SslContext>> tls, Predicate<Socket
                     : InternalProtocolNegotiators.serverPlaintext();
             context.pipeline().addAfter(context.name(), null, chosen.newHandler(connection));
             context.fireUserEventTriggered(begun);
-            // What has come is handed on with that.
+            // Removing this decoder passes the buffered bytes on.
             context.pipeline().remove(this);
         }
     }

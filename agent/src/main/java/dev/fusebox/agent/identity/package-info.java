@@ -1,4 +1,4 @@
-/** Who this agent is to others, and who they are to it. All credentials of all connections pass through here. */
+/** This agent's certificate, and the authentication of peers and operator. All credentials are created here. */
 @NullMarked
 package dev.fusebox.agent.identity;
 

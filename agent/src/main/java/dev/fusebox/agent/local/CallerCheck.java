@@ -6,8 +6,9 @@ import dev.fusebox.agent.http.Request;
 import java.util.Optional;
 
 /**
- * Tells programs that mean to call the agent from those that were led to its address: browsers, link previews and web hooks. They all run in the pod,
- * so where a request comes from says nothing; only a program that means the agent sends the header {@value #CLIENT_HEADER}.
+ * Rejects requests from programs that were merely pointed at the agent's address: browsers, link previews and webhooks.
+ * These also run in the pod, so the source address proves nothing; only an intentional client sends the header
+ * {@value #CLIENT_HEADER}.
  */
 final class CallerCheck {
     private static final String CLIENT_HEADER = "Fusebox-Client";
@@ -15,7 +16,7 @@ final class CallerCheck {
     private CallerCheck() {}
 
     /**
-     * Why a request is refused, in one line; empty if it is not.
+     * Returns a one-line reason to refuse the request; empty if the request is allowed.
      *
      * @param clientHeaderNeeded whether a request with effects needs the client's header
      */
@@ -40,12 +41,12 @@ final class CallerCheck {
         return Optional.empty();
     }
 
-    /** Browsers add these by themselves, and HTTP libraries add a Referer where they follow a redirect. */
+    /** Matches headers that browsers add automatically. HTTP libraries also add a Referer when following a redirect. */
     private static boolean isBrowserHeader(String header) {
         return header.equals("origin") || header.equals("referer") || header.startsWith("sec-");
     }
 
-    /** Any domain's owner can let its name lead to 127.0.0.1; then a page of that domain may read the answers. */
+    /** Guards against DNS rebinding: any domain can resolve to 127.0.0.1, and its pages could then read responses. */
     private static boolean isLoopback(String hostAndPort) {
         try {
             String host = HostAndPort.fromString(hostAndPort).getHost();
@@ -57,7 +58,7 @@ final class CallerCheck {
         }
     }
 
-    /** The end of a lifeline is a failure of the application, so to open one is no mere question. */
+    /** Returns whether the request changes state. Opening a lifeline does, because closing it reports a failure. */
     private static boolean hasEffects(Request request) {
         return !request.method().equals("GET") || request.hasPath("v1", "lifeline");
     }

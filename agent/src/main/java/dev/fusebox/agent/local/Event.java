@@ -1,13 +1,13 @@
 package dev.fusebox.agent.local;
 
 /**
- * One event as it goes to an application.
+ * One event for the application.
  *
- * @param id rising, also across restarts of the agent; below 2^53
+ * @param id increasing, even across restarts of the agent; below 2^53
  * @param data one line of JSON
  */
 record Event(long id, String name, String data) {
-    /** In the words of server-sent events. */
+    /** Returns the event in the format of server-sent events. */
     String text() {
         return "id: " + id + "\nevent: " + name + "\ndata: " + data + "\n\n";
     }

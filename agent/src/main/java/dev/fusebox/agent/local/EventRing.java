@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The last events, for subscribers that come back or fall behind. Not thread-safe. */
+/** Buffers the most recent events for subscribers that reconnect or fall behind. Not thread-safe. */
 final class EventRing {
-    /** So many are remembered. */
+    /** Number of events kept. */
     static final int CAPACITY = 256;
 
     private static final int COUNTER_BITS = 32;
@@ -15,9 +15,9 @@ final class EventRing {
     private long lastId;
 
     /**
-     * An empty ring.
+     * Creates an empty ring.
      *
-     * @param bootCounter of this session: ids of later sessions are larger
+     * @param bootCounter this session's counter, which gives later sessions larger ids
      */
     EventRing(long bootCounter) {
         lastId = bootCounter << COUNTER_BITS;
@@ -32,22 +32,22 @@ final class EventRing {
         return event;
     }
 
-    /** The newest id, of an event or of the start. */
+    /** Returns the id of the newest event, or the initial id if there is no event yet. */
     long lastId() {
         return lastId;
     }
 
-    /** The events after that id, oldest first. Only for ids that are covered. */
+    /** Returns the events after the id, oldest first. Requires that the ring {@link #covers} the id. */
     List<Event> after(long id) {
         return events.subList((int) (events.size() - (lastId - id)), events.size());
     }
 
-    /** Whether nothing after that id is forgotten. */
+    /** Returns whether all events after the id are still in the ring. */
     boolean covers(long id) {
         return id <= lastId && id >= lastId - events.size();
     }
 
-    /** The id in a Last-Event-ID header, if all that came after it is still here. */
+    /** Returns the id in a Last-Event-ID header, if all later events are still in the ring. */
     OptionalLong resumable(String header) {
         try {
             long id = Long.parseLong(header);

@@ -10,11 +10,11 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * Who listens to events. A subscriber has no queue: it has a place in the ring. One that does not read falls behind, and when the
- * ring has passed it, it is closed; it comes back with the last id it saw. On the loop's thread.
+ * Streams events to subscribers. A subscriber has a position in the ring instead of a queue. A subscriber that falls
+ * out of the ring is disconnected, and reconnects with the last id it saw. On the loop's thread.
  */
 final class EventStreams {
-    /** So many at once. */
+    /** Maximum number of concurrent subscribers. */
     static final int MAX_SUBSCRIBERS = 16;
 
     private final EventRing ring;
@@ -27,9 +27,9 @@ final class EventStreams {
     }
 
     /**
-     * Begins an answer that never ends.
+     * Starts an event stream.
      *
-     * @param snapshot what holds now
+     * @param snapshot supplies the current state, which is sent first if the stream cannot be resumed
      */
     void subscribe(String lastEventId, Responder responder, Supplier<String> snapshot) {
         if (subscribers.size() >= MAX_SUBSCRIBERS) {
@@ -56,7 +56,7 @@ final class EventStreams {
         }
     }
 
-    /** Says that the stream is alive. */
+    /** Sends a keep-alive on each writable stream. */
     void beat() {
         for (Subscriber subscriber : List.copyOf(subscribers)) {
             if (subscriber.body.isWritable()) {
@@ -79,7 +79,7 @@ final class EventStreams {
             }
             while (seenId < ring.lastId() && body.isWritable()) {
                 Event next = ring.after(seenId).get(0);
-                // Seen before it is written: a large one may make the connection writable again in the middle of that.
+                // Advance before writing: a large write may call this method again before it returns.
                 seenId = next.id();
                 body.write(next.text());
             }
@@ -91,7 +91,7 @@ final class EventStreams {
         }
     }
 
-    /** Before the answer has begun nothing is written. */
+    /** A placeholder that discards writes until the response has started. */
     private enum Unopened implements StreamingBody {
         BODY;
 

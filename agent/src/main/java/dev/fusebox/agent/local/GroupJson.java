@@ -17,11 +17,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Groups, members and causes in the words of the local API. */
+/** Renders groups, members and causes as JSON for the local API. */
 public final class GroupJson {
     private GroupJson() {}
 
-    /** Who a member is, as a roster says it; empty if none knows it. */
+    /** Looks up a member's roster entry; empty if no roster has the member. */
     interface Names {
         Optional<RosterMember> of(MemberId id);
 
@@ -40,12 +40,12 @@ public final class GroupJson {
         }
     }
 
-    /** One group, as an object of its own. */
+    /** Renders one group as a JSON object. */
     public static String group(GroupView view, MemberId self) {
         return Json.object(json -> writeFields(json, view, self));
     }
 
-    /** All groups: the answer to {@code GET /v1/groups} and the snapshot. */
+    /** Renders all groups, for {@code GET /v1/groups} and for the snapshot event. */
     static String groups(List<GroupView> views, MemberId self, boolean leaving) {
         return Json.object(json -> {
             json.writeFieldName("self");
@@ -94,7 +94,7 @@ public final class GroupJson {
         json.writeEndObject();
     }
 
-    /** The fuse's state in words. */
+    /** Returns the API name of a fuse state. */
     public static String apiName(FuseState fuse) {
         return switch (fuse) {
             case FORMING -> "Forming";
@@ -103,7 +103,7 @@ public final class GroupJson {
         };
     }
 
-    /** A member's state in words. */
+    /** Returns the API name of a member state. */
     public static String apiName(MemberState state) {
         return switch (state) {
             case FORMING -> "Forming";
@@ -115,7 +115,7 @@ public final class GroupJson {
         };
     }
 
-    /** A verdict in words. */
+    /** Returns the API name of a verdict. */
     public static String apiName(VerdictKind kind) {
         return switch (kind) {
             case LEFT -> "Left";
@@ -127,7 +127,7 @@ public final class GroupJson {
         };
     }
 
-    /** A cause's kind in words. */
+    /** Returns the API name of a kind of cause. */
     public static String apiName(Cause.Kind kind) {
         return switch (kind) {
             case VERDICT -> "Verdict";

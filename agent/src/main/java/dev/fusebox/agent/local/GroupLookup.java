@@ -3,26 +3,26 @@ package dev.fusebox.agent.local;
 import dev.fusebox.core.member.GroupView;
 import java.util.List;
 
-/** What a group's name in a request stands for: its whole name, or its last segment where only one group ends so. */
+/** The result of resolving a group name from a request: the full name, or its last segment if that is unique. */
 sealed interface GroupLookup {
-    /** That group. */
+    /** Exactly one group matches. */
     record Found(GroupView view) implements GroupLookup {}
 
-    /** No group. */
+    /** No group matches. */
     record Unknown(String name) implements GroupLookup {
         String reason() {
             return "no group \"" + name + "\": see /v1/groups";
         }
     }
 
-    /** More than one. */
+    /** Several groups match. */
     record Ambiguous(String name) implements GroupLookup {
         String reason() {
             return "several groups are called \"" + name + "\": use the whole name, URL-encoded";
         }
     }
 
-    /** Looks that name up. */
+    /** Resolves the name among these groups. */
     static GroupLookup of(String name, List<GroupView> all) {
         for (GroupView view : all) {
             if (view.groupEpoch().group().equals(name)) {

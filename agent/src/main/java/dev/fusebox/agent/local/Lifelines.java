@@ -5,9 +5,12 @@ import dev.fusebox.agent.http.StreamingBody;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The lifelines that the application holds. The operating system closes them however it dies, and that is news. On the loop's thread. */
+/**
+ * The application's open lifelines. However the application dies, the operating system closes them, which signals the
+ * exit. On the loop's thread.
+ */
 final class Lifelines {
-    /** So many at once. */
+    /** Maximum number of open lifelines. */
     static final int MAX_HELD = 16;
 
     private final Runnable oneOpened;
@@ -34,12 +37,12 @@ final class Lifelines {
         oneOpened.run();
     }
 
-    /** How many were opened so far. */
+    /** Returns the number of lifelines opened so far. */
     long opened() {
         return opened;
     }
 
-    /** Says that this agent is alive. */
+    /** Sends a keep-alive on each writable lifeline. */
     void beat() {
         for (StreamingBody body : Set.copyOf(held)) {
             if (body.isWritable()) {
@@ -53,7 +56,7 @@ final class Lifelines {
 
         @Override
         public void writable() {
-            // Beats come again by themselves.
+            // Nothing to catch up on: keep-alives are periodic.
         }
 
         @Override

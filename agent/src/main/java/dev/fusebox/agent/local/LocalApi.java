@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The local API: what the application beside this agent may ask and say. On the loop's thread. */
+/** The HTTP API for the application in this pod. On the loop's thread. */
 public final class LocalApi implements Handler, NoticeListener {
     private static final int MAX_REASON_LENGTH = 256;
     private static final String TERMINATES = "the pod terminates";
@@ -40,22 +40,23 @@ public final class LocalApi implements Handler, NoticeListener {
     private boolean leaving;
 
     /**
-     * What the pod's owner chose.
+     * Settings from the command line.
      *
-     * @param localPrestop whether the pod's preStop hook uses this API, so that {@code /prestop} on the network is closed
+     * @param localPrestop whether the pod's preStop hook uses this API, so that {@code /prestop} on the network is
+     *     closed
      * @param requireClientHeader whether requests with effects need the header {@code Fusebox-Client}
      */
     public record Settings(boolean localPrestop, boolean requireClientHeader) {}
 
     /**
-     * An API that nobody listens to yet.
+     * Creates the API, without subscribers.
      *
      * @param settings from the command line
-     * @param bootCounter of this session
-     * @param views the groups, now: as large as they are, so asked for only when somebody wants to see them
-     * @param rosters those in force, for names
-     * @param inputs takes what the application says; carried out when it returns
-     * @param scheduler ends waiting
+     * @param bootCounter this session's counter
+     * @param views the current groups; the cost grows with their size, so this is called only on demand
+     * @param rosters the current rosters, for member names
+     * @param inputs receives the application's inputs, and processes each before returning
+     * @param scheduler runs timeouts
      */
     public LocalApi(
             MemberId self,
@@ -92,64 +93,67 @@ public final class LocalApi implements Handler, NoticeListener {
         }
     }
 
-    /** Says on all streams that this agent is alive; every 10 s. */
+    /** Sends a keep-alive on all event streams and lifelines. Called every 10 s. */
     public void beat() {
         events.beat();
         lifelines.beat();
     }
 
-    /** How many lifelines applications opened so far. */
+    /** Returns the number of lifelines opened so far. */
     public long lifelinesOpened() {
         return lifelines.opened();
     }
 
-    /** How often the application said that it makes progress. */
+    /** Returns the number of progress reports from the application. */
     public long progress() {
         return progress;
     }
 
-    /** How many applications wait for a group to become whole. */
+    /** Returns the number of requests that wait for a group to become Intact. */
     int waiting() {
         return rendezvous.waiting();
     }
 
-    /** Whether a leave was said. */
+    /** Returns whether this member has announced a leave. */
     public boolean leaving() {
         return leaving;
     }
 
-    /** A planned end, by whoever says so. */
+    /** Announces a leave. */
     public void leave(String reason) {
         leaving = true;
         inputs.accept(new Input.Leaving(reason));
     }
 
-    /** How to learn whether an operator is attached, which tells of planned ends, too; without, none is. */
+    /**
+     * Sets the supplier that reports whether the operator, which also announces planned exits, is attached. The default
+     * is not attached.
+     */
     public void operatorAttached(BooleanSupplier isAttached) {
         operatorAttached = isAttached;
     }
 
-    /** Replaces what happens when the pod's preStop hook says here that the pod terminates; without, {@link #terminationBegins}. */
+    /** Replaces the action for the pod's local preStop hook. The default is {@link #terminationBegins}. */
     public void onTermination(Runnable action) {
         onTermination = action;
     }
 
-    /** The pod terminates, as its own hook says. It leaves when its application holds no lifeline any more. */
+    /** Handles the pod's local preStop hook: this member leaves once the last lifeline has closed. */
     public void terminationBegins() {
         exits.terminationBegins();
     }
 
-    /** Whether the pod's preStop hook uses the API on the network. */
+    /** Returns whether the pod's preStop hook uses {@code /prestop} on the health port. */
     public boolean acceptsNetworkPrestop() {
         return !settings.localPrestop();
     }
 
-    /** The pod terminates, says a caller on the network. */
+    /** Handles {@code /prestop} on the health port. */
     public void onNetworkPrestop() {
         exits.onNetworkPrestop();
     }
 
-    /** This agent is told to end. */
+    /** Handles the agent's termination signal: leaves if a preStop request has announced the termination. */
     public void terminated() {
         if (exits.terminating()) {
             leave(TERMINATES);
@@ -228,7 +232,7 @@ public final class LocalApi implements Handler, NoticeListener {
         }
     }
 
-    /** Counted and shown; no group asks for it as a sign of life yet. */
+    /** Counts a progress report, for the metrics and for progress checks. */
     private void progress(Request request, Responder responder) {
         if (isObject(request, responder)) {
             progress++;
@@ -236,7 +240,7 @@ public final class LocalApi implements Handler, NoticeListener {
         }
     }
 
-    /** Whether the body is as it must be; otherwise an answer is given. */
+    /** Returns whether the body is a JSON object or empty; otherwise responds with an error. */
     private static boolean isObject(Request request, Responder responder) {
         boolean is = Json.plainFields(request.body()).isPresent();
         if (!is) {
@@ -285,7 +289,7 @@ public final class LocalApi implements Handler, NoticeListener {
         return Optional.of(reason);
     }
 
-    /** The group that the path names; otherwise an answer is given. */
+    /** Returns the group that the path names; otherwise responds with an error and returns empty. */
     private Optional<GroupView> group(Request request, Responder responder) {
         return switch (GroupLookup.of(request.path().get(2), views.get())) {
             case GroupLookup.Found found -> Optional.of(found.view());

@@ -9,14 +9,14 @@ import dev.fusebox.core.time.Nanos;
 import java.util.List;
 import java.util.Optional;
 
-/** Notices in the words of the local API. */
+/** Converts notices to events of the local API. */
 final class NoticeEvents {
     private NoticeEvents() {}
 
     /** An event without its id. */
     record NamedEvent(String name, String data) {}
 
-    /** What applications hear of a notice; empty if it is none of theirs. */
+    /** Returns the event for a notice; empty if the notice is not meant for applications. */
     static Optional<NamedEvent> event(Notice notice, List<Roster> rosters) {
         GroupJson.Names names = GroupJson.Names.in(rosters);
         return switch (notice) {

@@ -12,35 +12,46 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Tells the planned end of an application from its failure. The kubelet runs the pod's preStop hook while it ends the application, so the hook's
- * word may come after the end. An end that a later word may explain waits for it; nothing is said to other members until then. On the loop's thread.
+ * Distinguishes a planned exit of the application from a failure. The kubelet runs the pod's preStop hook while it
+ * stops the application, so the preStop request may arrive after the lifeline has closed. If such a request may still
+ * come, the failure is held back from the other members for a grace period. On the loop's thread.
  */
 final class PlannedExits implements NoticeListener {
     /**
-     * How long a hook that starts a program in the agent's container takes longer than one that is an HTTP request. An attached operator tells of a
-     * planned end sooner than either, so this delays the report of a failure only while there is none.
+     * The extra latency of an exec hook in the agent's container over an HTTP hook. An attached operator announces a
+     * planned exit sooner than either, so this delays failure reports only while no operator is attached.
      */
     static final long EXEC_HOOK_NANOS = Nanos.ofMillis(300);
 
     /**
-     * How long a word over the network counts. Any pod can send it, so this bounds the delay of a failure's report that it can cause. It need not
-     * cover a long grace period: the operator tells the members of a planned end when the pod is deleted. This covers its absence.
+     * How long a preStop request from the network stays valid. Any pod can send one, so this bounds how long that pod
+     * can delay a failure report. It need not cover a long termination grace period: the operator announces a planned
+     * exit when the pod is deleted, and this is the fallback for an absent operator.
      */
     static final long NETWORK_PRESTOP_NANOS = Nanos.ofMillis(120_000);
 
-    /** A hook's word comes within that after the end. Later ones explain nothing, so that words that are repeated delay a failure's report only once. */
+    /**
+     * Maximum delay of a preStop request after the exit. Later requests do not apply to that exit, so that repeated
+     * requests delay a failure report only once.
+     */
     private static final long LATE_PRESTOP_NANOS = Nanos.ofMillis(1_000);
 
-    /** After a member has gone, the next one of a rolling update goes within that. */
+    /**
+     * How long a group counts as changing after a member has left: a rolling update stops the next pod within this
+     * time.
+     */
     private static final long CHANGE_NANOS = Nanos.ofMillis(30_000);
 
-    /** On a busy node the hook's word comes up to 0.6 s after the end, and a failure is to be known to all members within a second. */
+    /**
+     * Grace period in a changing group. On a busy node the preStop request comes up to 0.6 s after the exit, and all
+     * members should learn of a failure within a second.
+     */
     private static final long CHANGE_GRACE_NANOS = Nanos.ofMillis(800);
 
-    /** No container is started again so soon: it is the same application, with another lifeline. */
+    /** A lifeline that reopens within this time belongs to the same application: no container restarts that fast. */
     private static final long RECONNECT_NANOS = Nanos.ofMillis(100);
 
-    /** Where nobody is told of a failure, as in a group that forms, it is over after that. */
+    /** A failure that causes no notice, as in a forming group, counts as published after this time. */
     private static final long PUBLISH_TIMEOUT_NANOS = Nanos.ofMillis(1_000);
 
     private final Consumer<Input> inputs;
@@ -52,31 +63,31 @@ final class PlannedExits implements NoticeListener {
     private int held;
     private boolean everHeld;
 
-    /** The pod's own hook said that the pod terminates. */
+    /** The pod's local preStop hook has been called. */
     private boolean terminating;
 
     private long networkPrestopUntilNanos;
     private long changesUntilNanos;
     private int members;
 
-    /** Cancels the wait for an explanation of the end at that time, if there is one. */
+    /** Cancels the running grace period, if any, for the exit at {@code closedNanos}. */
     private Optional<Runnable> waiting = Optional.empty();
 
     private long closedNanos;
 
-    /** A failure was said and may still be taken back. */
+    /** A failure was reported to the member and may still be retracted. */
     private boolean failing;
 
-    /** A failure was said late, and nobody was told yet: what is well again must not take it back. */
+    /** A delayed failure has not been published yet; a recovery must wait until it has. */
     private boolean failureUnpublished;
 
     private boolean recoveryDeferred;
 
     /**
-     * Without an application yet.
+     * Creates an instance without lifelines.
      *
-     * @param leave says that this member ends as planned
-     * @param stableGraceNanos how long an end waits for an explanation in a group that does not change: delays the report of each failure
+     * @param leave announces this member's leave
+     * @param stableGraceNanos the grace period in a group that is not changing; delays every failure report
      * @param clock monotonic nanoseconds
      */
     PlannedExits(
@@ -96,12 +107,12 @@ final class PlannedExits implements NoticeListener {
         this.networkPrestopUntilNanos = clock.getAsLong();
     }
 
-    /** Whether the pod terminates, by a word that still counts. */
+    /** Returns whether the local hook, or a network request that has not expired, has announced the termination. */
     boolean terminating() {
         return terminating || networkPrestopLeftNanos() > 0;
     }
 
-    /** The pod's own hook says that the pod terminates: this member leaves when the last lifeline has closed. */
+    /** Handles the pod's local preStop hook: this member leaves once the last lifeline has closed. */
     void terminationBegins() {
         terminating = true;
         if (everHeld && held == 0) {
@@ -113,8 +124,8 @@ final class PlannedExits implements NoticeListener {
     }
 
     /**
-     * A caller on the network says that the pod terminates. That alone makes no member leave: the end of a lifeline waits for the end of this agent,
-     * which proves it, until the word expires.
+     * Handles a preStop request from the network, which alone never causes a leave. A closed lifeline is held back
+     * until the agent's own termination confirms the request, or the request expires.
      */
     void onNetworkPrestop() {
         long nowNanos = clock.getAsLong();
@@ -124,10 +135,10 @@ final class PlannedExits implements NoticeListener {
         }
     }
 
-    /** A lifeline was opened. */
+    /** Handles an opened lifeline. */
     void opened() {
         if (held == 0) {
-            // A pod that ends gets no new container.
+            // A terminating pod gets no new container, so this pod is not terminating.
             terminating = false;
             networkPrestopUntilNanos = clock.getAsLong();
         }
@@ -144,7 +155,7 @@ final class PlannedExits implements NoticeListener {
         }
     }
 
-    /** A lifeline closed. */
+    /** Handles a closed lifeline. */
     void closed() {
         held--;
         if (terminating) {
@@ -194,7 +205,7 @@ final class PlannedExits implements NoticeListener {
         }));
     }
 
-    /** Whether there was an end whose failure other members do not know yet. */
+    /** Retracts a failure that is held back or may not have reached other members. Returns whether there was one. */
     private boolean retractFailure() {
         if (cancelWait()) {
             return true;
@@ -207,7 +218,7 @@ final class PlannedExits implements NoticeListener {
         return reported;
     }
 
-    /** Whether there was an end to forget. */
+    /** Cancels the grace period. Returns whether one was running. */
     private boolean cancelWait() {
         Optional<Runnable> was = waiting;
         waiting = Optional.empty();

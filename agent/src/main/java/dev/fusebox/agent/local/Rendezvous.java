@@ -12,11 +12,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Where applications of one group meet: each waits here until the group is whole under the epoch it asks for, or a later one, and
- * all get the same members in the same order (by id): those that the epoch began with. Who joined it later gets all. On the loop's thread.
+ * A barrier for the applications of a group. Each waits until the group is Intact in the requested epoch or a later
+ * one. All get the same list, sorted by id: the members that the epoch began with. A member that joined later gets all
+ * members. On the loop's thread.
  */
 final class Rendezvous {
-    /** So many wait at once. */
+    /** Maximum number of waiting requests. */
     static final int MAX_WAITING = 16;
 
     static final long DEFAULT_MILLISECONDS = 30_000;
@@ -28,9 +29,9 @@ final class Rendezvous {
     private final Set<Waiter> waiters = new LinkedHashSet<>();
 
     /**
-     * A place where nobody waits yet.
+     * Creates a rendezvous without waiters.
      *
-     * @param lookup the group of that name, now
+     * @param lookup resolves a name to the current group
      */
     Rendezvous(Function<String, GroupLookup> lookup, MemberId self, Scheduler scheduler) {
         this.lookup = lookup;
@@ -38,7 +39,10 @@ final class Rendezvous {
         this.scheduler = scheduler;
     }
 
-    /** Answers {@code GET /v1/groups/NAME/await?epoch=N&timeoutMilliseconds=M}: now, when the group is whole, or at the deadline. */
+    /**
+     * Answers {@code GET /v1/groups/NAME/await?epoch=N&timeoutMilliseconds=M} as soon as the group is Intact, or at the
+     * deadline.
+     */
     void await(String name, Request request, Responder responder) {
         OptionalLong epoch = number(request, "epoch", 0, 0, Long.MAX_VALUE);
         OptionalLong timeout = number(request, "timeoutMilliseconds", DEFAULT_MILLISECONDS, 1, MAX_MILLISECONDS);
@@ -56,7 +60,7 @@ final class Rendezvous {
         }
     }
 
-    /** A group has become whole. */
+    /** Checks all waiters again after a group has become Intact. */
     void changed() {
         for (Waiter waiter : Set.copyOf(waiters)) {
             if (waiter.answered()) {
@@ -65,7 +69,7 @@ final class Rendezvous {
         }
     }
 
-    /** How many wait. */
+    /** Returns the number of requests that wait for a group to become Intact. */
     int waiting() {
         return waiters.size();
     }
@@ -103,7 +107,10 @@ final class Rendezvous {
             cancelDeadline.run();
         }
 
-        /** Whether the wait is over. A group that is not there yet may come. */
+        /**
+         * Responds if the wait is over, and returns whether it did. Keeps waiting for an unknown group, which may
+         * appear.
+         */
         boolean answered() {
             return switch (lookup.apply(name)) {
                 case GroupLookup.Found found
@@ -124,7 +131,10 @@ final class Rendezvous {
             return view.groupEpoch().epoch() >= epoch && view.fuse() == FuseState.INTACT;
         }
 
-        /** Those that the epoch began with. Who joined since is known to some members earlier than to others. */
+        /**
+         * Returns the view with only the epoch's founders, because members learn of a joiner at different times. A
+         * joiner gets the full view.
+         */
         private GroupView agreedView(GroupView view) {
             boolean joined = view.members().stream()
                     .map(GroupView.MemberView::member)

@@ -1,12 +1,12 @@
 package dev.fusebox.agent.local;
 
-/** Calls later. On the loop's thread. */
+/** Runs delayed actions. On the loop's thread. */
 @FunctionalInterface
 public interface Scheduler {
     /**
-     * Runs that once, so much later, unless it is cancelled before.
+     * Runs the action once after the delay, unless it is cancelled first.
      *
-     * @return cancels it
+     * @return a handle that cancels the action
      */
     Runnable after(long nanos, Runnable action);
 }

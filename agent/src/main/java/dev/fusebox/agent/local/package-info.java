@@ -1,4 +1,4 @@
-/** What the application beside this agent uses: groups, events as they happen, the lifeline, leave and signal. */
+/** The local API for the application: groups, events, the lifeline, leave and signal. */
 @NullMarked
 package dev.fusebox.agent.local;
 

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Where a member's effects go.
+ * The handlers for a member's effects.
  *
- * @param peers to other members
- * @param store onto the disk; returns when the state would outlive this process
- * @param listeners those who are told, in this order: the application first
- * @param reports own statements, for the operator
- * @param counts what is counted
+ * @param peers sends to other members
+ * @param store saves state; returns once the state would survive a crash of this process
+ * @param listeners notified in this order, the application first
+ * @param reports forwards this member's own evidence to the operator
+ * @param counts increments a counter
  */
 public record EffectHandlers(
         PeerLinks peers,

@@ -2,13 +2,13 @@ package dev.fusebox.agent.loop;
 
 import dev.fusebox.core.member.Notice;
 
-/** Somebody who is told. Called on the loop's thread; must not block. */
+/** Receives the member's notices. Called on the loop's thread; must not block. */
 @FunctionalInterface
 public interface NoticeListener {
     /**
-     * The notice, as soon as the state behind it is kept.
+     * Handles a notice. Called as soon as the state behind the notice is saved.
      *
-     * @param nowNanos when the input came that led to it
+     * @param nowNanos the time of the input that caused the notice
      */
     void onNotice(Notice notice, long nowNanos);
 }

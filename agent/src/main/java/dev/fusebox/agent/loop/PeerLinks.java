@@ -3,7 +3,7 @@ package dev.fusebox.agent.loop;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
 
-/** How a member reaches others: the effects about peers, one method each; see {@link dev.fusebox.core.member.Effect}. */
+/** The transport to other members: one method for each {@link dev.fusebox.core.member.Effect} about peers. */
 public interface PeerLinks {
     void send(MemberId to, Message message);
 

@@ -23,22 +23,21 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one {@link Member} on one event loop. Everything here happens on that loop's thread; {@link #submit} alone may be called
- * from elsewhere.
+ * Runs one {@link Member} on one event loop. Only {@link #submit} may be called from another thread.
  *
- * <p>Effects are carried out in the order given, to the end, before the next input is taken: an input that arises meanwhile (a
- * stream that breaks while it is written to) waits in a short queue. Inputs from the network need no queue: they are read one
- * by one, and what is not read yet waits in the sender.
+ * <p>All effects of an input are executed, in order, before the next input is processed. An input that an effect causes
+ * (a stream that breaks during a write) waits in a short queue. Network inputs need no queue: they are read one at a
+ * time, and unread data waits in the sender.
  *
- * <p>First read, then judge: a process that waited for a processor finds a heartbeat of each peer in its sockets, and must not take
- * the one that it reads last for silent. So inputs are only taken. Deadlines are looked at once for all of them, after the event loop
- * has been through its sockets again, and the same holds when a timer fires.
+ * <p>Sockets are read before deadlines are checked. A process that was starved of CPU finds a heartbeat from each peer
+ * in its sockets, and must not suspect the peer that it reads last. So processing an input checks no deadlines. They
+ * are checked once per batch, after the event loop has polled its sockets again; the same applies when a timer fires.
  */
 public final class ProtocolLoop {
-    /** Inputs that carrying out effects can cause at once: a few per peer. Beyond it they are dropped and counted. */
+    /** Limit for queued inputs; effects cause a few per peer at once. Further inputs are dropped and counted. */
     static final int MAX_WAITING = 4_096;
 
-    /** A timer that fails and stays due must not turn into a loop. */
+    /** Prevents a busy loop if a deadline check throws and the deadline stays due. */
     private static final long PAUSE_AFTER_DEFECT_NANOS = Nanos.ofMillis(100);
 
     private static final Logger LOG = Logger.getLogger(ProtocolLoop.class.getName());
@@ -55,7 +54,7 @@ public final class ProtocolLoop {
     private @Nullable Future<?> timer;
 
     /**
-     * A loop that has not begun.
+     * Creates a loop that has not started.
      *
      * @param clock monotonic nanoseconds
      */
@@ -65,7 +64,7 @@ public final class ProtocolLoop {
         this.clock = clock;
     }
 
-    /** Begins: carries out the member's first effects. Once, on the loop's thread. */
+    /** Starts the member and executes its first effects. Call once, on the loop's thread. */
     public void start(EffectHandlers to) {
         handlers = to;
         busy = true;
@@ -78,8 +77,8 @@ public final class ProtocolLoop {
     }
 
     /**
-     * Takes an input; returns when what it asks for is carried out, unless another one is at work or the loop has not begun: then it
-     * waits. What follows from deadlines comes later. On the loop's thread.
+     * Processes an input and executes its effects before returning. Only queues the input if another one is being
+     * processed or the loop has not started. Deadlines are checked later. On the loop's thread.
      */
     public void accept(Input input) {
         EffectHandlers to = handlers;
@@ -93,47 +92,47 @@ public final class ProtocolLoop {
         }
     }
 
-    /** Takes an input from another thread. Only for sources that wait for their turn, or speak seldom. */
+    /** Submits an input from another thread. Only for sources that have back-pressure or a low rate. */
     public void submit(Input input) {
         eventLoop.execute(() -> accept(input));
     }
 
-    /** The groups this member is in, now. On the loop's thread. */
+    /** Returns the current views of this member's groups. On the loop's thread. */
     public List<GroupView> views() {
         return member.views(clock.getAsLong());
     }
 
-    /** The rosters in force; unlike {@link #views} this costs nothing. On the loop's thread. */
+    /** Returns the current rosters. Cheap, unlike {@link #views}. On the loop's thread. */
     public List<Roster> rosters() {
         return member.rosters();
     }
 
-    /** One of the groups. On the loop's thread. */
+    /** Returns the current view of one group. On the loop's thread. */
     public Optional<GroupView> view(String group) {
         return member.view(group, clock.getAsLong());
     }
 
-    /** Whether this member tries to connect to that one and cannot. On the loop's thread. */
+    /** Returns whether this member's attempts to connect to the other one are failing. On the loop's thread. */
     public boolean dialsInVain(MemberId other) {
         return member.dialsInVain(other);
     }
 
-    /** This member's own statements that stand. On the loop's thread. */
+    /** Returns this member's own current evidence. On the loop's thread. */
     public List<Evidence> testimony() {
         return member.testimony(clock.getAsLong());
     }
 
-    /** Whether the application has failed and is not back. On the loop's thread. */
+    /** Returns whether the application has failed and not recovered. On the loop's thread. */
     public boolean hasFailed() {
         return member.hasFailed();
     }
 
-    /** Lifeguard's local health, 0 to 8. On the loop's thread. */
+    /** Returns lifeguard's local health, 0 to 8. On the loop's thread. */
     public int localHealth() {
         return member.localHealth();
     }
 
-    /** Whether all that must arrive at peers has been acknowledged. On the loop's thread. */
+    /** Returns whether peers have acknowledged all reliable messages. On the loop's thread. */
     public boolean settled() {
         return member.settled();
     }
@@ -149,7 +148,7 @@ public final class ProtocolLoop {
         }
         if (!deadlineCheckScheduled) {
             deadlineCheckScheduled = true;
-            // Not execute(): that would come before the next reading.
+            // Not eventLoop.execute(): that task would run before the sockets are read again.
             eventLoop.schedule(() -> checkDeadlines(to), 0, TimeUnit.NANOSECONDS);
         }
     }
@@ -159,7 +158,7 @@ public final class ProtocolLoop {
         try {
             execute(to, member.receive(input, nowNanos), nowNanos);
         } catch (RuntimeException defect) {
-            // One input must not end the detection of everything else.
+            // A bug in handling one input must not stop failure detection.
             defect("taking " + input.getClass().getSimpleName(), defect);
         }
     }
@@ -182,7 +181,7 @@ public final class ProtocolLoop {
         setTimer();
     }
 
-    /** Each on its own: the member believes that all of them are done, and asks for none a second time. */
+    /** Executes each effect even if another one throws: the member assumes that all are done, and repeats none. */
     private void execute(EffectHandlers to, List<Effect> effects, long nowNanos) {
         for (Effect effect : effects) {
             try {

@@ -1,6 +1,6 @@
 /**
- * The one thread that runs a member: inputs go in with the time they happened, effects are carried out in order. It is the event
- * loop of the transport itself, so that a heartbeat crosses no other thread on its way.
+ * The single thread that runs a member: inputs go in with a timestamp, and effects are executed in order. The thread is
+ * the transport's own event loop, so that a heartbeat needs no hand-off between threads.
  */
 @NullMarked
 package dev.fusebox.agent.loop;

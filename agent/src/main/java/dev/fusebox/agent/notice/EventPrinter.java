@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * {@code --events}: a line {@code EV <nanoTime> UP|SUSPECT|DOWN|LEFT|RECOVERED|BURN <member id> [detail]} for each notice, at the moment
- * an application's callback would run. It writes on the loop's thread, so whoever asks for it must read.
+ * Implements {@code --events}: prints {@code EV <nanoTime> UP|SUSPECT|DOWN|LEFT|RECOVERED|BURN <member id> [detail]}
+ * for each notice, at the moment when an application's callback would run. Writes on the loop's thread, so the loop
+ * blocks if the output is not read.
  */
 public final class EventPrinter implements NoticeListener {
     private final PrintStream out;

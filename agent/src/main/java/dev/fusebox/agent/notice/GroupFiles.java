@@ -19,9 +19,9 @@ import java.util.function.Function;
 import java.util.logging.Logger;
 
 /**
- * The state of each group as files, {@code <group>/epoch}, {@code fuse} and {@code members.json}, each replaced by a rename. One group is
- * written at a time, as it is when its turn comes: however slow the disk is and however much happens, what is written last is the latest.
- * On the loop's thread, but for the writing.
+ * Writes each group's state to {@code <group>/epoch}, {@code fuse} and {@code members.json}, replacing each file by a
+ * rename. One group is written at a time, with its state at the start of that write, so the files end up current even
+ * on a slow disk. On the loop's thread, except for the writes.
  */
 public final class GroupFiles implements NoticeListener {
     private static final Logger LOG = Logger.getLogger(GroupFiles.class.getName());
@@ -35,11 +35,11 @@ public final class GroupFiles implements NoticeListener {
     private boolean writing;
 
     /**
-     * Files in that folder.
+     * Creates a writer for the folder.
      *
-     * @param view the group of that name, now
-     * @param delayed runs that on the loop's thread after a rest: of 1000 members each writing is work for milliseconds
-     * @param disk runs the writing beside the loop; has one task at the most, and must not drop it
+     * @param view returns the current view of a group
+     * @param delayed runs a task on the loop's thread after a pause: with 1000 members, each write costs milliseconds
+     * @param disk runs writes off the loop; gets at most one task at a time, and must not drop it
      */
     public GroupFiles(
             Path folder, MemberId self, Function<String, Optional<GroupView>> view, Executor delayed, Executor disk) {
@@ -55,7 +55,7 @@ public final class GroupFiles implements NoticeListener {
         changed(notice.groupEpoch().group());
     }
 
-    /** That group is no longer as it was written. */
+    /** Schedules a rewrite of the group's files. */
     public void changed(String group) {
         changed.add(group);
         writeNext();
@@ -95,7 +95,7 @@ public final class GroupFiles implements NoticeListener {
         }
     }
 
-    /** The last segment of a group's name, safe as a file name. */
+    /** Returns the last segment of a group's name, safe as a file name. */
     static String folderName(String group) {
         String name = group.substring(group.lastIndexOf('/') + 1);
         String safe = URLEncoder.encode(name.isEmpty() ? group : name, StandardCharsets.UTF_8);

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** One line in the log for each transition, with group and epoch. */
+/** Logs one line for each transition, with group and epoch. */
 public final class TransitionLog implements NoticeListener {
     private static final Logger LOG = Logger.getLogger(TransitionLog.class.getName());
 
@@ -21,10 +21,10 @@ public final class TransitionLog implements NoticeListener {
     private final Predicate<MemberId> cannotConnect;
 
     /**
-     * A log.
+     * Creates the log.
      *
-     * @param rosters those in force
-     * @param cannotConnect whether this agent tries to connect to a member and cannot
+     * @param rosters the current rosters
+     * @param cannotConnect whether this agent's attempts to connect to a member are failing
      */
     public TransitionLog(Supplier<List<Roster>> rosters, Predicate<MemberId> cannotConnect) {
         this.rosters = rosters;

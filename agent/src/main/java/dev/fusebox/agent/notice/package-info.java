@@ -1,4 +1,4 @@
-/** Those who are told beside the application's own streams: standard output, the log, files. */
+/** Outputs for notices other than the application's event streams: standard output, the log and files. */
 @NullMarked
 package dev.fusebox.agent.notice;
 

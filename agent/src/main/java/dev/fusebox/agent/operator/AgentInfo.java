@@ -9,23 +9,23 @@ import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.IdleSummary;
 import java.util.List;
 
-/** What the stream to the operator needs to know about this agent, now. On the loop's thread. */
+/** The current state of this agent, for reports to the operator. On the loop's thread. */
 public interface AgentInfo {
-    /** Who attaches: all that does not change, without groups and application. */
+    /** Returns the part of the Hello that identifies the agent, without groups and application state. */
     AgentHello self();
 
     List<GroupView> views();
 
-    /** The names of the groups that this agent is in. */
+    /** Returns the names of the groups that this agent is in. */
     List<String> groups();
 
-    /** Whether it tries to connect to that member and cannot. */
+    /** Returns whether this agent's attempts to connect to the member are failing. */
     boolean dialsInVain(MemberId member);
 
-    /** Burnt epochs, oldest first. */
+    /** Returns burnt epochs, oldest first. */
     List<GroupEpoch> tombstones();
 
-    /** Own statements that stand. */
+    /** Returns this member's own current evidence. */
     List<Evidence> testimony();
 
     ApplicationState application();

@@ -12,14 +12,14 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Opens connections to the operator. Its name is resolved beside the loop: a resolver may take seconds. */
+/** Opens connections to the operator. Resolves names off the loop's thread, because DNS may take seconds. */
 public final class OperatorChannels {
-    /** A roster of 1000 members with the longest names that Kubernetes allows. */
+    /** Fits a roster of 1000 members with the longest names that Kubernetes allows. */
     static final int MAX_MESSAGE_BYTES = 1024 * 1024;
 
-    /** The next try may lead to another replica. */
+    /** Short, because the next attempt may reach another replica. */
     private static final int CONNECT_TIMEOUT_MILLISECONDS = 1_000;
-    /** An operator whose node is gone is missed about when another one leads. */
+    /** Detects the loss of the operator's node at about the time when another replica becomes leader. */
     private static final int KEEP_ALIVE_SECONDS = 10;
 
     private static final int RESOLUTIONS_WAITING = 16;
@@ -29,7 +29,7 @@ public final class OperatorChannels {
     private final Executor resolver;
 
     /**
-     * Without connections.
+     * Creates the factory, without connecting.
      *
      * @param credentials asked for each connection
      */
@@ -46,12 +46,12 @@ public final class OperatorChannels {
         this.resolver = one;
     }
 
-    /** A new connection to that host:port. */
+    /** Opens a new connection to a host:port. */
     public ManagedChannel open(String target) {
         return open(target, credentials.get());
     }
 
-    /** The same, with these credentials. */
+    /** Opens a new connection to a host:port with these credentials. */
     public ManagedChannel open(String target, ChannelCredentials channelCredentials) {
         return NettyChannelBuilder.forTarget("dns:///" + target, channelCredentials)
                 .eventLoopGroup(eventLoop)

@@ -29,8 +29,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps this agent attached to the operator: sends what changes, and all it knows at the start of each stream; follows a refusal
- * to the leader. On the loop's thread.
+ * Keeps this agent attached to the operator. Sends the full state at the start of each stream, and changes after that.
+ * Follows a refusal's redirect to the leader. On the loop's thread.
  */
 public final class OperatorLink implements NoticeListener, OperatorStream.Callbacks {
     private static final long ATTACH_TIMEOUT_SECONDS = 5;
@@ -56,7 +56,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private ApplicationState reportedApplication = ApplicationState.APPLICATION_UNKNOWN;
 
     /**
-     * A link that has not begun.
+     * Creates a link that has not started.
      *
      * @param operator host:port
      * @param connect opens a connection to a host:port
@@ -84,7 +84,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         this.queue = new ReportQueue(() -> counts.count(dev.fusebox.core.member.Counter.DROPPED_QUEUE_FULL));
     }
 
-    /** Tries for the first time, and then for ever. */
+    /** Connects, and keeps reconnecting from then on. */
     public void start() {
         begun = true;
         attach(operator);
@@ -93,7 +93,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 this::applicationChanged, APPLICATION_MILLISECONDS, APPLICATION_MILLISECONDS, TimeUnit.MILLISECONDS);
     }
 
-    /** Starts, or connects anew, for connections are secured in another way than before. */
+    /** Starts the link, or reconnects after a switch between plain text and TLS. */
     public void startOrReconnect() {
         if (!begun) {
             start();
@@ -105,7 +105,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         }
     }
 
-    /** Whether a stream stands. */
+    /** Returns whether a stream to the operator is open. */
     public boolean attached() {
         OperatorStream stream = current;
         return stream != null && stream.isOpen();
@@ -115,7 +115,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     public void onNotice(Notice notice, long nowNanos) {
         if (notice instanceof Notice.FuseBurnt burnt) {
             reports.remember(burnt, nowNanos);
-            // It may be on its way down with the epoch, and the next one must not begin with it.
+            // The application may be going down with the epoch, and the next epoch must not start with it.
             applicationChanged();
         }
         ReportBuilder.member(notice, agent::dialsInVain)
@@ -129,27 +129,29 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                                 .forEach(this::put));
     }
 
-    /** Says what became of an order. Where no stream stands it is lost, and the order comes again. */
+    /**
+     * Reports the result of an order. Without an open stream the result is lost, and the operator repeats the order.
+     */
     public void answer(OrderResult result) {
         put(
                 new ReportQueue.Topic.OfOrder(result.getId()),
                 AgentMessage.newBuilder().setOrderResult(result).build());
     }
 
-    /** Says what probes of a case's subject find. */
+    /** Reports the result of probing a case's subject. */
     public void probed(CaseReport report) {
         put(
                 new ReportQueue.Topic.OfCase(report.getSubject()),
                 AgentMessage.newBuilder().setProbed(report).build());
     }
 
-    /** Whether nothing waits to be sent that could be. */
+    /** Returns true if the queue is empty or no stream is open. */
     public boolean flushed() {
         OperatorStream stream = current;
         return stream == null || !stream.isOpen() || queue.isEmpty();
     }
 
-    /** Passes a statement of this agent's own on. */
+    /** Reports this member's own evidence. */
     public void report(Evidence evidence) {
         put(new ReportQueue.Topic.OfLink(evidence), ReportBuilder.message(evidence));
     }
@@ -173,8 +175,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                                     view.groupEpoch(), member.member().id()),
                             ReportBuilder.message(report))));
         }
-        // A new leader has no evidence but what it hears now. Last, because what is put first goes first where it is
-        // too much.
+        // A new leader has only the evidence that it gets now. Queued last: on overflow the oldest entries are dropped.
         agent.testimony().forEach(own -> queue.put(new ReportQueue.Topic.OfLink(own), ReportBuilder.message(own)));
     }
 
@@ -205,7 +206,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 LOG.warning(pushed.roster().groupEpoch().group() + " does without this pod: it is in "
                         + FuseTable.MAX_SHOWN + " groups, and that is the most");
             case OperatorCodec.RosterPushed pushed -> {
-                // First what may be done to this pod: the roster itself may burn the epoch before.
+                // Apply the pod rules first: the roster itself may burn the previous epoch.
                 pod.rules(pushed.rules());
                 inputs.accept(new Input.RosterReceived(pushed.roster()));
             }
@@ -248,7 +249,10 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         attachAfter(operator, reconnect.nextMilliseconds());
     }
 
-    /** Members show each other so many epochs: one more would push another out, which reads as lost. */
+    /**
+     * Returns whether the roster exceeds the group limit. Members advertise a limited number of epochs; one more would
+     * displace another, which peers would treat as lost.
+     */
     private boolean isOneTooMany(Roster roster) {
         List<String> groups = agent.groups();
         return groups.size() >= FuseTable.MAX_SHOWN
@@ -273,7 +277,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 TimeUnit.SECONDS);
     }
 
-    /** The operator waits for an application to be back before its pod joins the next epoch. */
+    /** Reports a change of the application's state: the pod joins the next epoch only after it has recovered. */
     private void applicationChanged() {
         if (agent.application() != reportedApplication) {
             idle();
@@ -296,7 +300,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private void put(ReportQueue.Topic topic, AgentMessage message) {
         OperatorStream stream = current;
         if (stream == null || !stream.isOpen()) {
-            // The next stream begins with all that is known by then.
+            // The next stream starts with the full state.
             return;
         }
         queue.put(topic, message);

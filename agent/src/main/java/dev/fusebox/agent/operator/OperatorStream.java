@@ -9,7 +9,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 
-/** One try to be attached: one connection, one call. On the loop's thread. */
+/** One attempt to attach to the operator: one connection, one call. On the loop's thread. */
 final class OperatorStream extends ClientCall.Listener<OperatorMessage> {
     private final ManagedChannel channel;
     private final ClientCall<AgentMessage, OperatorMessage> call;
@@ -17,17 +17,17 @@ final class OperatorStream extends ClientCall.Listener<OperatorMessage> {
     private boolean open;
     private boolean ended;
 
-    /** Who made it. */
+    /** Receives the events of the stream. */
     interface Callbacks {
-        /** The connection stands. Once. */
+        /** Called once when the connection is established. */
         void attached(OperatorStream stream);
 
-        /** It takes more. */
+        /** Called when the stream accepts more messages. */
         void ready(OperatorStream stream);
 
         void onMessage(OperatorStream stream, OperatorMessage message);
 
-        /** It is over. Once. */
+        /** Called once when the stream has ended. */
         void onEnd(OperatorStream stream, Status why);
     }
 

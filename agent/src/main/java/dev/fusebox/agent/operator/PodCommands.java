@@ -5,20 +5,20 @@ import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
 import java.util.List;
 
-/** Who hears what the operator says about this pod, beside what the member hears. On the loop's thread. */
+/** Receives the operator's commands that are meant for the pod rather than the member. On the loop's thread. */
 public interface PodCommands {
-    /** What a group's newest roster says about this pod. */
+    /** Applies the pod rules of a group's newest roster. */
     void rules(PodRules rules);
 
-    /** That group is no more. */
+    /** Handles the removal of a group. */
     void removed(String group);
 
     void order(RestartOrder order);
 
-    /** Whom to probe from now on, instead of those before. */
+    /** Replaces the list of case subjects to probe. */
     void watch(List<CaseSubject> subjects);
 
-    /** Hears nothing. */
+    /** Returns an instance that ignores all commands. */
     static PodCommands noOp() {
         return new PodCommands() {
             @Override

@@ -3,9 +3,9 @@ package dev.fusebox.agent.operator;
 import java.util.random.RandomGenerator;
 
 /**
- * When to try again: with full jitter under a limit that starts at 200 ms and doubles to 30 s. One that lost a stream tries at once, and then
- * every second for a while: another leads by then, but half of these tries lead to the replica whose node is gone, and the next epoch waits for
- * those that are still on their way.
+ * Backoff for reconnecting to the operator: full jitter under a limit that doubles from 200 ms to 30 s. After losing a
+ * stream, the agent retries at once, and then about every second for a while. Another replica leads by then, but half
+ * of the attempts go to the replica on the lost node, and the next epoch waits for agents that have not reconnected.
  */
 final class ReconnectBackoff {
     static final long MAX_MILLISECONDS = 30_000;
@@ -23,14 +23,14 @@ final class ReconnectBackoff {
         this.random = random;
     }
 
-    /** A stream stands. */
+    /** Records that a stream is open. */
     void attached() {
         limitMilliseconds = AFTER_LOSS_MILLISECONDS;
         triesAfterLoss = TRIES_AFTER_LOSS;
         justLost = true;
     }
 
-    /** How long to wait before the next try. */
+    /** Returns the delay before the next attempt. */
     long nextMilliseconds() {
         if (justLost) {
             justLost = false;
@@ -45,7 +45,9 @@ final class ReconnectBackoff {
         return next;
     }
 
-    /** The same, after a refusal that named a time. The operator spreads these times already, so little is added. */
+    /**
+     * Returns the delay after a refusal that named one. Adds little jitter: the operator already spreads these delays.
+     */
     long nextMillisecondsAfter(long refusedForMilliseconds) {
         justLost = false;
         return refusedForMilliseconds + random.nextLong(refusedForMilliseconds / SHARE_OF_JITTER + 1);

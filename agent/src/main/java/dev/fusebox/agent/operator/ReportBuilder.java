@@ -23,14 +23,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Puts what this agent knows into the words of the wire. Remembers when burns were told, as ages. Not thread-safe. */
+/**
+ * Builds the reports for the operator. Remembers when the application was notified of each burn, and reports that as an
+ * age. Not thread-safe.
+ */
 final class ReportBuilder {
-    /** As many as the Hello may name. */
+    /** Maximum number of groups in a Hello. */
     static final int MAX_GROUPS = 64;
 
     private final Map<GroupEpoch, BurnTiming> timings = new LinkedHashMap<>();
 
-    /** Why epochs burnt: the next leader asks when they are no longer in force. */
+    /** The causes of burns. A new leader needs them even for epochs that are no longer current. */
     private final Map<GroupEpoch, Cause> causes = new LinkedHashMap<>();
 
     private record BurnTiming(long atNanos, long detectionNanos) {}
@@ -94,9 +97,9 @@ final class ReportBuilder {
     }
 
     /**
-     * What stands about a member; empty if it was not heard yet.
+     * Returns a report of a member's current state; empty while that state is Forming.
      *
-     * @param unconnected whether this agent tries to connect to it and cannot
+     * @param unconnected whether this agent's attempts to connect to the member are failing
      */
     static Optional<MemberReport> member(GroupEpoch groupEpoch, MemberView view, boolean unconnected) {
         MemberReport.Builder report = about(groupEpoch, view.member().id())
@@ -118,9 +121,9 @@ final class ReportBuilder {
     }
 
     /**
-     * The transition in a notice about a member; empty if it is about none.
+     * Returns a report of the transition in a notice; empty if the notice is not about a single member.
      *
-     * @param unconnected whether this agent tries to connect to a member and cannot
+     * @param unconnected whether this agent's attempts to connect to a member are failing
      */
     static Optional<MemberReport> member(Notice notice, Predicate<MemberId> unconnected) {
         GroupEpoch in = notice.groupEpoch();

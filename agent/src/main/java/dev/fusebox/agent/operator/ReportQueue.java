@@ -9,9 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What waits for the operator: of each kind and subject the latest. Bounded; beyond it the oldest goes. Not thread-safe. */
+/**
+ * Queues reports for the operator, keeping the latest per kind and subject. Bounded: on overflow the oldest report is
+ * dropped. Not thread-safe.
+ */
 final class ReportQueue {
-    /** Sixteen observers of sixteen subjects, a few groups. */
+    /** Enough for sixteen observers of sixteen subjects in a few groups. */
     static final int MAX_WAITING = 1_024;
 
     private final Map<Topic, AgentMessage> waiting = new LinkedHashMap<>();
@@ -23,7 +26,7 @@ final class ReportQueue {
 
         record OfMember(GroupEpoch groupEpoch, MemberId subject) implements Topic {}
 
-        /** What is said about losses stands beside what is said about reaching the subject. */
+        /** Evidence about heartbeat loss and evidence about reachability are separate topics. */
         record OfLink(GroupEpoch groupEpoch, MemberId observer, MemberId subject, boolean aboutLoss) implements Topic {
             OfLink(Evidence evidence) {
                 this(evidence.groupEpoch(), evidence.observer(), evidence.subject(), evidence.aboutLoss());
@@ -52,7 +55,7 @@ final class ReportQueue {
         waiting.put(topic, message);
     }
 
-    /** The oldest, removed. */
+    /** Removes and returns the oldest report. */
     Optional<AgentMessage> poll() {
         Iterator<AgentMessage> oldest = waiting.values().iterator();
         if (!oldest.hasNext()) {

@@ -1,6 +1,6 @@
 /**
- * The stream to the operator: reports go up, rosters and facts come down. Losing it changes nothing in what this agent detects and
- * tells.
+ * The stream to the operator: the agent sends reports, and receives rosters and facts. Detection and notification
+ * continue without the stream.
  */
 @NullMarked
 package dev.fusebox.agent.operator;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** A stream that a peer opened. Its first frame says who that is; until then it is nobody's. */
+/** A stream that a peer opened. The peer is unidentified until the first frame, its Hello, arrives. */
 final class AcceptedStream extends ServerCall.Listener<Optional<PeerMessage>> implements PeerStream.Call {
     private final ServerCall<Optional<PeerMessage>, Optional<PeerMessage>> call;
     private final PeerStreams peerStreams;
@@ -22,9 +22,9 @@ final class AcceptedStream extends ServerCall.Listener<Optional<PeerMessage>> im
     private boolean settled;
 
     /**
-     * A stream whose peer has not spoken.
+     * Creates an unidentified stream.
      *
-     * @param onSettled called once, when it is no longer unidentified: because it is known, or because it is gone
+     * @param onSettled called once, when the peer is identified or the stream ends
      */
     AcceptedStream(
             ServerCall<Optional<PeerMessage>, Optional<PeerMessage>> call,
@@ -57,7 +57,7 @@ final class AcceptedStream extends ServerCall.Listener<Optional<PeerMessage>> im
         stream.drain();
     }
 
-    /** The peer says no more: the call is still open, and this side ends it. */
+    /** Ends the call, which is still open after the peer has finished sending. */
     @Override
     public void onHalfClose() {
         broken();
@@ -92,12 +92,12 @@ final class AcceptedStream extends ServerCall.Listener<Optional<PeerMessage>> im
         }
     }
 
-    /** Cancels this when it is settled: a timer that stayed would keep each stream that was reset in memory. */
+    /** Registers the Hello timeout for cancellation. A pending timer would keep each reset stream in memory. */
     void cancelWhenSettled(Future<?> timeout) {
         helloTimeout = timeout;
     }
 
-    /** Ends it if its peer has not said who it is. */
+    /** Ends the stream if the peer has sent no Hello. Returns whether this call ended it. */
     boolean endIfUnidentified() {
         boolean unidentified = peer == null && !stream.ended();
         if (unidentified) {

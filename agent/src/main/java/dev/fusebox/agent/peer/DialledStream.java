@@ -15,9 +15,12 @@ import io.netty.channel.EventLoop;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A stream that this side opens, on a connection of its own. It stands when the connection does; the peer's first word must be its Hello. */
+/**
+ * A stream that this agent opens, on its own connection. The stream is open once the connection is established; the
+ * peer's first frame must be its Hello.
+ */
 final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> implements PeerStream.Call {
-    /** A guard: the member itself drops a dial that leads to nothing, and sooner. */
+    /** A safety net: the member itself drops an unsuccessful dial sooner. */
     private static final long OPEN_TIMEOUT_SECONDS = 5;
 
     private final MemberId peer;
@@ -39,8 +42,8 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
     }
 
     /**
-     * Begins to dial; it ends in an open or a broken stream: no connection within a second, or a peer that says nothing on it for
-     * longer, is a broken one.
+     * Dials a peer. The stream is reported as opened, or as broken if there is no connection within a second or the
+     * peer stays silent until the open timeout.
      */
     static void dial(
             MemberId peer, ManagedChannel channel, PeerStreams peerStreams, Counts counts, EventLoop eventLoop) {
@@ -104,7 +107,7 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
             peerStreams.onHello(hello.get());
             return;
         }
-        // Somebody else lives at that address now.
+        // A different pod has that address now.
         hello.ifPresent(other -> counts.count(Counter.DROPPED_STRANGER));
         peerStreams.broken(peer, stream);
     }

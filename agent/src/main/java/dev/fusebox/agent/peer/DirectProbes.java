@@ -28,18 +28,18 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes on fresh paths: each on a new connection, which ends with it. So many at once and no more.
+ * Sends direct probes, each on a new connection that ends with the probe. The number in flight is limited.
  *
- * <p>A host takes a connection whether or not the process that listens gets a processor. So each probe has two answers: the host
- * takes a connection, and then the process says that it lives. To look at the host first costs next to nothing, and all survivors do
- * it at once when a process dies; a channel for the question takes many times that. While a question waits no second one joins it,
- * which would only fill the backlog of a process that is behind.
+ * <p>A host accepts connections even if the listening process gets no CPU. So a probe has two stages: the host accepts
+ * a TCP connection, and then the process answers a gRPC call. The first stage is cheap, which matters because all
+ * survivors probe at once when a process dies; a gRPC channel costs many times more. While a call is pending, no second
+ * one is sent on the same path: it would only add to the backlog of a slow process.
  */
 final class DirectProbes {
-    /** A full mesh of sixteen, each asked a few times within one round, and the subjects of as many cases as there may be. */
+    /** Enough for a few probes per round in a full mesh of sixteen, plus the maximum number of case subjects. */
     static final int MAX_AT_ONCE = 96;
 
-    /** How long a question waits once its connection stands: beyond the round that it was asked in, for a late answer is one. */
+    /** Deadline of a probe call. Outlasts the probe round, because a late reply still counts. */
     private static final long ANSWER_TIMEOUT_NANOS = Nanos.ofMillis(5_000);
 
     private final PeerChannels channels;
@@ -48,7 +48,7 @@ final class DirectProbes {
     private final Map<Path, ProbeCall> waiting = new HashMap<>();
     private int inFlight;
 
-    /** Between whom a question waits, and where. */
+    /** Identifies a pending probe call. */
     private record Path(MemberId asker, MemberId subject, PeerAddress address) {}
 
     DirectProbes(PeerChannels channels, Consumer<Input> inputs, Counts counts) {
@@ -57,7 +57,7 @@ final class DirectProbes {
         this.counts = counts;
     }
 
-    /** Looks whether the host takes connections, and asks its process if it does. */
+    /** Checks whether the host accepts connections and, if so, probes the process. */
     void send(PeerAddress address, Message.ProbeQuery query, long timeoutNanos) {
         Path path = new Path(query.asker(), query.subject(), address);
         connectProbe(address.socket(), query.subject(), query.nonce(), timeoutNanos, () -> {
@@ -68,7 +68,7 @@ final class DirectProbes {
         });
     }
 
-    /** Looks whether the host takes connections. */
+    /** Checks only whether the host accepts connections. */
     void connectProbe(InetSocketAddress address, MemberId subject, long nonce, long timeoutNanos) {
         connectProbe(address, subject, nonce, timeoutNanos, () -> {});
     }
@@ -141,14 +141,14 @@ final class DirectProbes {
             } else if (status.getCode() == Status.Code.UNAVAILABLE
                     && !isTlsFailure(status.getCause())
                     && (accepted || refused(status.getCause()))) {
-                // Once accepted, a connection ends unanswered only where the other side ends it; gRPC does not always
-                // say by what.
+                // An accepted connection ends without a reply only if the peer closed it; gRPC does not always report
+                // how.
                 inputs.accept(new Input.FreshProbeRefused(query.subject(), query.nonce()));
             }
         }
     }
 
-    /** Whether one side does not like the other's certificate: both live, and that is all it says. */
+    /** Returns whether TLS failed because one side rejected the other. That shows only that both are alive. */
     private static boolean isTlsFailure(@Nullable Throwable failure) {
         boolean tls = false;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -160,7 +160,7 @@ final class DirectProbes {
         return tls;
     }
 
-    /** Whether the host itself said no: nobody listens, or the connection was reset. No route, or silence, says nothing. */
+    /** Returns whether the host refused or reset the connection. A missing route or a timeout is inconclusive. */
     static boolean refused(@Nullable Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage());

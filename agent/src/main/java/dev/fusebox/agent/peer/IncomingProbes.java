@@ -21,9 +21,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Probes of others that wait for this member's answer, by token. Bounded in number and, whatever their askers ask for, in time. */
+/**
+ * Incoming probes that await this member's reply, by token. Bounded in number, and in time regardless of the caller's
+ * deadline.
+ */
 final class IncomingProbes {
-    /** Every member of a full mesh of sixteen asks a few times. */
+    /** Enough for a few probes from each member of a full mesh of sixteen. */
     static final int MAX_AT_ONCE = 64;
 
     private static final long TIMEOUT_SECONDS = 2;
@@ -38,7 +41,7 @@ final class IncomingProbes {
     private static final class PendingProbe {
         private final ServerCall<Optional<ProbeQuery>, Optional<ProbeReply>> call;
 
-        /** For whom a helper asks. */
+        /** The member to sign the reply for; empty if the caller is authenticated as the asker, and so is no helper. */
         private Optional<MemberId> asker = Optional.empty();
 
         private PendingProbe(ServerCall<Optional<ProbeQuery>, Optional<ProbeReply>> call) {

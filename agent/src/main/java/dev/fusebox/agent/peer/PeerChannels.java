@@ -20,7 +20,7 @@ import java.net.InetSocketAddress;
  * @param eventLoops one thread
  */
 record PeerChannels(EventLoopGroup eventLoops, Credentials credentials) {
-    /** A peer that does not answer for so long is not dialled further. */
+    /** Timeout for the TCP connection to a peer. */
     static final int CONNECT_TIMEOUT_MILLISECONDS = 1_000;
 
     ManagedChannel open(PeerAddress address) {
@@ -28,9 +28,10 @@ record PeerChannels(EventLoopGroup eventLoops, Credentials credentials) {
     }
 
     /**
-     * The same, and tells how the connection comes about.
+     * Opens a channel, and reports when the TCP connection is established.
      *
-     * @param accepted called when the peer's host has taken the connection: its kernel does that, whatever its process does
+     * @param accepted called when the peer's kernel has accepted the connection, which it does even if the process
+     *     hangs
      */
     ManagedChannel open(PeerAddress address, int connectTimeoutMilliseconds, Runnable accepted) {
         return NettyChannelBuilder.forAddress(address.socket(), credentials.peer(address.tls()))
@@ -52,13 +53,13 @@ record PeerChannels(EventLoopGroup eventLoops, Credentials credentials) {
                 .build();
     }
 
-    /** Connects, says nothing and closes at once: the result says whether the peer's host takes connections. */
+    /** Connects and closes at once, without sending. The result shows whether the peer's host accepts connections. */
     ChannelFuture connectProbe(InetSocketAddress address, int connectTimeoutMilliseconds) {
         return new Bootstrap()
                 .group(eventLoops)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectTimeoutMilliseconds)
-                // Ends with a reset: a peer that does not run would keep our end of an orderly close waiting.
+                // Close with a reset: with a stalled peer, an orderly close would leave this socket waiting.
                 .option(ChannelOption.SO_LINGER, 0)
                 .handler(new ChannelInboundHandlerAdapter())
                 .connect(address)

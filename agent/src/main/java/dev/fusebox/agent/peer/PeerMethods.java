@@ -21,15 +21,15 @@ final class PeerMethods {
     /** The largest message, in bytes. */
     static final int MAX_MESSAGE_BYTES = 64 * 1024;
 
-    /** Headers carry nothing of ours. */
+    /** Small, because the protocol puts nothing into headers. */
     static final int MAX_METADATA_BYTES = 8 * 1024;
 
-    /** What a peer may have under way on one connection, in bytes. */
+    /** Bytes that a peer may have in flight on one connection. */
     static final int FLOW_CONTROL_BYTES = 128 * 1024;
 
     private PeerMethods() {}
 
-    /** Who is at the other end of a call, by its certificate; empty in plain text. */
+    /** Returns the identity in the peer's certificate; empty in plain text. */
     static Optional<SpiffeId> peerIdentity(Attributes call) {
         return SpiffeId.of(call.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
     }

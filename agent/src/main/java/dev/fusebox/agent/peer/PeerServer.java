@@ -24,9 +24,9 @@ import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Where peers call: accepts their streams and probes, within limits. */
+/** The gRPC server for peers. Accepts their streams and probes, within limits. */
 final class PeerServer {
-    /** Streams whose peers have not yet said who they are. */
+    /** Maximum number of streams that are waiting for a Hello. */
     static final int MAX_UNIDENTIFIED = 64;
 
     private static final long HELLO_TIMEOUT_SECONDS = 2;
@@ -57,7 +57,7 @@ final class PeerServer {
         this.counts = counts;
     }
 
-    /** Listens. Call from outside the loop's thread: it waits for the socket. */
+    /** Starts listening. Blocks until the socket is bound, so it must not run on the loop's thread. */
     Server listen(InetSocketAddress address, Credentials credentials) throws IOException {
         return NettyServerBuilder.forAddress(address, credentials.server(this::admitsHandshake))
                 .bossEventLoopGroup(eventLoop)
@@ -89,7 +89,7 @@ final class PeerServer {
         return admitted;
     }
 
-    /** The answer is signed for the member in whose name a caller asks, also where that name is made up. */
+    /** Accepts a probe, rate-limiting unknown callers: the reply is signed for any asker id, even an invented one. */
     private ServerCall.Listener<Optional<ProbeQuery>> probe(
             ServerCall<Optional<ProbeQuery>, Optional<ProbeReply>> call) {
         SocketAddress caller = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
@@ -125,7 +125,7 @@ final class PeerServer {
         }
     }
 
-    /** A message over the limit ends its stream inside gRPC; only a tracer hears why. */
+    /** Counts oversized messages. gRPC ends their streams internally, and only a tracer sees the reason. */
     private static final class OversizedTracer extends ServerStreamTracer.Factory {
         private final Counts counts;
 

@@ -5,13 +5,13 @@ import dev.fusebox.core.message.Message;
 import dev.fusebox.proto.v1.PeerMessage;
 import java.util.Optional;
 
-/** One stream with one peer, whoever opened it: it writes while the line takes more, and queues, bounded, while it does not. */
+/** A stream to one peer, dialled or accepted. Writes while the call is ready, and otherwise uses a bounded queue. */
 final class PeerStream {
     private final Call call;
     private final SendQueue queue;
     private boolean ended;
 
-    /** The call underneath. */
+    /** The underlying gRPC call. */
     interface Call {
         boolean isReady();
 
@@ -21,9 +21,9 @@ final class PeerStream {
     }
 
     /**
-     * A stream over that line.
+     * Creates a stream over the call.
      *
-     * @param dropped called for each message that the queue gives up
+     * @param dropped called for each message that the queue drops
      */
     PeerStream(Call call, Runnable dropped) {
         this.call = call;
@@ -35,7 +35,7 @@ final class PeerStream {
         drain();
     }
 
-    /** Writes what waits; call when the line takes more. */
+    /** Writes queued messages. Call when the gRPC call becomes ready. */
     void drain() {
         while (!ended && call.isReady()) {
             Optional<Message> next = queue.poll();
@@ -46,7 +46,7 @@ final class PeerStream {
         }
     }
 
-    /** Ends it from this side; nothing is said about it to anyone here. */
+    /** Ends the stream from this side, without notifying the member. */
     void end() {
         if (!ended) {
             ended = true;

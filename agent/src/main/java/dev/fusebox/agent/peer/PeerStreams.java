@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
 
 /**
- * Which stream stands with which peer. The newest for a peer wins; the one before it ends in silence. Turns what happens on
- * them into inputs.
+ * Tracks the current stream for each peer, and turns stream events into inputs. The newest stream wins; the previous
+ * one is closed without notifying the member.
  */
 final class PeerStreams {
     private final Credentials credentials;
@@ -32,14 +32,16 @@ final class PeerStreams {
     private final Counts counts;
     private final Map<MemberId, PeerStream> streams = new HashMap<>();
 
-    /** A second one beside it: dialled and not open yet, or replaced by one on which the peer has not answered yet. */
+    /**
+     * A peer's second stream: either dialled and not open yet, or replaced by one that still awaits the peer's Hello.
+     */
     private final Map<MemberId, PeerStream> spares = new HashMap<>();
 
     /**
-     * Without streams.
+     * Creates an instance without streams.
      *
-     * @param known whether a member stands in a roster
-     * @param certified whether no plain text is believed from it
+     * @param known whether a member is in a roster
+     * @param certified whether plain text from a member is rejected
      */
     PeerStreams(
             Credentials credentials,
@@ -79,13 +81,13 @@ final class PeerStreams {
     void dropAll() {
         List<PeerStream> all = new ArrayList<>(spares.values());
         all.addAll(streams.values());
-        // Forgotten first: ending one may report it broken on the spot.
+        // Clear first: ending a stream may report it as broken synchronously.
         spares.clear();
         streams.clear();
         all.forEach(PeerStream::end);
     }
 
-    /** This one is dialled. */
+    /** Registers a stream that is being dialled. */
     void dialled(MemberId peer, PeerStream stream) {
         put(streams.containsKey(peer) ? spares : streams, peer, stream);
     }
@@ -97,7 +99,7 @@ final class PeerStreams {
         }
     }
 
-    /** This stream is now the one with that peer. */
+    /** Makes this stream the current one for the peer. */
     void opened(MemberId peer, PeerStream stream) {
         spares.remove(peer, stream);
         PeerStream old = streams.put(peer, stream);
@@ -107,7 +109,7 @@ final class PeerStreams {
         inputs.accept(new Input.StreamOpened(peer));
     }
 
-    /** The line under this stream is gone. News only if it was the one with that peer. */
+    /** Handles a broken stream. Notifies the member only if the stream was the peer's current one. */
     void broken(MemberId peer, PeerStream stream) {
         if (spares.remove(peer, stream)) {
             stream.end();
@@ -118,9 +120,9 @@ final class PeerStreams {
     }
 
     /**
-     * The Hello in a first frame that came in, if it is from somebody we know, to us.
+     * Returns the Hello in a first frame, if it is addressed to this member and comes from a known, authenticated peer.
      *
-     * @param call its attributes, with what the other end showed
+     * @param call the call's attributes, including the peer's certificate
      */
     Optional<Message.Hello> identify(Optional<PeerMessage> frame, Attributes call) {
         MemberId self = credentials.identity().self();
@@ -150,13 +152,13 @@ final class PeerStreams {
                                 .isPresent();
     }
 
-    /** A frame after the first. */
+    /** Handles a frame after the Hello. */
     void received(MemberId from, Optional<PeerMessage> frame) {
         Optional<Message> message = frame.flatMap(PeerCodec::decode);
         if (message.isEmpty()) {
             inputs.accept(new Input.Malformed(from));
         } else if (message.get() instanceof Message.Hello) {
-            // Who speaks on a stream is settled once.
+            // A stream's peer is identified only once.
             inputs.accept(new Input.Malformed(from));
         } else {
             inputs.accept(new Input.Received(from, message.get()));

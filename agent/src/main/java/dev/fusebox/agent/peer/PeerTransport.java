@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** All that this agent has to do with other agents. On the loop's thread, but for {@link #listen}. */
+/** All communication with other agents. On the loop's thread, except for {@link #listen}. */
 public final class PeerTransport implements PeerLinks {
     private final EventLoop eventLoop;
     private final Credentials credentials;
@@ -32,11 +32,12 @@ public final class PeerTransport implements PeerLinks {
     private final IncomingProbes incomingProbes;
 
     /**
-     * Without connections.
+     * Creates a transport without connections.
      *
-     * @param inputs takes what happens, on the loop's thread
-     * @param known whether a member stands in a roster
-     * @param certified whether, by the roster, that member and this one have certificates: then no plain text is believed from it
+     * @param inputs receives the transport's events, on the loop's thread
+     * @param known whether a member is in a roster
+     * @param certified whether the roster shows certificates for both that member and this one; plain text from that
+     *     member is then rejected
      * @param memberAddresses whether a member in a roster has that address
      * @param clock monotonic nanoseconds
      */

@@ -13,18 +13,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What waits for one peer while its stream takes nothing. Bounded: of heartbeats and acknowledgements the newest is kept, of
- * evidence the newest per (group, observer, subject), of counters the newest per (group, path), of the rest the newest few. A burn waits
- * behind nothing but the Hello. Not thread-safe.
+ * Queues messages for one peer while its stream is not writable. Bounded: keeps the newest heartbeat and
+ * acknowledgement, the newest evidence per (group, observer, subject), the newest counters per (group, path), and a
+ * limited number of other messages. Only the Hello is sent ahead of a burn. Not thread-safe.
  */
 final class SendQueue {
     /** More than the window of a reliable link. */
     static final int MAX_RELIABLE = 512;
 
-    /** A full mesh of sixteen, a few groups. */
+    /** Enough for a full mesh of sixteen in a few groups. */
     static final int MAX_EVIDENCE = 1_024;
 
-    /** Probes, lists of epochs: what is older is of no use to anyone. */
+    /** Limit for probes and epoch lists; older ones are obsolete. */
     static final int MAX_OTHER = 64;
 
     private final Runnable dropped;
@@ -38,13 +38,13 @@ final class SendQueue {
 
     private record EvidenceKey(GroupEpoch groupEpoch, MemberId observer, MemberId subject) {}
 
-    /** Of tables the newest per group, of heartbeats on one path, too. */
+    /** Keeps one gossip table per group, and one path heartbeat per group and path. */
     private record CountsKey(GroupEpoch groupEpoch, List<MemberId> path) {}
 
     /**
-     * An empty one.
+     * Creates an empty queue.
      *
-     * @param dropped called for each message that is given up
+     * @param dropped called for each dropped message
      */
     SendQueue(Runnable dropped) {
         this.dropped = dropped;
@@ -68,7 +68,7 @@ final class SendQueue {
         }
     }
 
-    /** The next to send, removed; empty if nothing waits. */
+    /** Removes and returns the next message to send, if any. */
     Optional<Message> poll() {
         Message next = first.poll();
         next = next != null ? next : reliable.poll();

@@ -5,7 +5,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.InputStream;
 import java.util.Optional;
 
-/** Lets a frame that is no protobuf through as nothing, so that it is counted and the stream goes on. */
+/** Parses a frame that is not valid protobuf as empty, so that the frame is counted and the stream survives. */
 record TolerantMarshaller<T>(Marshaller<T> strict) implements Marshaller<Optional<T>> {
     @Override
     public InputStream stream(Optional<T> value) {

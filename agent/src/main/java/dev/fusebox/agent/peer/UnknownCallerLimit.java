@@ -9,14 +9,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Limits what callers from addresses that are in no roster can make this agent compute: a TLS handshake or a signature takes its only thread a
- * millisecond or more. Each address gets a small share of each second, so that one that floods leaves the shares of others. Members are never
- * limited. Remembers at most {@value #PER_SECOND} addresses. On the loop's thread.
+ * Rate-limits callers from addresses that are in no roster: a TLS handshake or a signature costs the agent's only
+ * thread a millisecond or more. Each address gets a small quota per second, so that one flooding address cannot use up
+ * the total. Members are never limited. Remembers at most {@value #PER_SECOND} addresses. On the loop's thread.
  */
 final class UnknownCallerLimit {
     /**
-     * Some 90 ms of each second. An agent that was restarted may know no roster, and each second each of its 15 observers asks whether it is
-     * back.
+     * Costs about 90 ms per second. Must cover a restarted agent that has no roster yet, and is probed every second by
+     * each of its 15 observers.
      */
     static final int PER_SECOND = 32;
 
@@ -32,7 +32,7 @@ final class UnknownCallerLimit {
     private int total;
 
     /**
-     * A limit that has admitted nothing yet.
+     * Creates a limit with its full quota.
      *
      * @param isMember whether a member of this agent's groups has that address
      * @param clock monotonic nanoseconds
@@ -43,7 +43,7 @@ final class UnknownCallerLimit {
         this.beginNanos = clock.getAsLong();
     }
 
-    /** Whether to answer a caller from there; counts it if so. */
+    /** Returns whether to serve the caller, and if so charges the quota. */
     boolean admits(SocketAddress caller) {
         if (!(caller instanceof InetSocketAddress socket) || isMember.test(socket.getAddress())) {
             return true;

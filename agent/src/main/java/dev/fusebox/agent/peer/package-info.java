@@ -1,6 +1,6 @@
 /**
- * Streams and probes between agents, over gRPC, on the one thread of the loop. It decides nothing: when to dial, to drop, to
- * probe or to try again comes from {@code core} as an effect, and what happens goes back as an input.
+ * Streams and probes between agents, over gRPC, on the loop's thread. This package has no protocol logic: {@code core}
+ * decides by effects when to dial, drop, probe or retry, and gets the results as inputs.
  */
 @NullMarked
 package dev.fusebox.agent.peer;

@@ -1,12 +1,12 @@
 package dev.fusebox.agent.pod;
 
 /**
- * How this agent looks at the application beside it: {@code FailureGroup.spec.detection.application}.
+ * The settings of an application check: {@code FailureGroup.spec.detection.application}.
  *
- * @param kind what is asked
- * @param periodMilliseconds from one look to the next, 100 to 3600000; for progress, the longest time between two words
- * @param timeoutMilliseconds an answer that takes longer is a miss: 10 to the period, 60000 at most; progress does not use it
- * @param failureThreshold so many misses in a row are a failure, 1 to 100
+ * @param kind the kind of check
+ * @param periodMilliseconds interval between attempts, 100 to 3600000; for progress, the longest time between reports
+ * @param timeoutMilliseconds timeout of an attempt: 10 to the period, at most 60000; not used for progress
+ * @param failureThreshold consecutive failed attempts that make a failure, 1 to 100
  */
 public record ApplicationCheck(Kind kind, int periodMilliseconds, int timeoutMilliseconds, int failureThreshold) {
     public ApplicationCheck {
@@ -16,11 +16,11 @@ public record ApplicationCheck(Kind kind, int periodMilliseconds, int timeoutMil
         RangeCheck.check("failure threshold of the application check", failureThreshold, 1, 100);
     }
 
-    /** What is asked. */
+    /** The kind of check. */
     public sealed interface Kind {}
 
     /**
-     * A GET on 127.0.0.1; 200 to 399 is well.
+     * A GET on 127.0.0.1; succeeds with status 200 to 399.
      *
      * @param path with query, printable ASCII without spaces, begins with a slash, at most 1024 characters
      */
@@ -36,20 +36,20 @@ public record ApplicationCheck(Kind kind, int periodMilliseconds, int timeoutMil
         }
     }
 
-    /** A connection to 127.0.0.1; being accepted is well. */
+    /** A TCP connection to 127.0.0.1; succeeds if it is accepted. */
     public record TcpPort(int port) implements Kind {
         public TcpPort {
             RangeCheck.check("port of the application check", port, 1, 65_535);
         }
     }
 
-    /** The service {@code grpc.health.v1.Health} on 127.0.0.1; SERVING is well. */
+    /** A call to {@code grpc.health.v1.Health} on 127.0.0.1; succeeds with SERVING. */
     public record GrpcPort(int port) implements Kind {
         public GrpcPort {
             RangeCheck.check("port of the application check", port, 1, 65_535);
         }
     }
 
-    /** The application says itself that it gets on; counts from its first word. */
+    /** The application reports progress itself. Enforced from its first report. */
     public record Progress() implements Kind {}
 }

@@ -4,12 +4,13 @@ import dev.fusebox.core.roster.GroupEpoch;
 import java.util.Optional;
 
 /**
- * What one group's roster says about the receiver's own pod. Others are none of its concern, so that the protocol knows nothing of it.
+ * The settings in a group's roster that apply to the receiver's own pod. They concern no other member, so the protocol
+ * does not see them.
  *
- * @param groupEpoch of the roster
+ * @param groupEpoch the roster's group and epoch
  * @param restartsContainers whether a burn restarts the containers of every member's pod
- * @param restart when this agent may do that
- * @param application how it looks at the application, if not by the lifeline alone
+ * @param restart when this agent may restart the containers
+ * @param application the application check; empty if only the lifeline is used
  */
 public record PodRules(
         GroupEpoch groupEpoch,

@@ -3,15 +3,15 @@ package dev.fusebox.agent.pod;
 import dev.fusebox.core.roster.MemberId;
 
 /**
- * "Restart your own pod's containers, in place."
+ * The operator's order to restart this pod's containers in place.
  *
- * @param id of the action that it belongs to, 1 to {@value #MAX_ID_LENGTH} characters; obeyed once
+ * @param id the id of the repair action, 1 to {@value #MAX_ID_LENGTH} characters; each id is executed once
  * @param member the addressee
- * @param leaderEpoch of the leader that orders: an order below the highest one seen is refused
- * @param reason for people
+ * @param leaderEpoch fencing token: an order below the highest leader epoch seen is refused
+ * @param reason human-readable
  */
 public record RestartOrder(String id, MemberId member, long leaderEpoch, String reason) {
-    /** The longest id. */
+    /** Maximum length of an id. */
     public static final int MAX_ID_LENGTH = 63;
 
     public RestartOrder {

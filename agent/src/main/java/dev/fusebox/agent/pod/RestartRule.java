@@ -1,15 +1,15 @@
 package dev.fusebox.agent.pod;
 
 /**
- * When this agent may restart its own pod's containers without asking anybody.
+ * When this agent may restart its own pod's containers without asking the operator.
  *
- * @param allowed mode Enforce, no pause, no opt-out, and nobody else restarts this pod
- * @param delayMilliseconds between telling the application and the restart, 0 to 600000: so long it may flush
+ * @param allowed true if the mode is Enforce, there is no pause or opt-out, and nothing else restarts this pod
+ * @param delayMilliseconds time for the application to flush between notification and restart, 0 to 600000
  * @param maxActions restarts in each window, 1 to 1000
  * @param windowSeconds 1 to 86400
  */
 public record RestartRule(boolean allowed, int delayMilliseconds, int maxActions, int windowSeconds) {
-    /** What holds where nothing was said. */
+    /** The default for a roster without a rule. */
     public static final RestartRule FORBIDDEN = new RestartRule(false, 0, 1, 86_400);
 
     /** The most restarts that a window may allow. */

@@ -1,4 +1,4 @@
-/** What the owner of this pod lets its own agent do to it, and asks of it: restarts in place, and looks at the application. Plain facts. */
+/** Plain data for what the pod's owner allows or asks the agent to do: in-place restarts and application checks. */
 @NullMarked
 package dev.fusebox.agent.pod;
 

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads the kernel's own words about when it started: {@code boot_id} and {@code uptime}, which counts suspended time too. */
+/** Reads the time since boot from the kernel's {@code boot_id} and {@code uptime}. Includes suspended time. */
 public final class BootClock {
     private final Path bootId;
     private final Path uptime;
@@ -17,12 +17,12 @@ public final class BootClock {
         this.uptime = uptime;
     }
 
-    /** The clock of this machine. */
+    /** Returns the clock of this machine. */
     public static BootClock ofThisMachine() {
         return new BootClock(Path.of("/proc/sys/kernel/random/boot_id"), Path.of("/proc/uptime"));
     }
 
-    /** Now; empty where the kernel does not say. */
+    /** Returns the current time; empty if the kernel's files cannot be read. */
     public Optional<BootTime> now() {
         try {
             String boot = Files.readString(bootId, StandardCharsets.US_ASCII).strip();

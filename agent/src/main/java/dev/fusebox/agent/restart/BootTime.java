@@ -1,10 +1,10 @@
 package dev.fusebox.agent.restart;
 
 /**
- * A time that means something to the next process too, and does not follow the wall clock: how long after which start of the machine.
+ * A time relative to a boot of the machine: comparable across processes, and independent of the wall clock.
  *
- * @param boot names a start of the machine, at most 64 characters
- * @param sinceMillis of it
+ * @param boot the boot id, at most 64 characters
+ * @param sinceMillis the time since that boot
  */
 public record BootTime(String boot, long sinceMillis) {
     private static final int MAX_BOOT_LENGTH = 64;
@@ -16,8 +16,9 @@ public record BootTime(String boot, long sinceMillis) {
     }
 
     /**
-     * How old that is now, at least: what was before this start of the machine is at least as old as the start. So a restart counts too
-     * long rather than too short, also where a sandbox counts its own uptime.
+     * Returns a lower bound for the age of {@code earlier}: a time from a previous boot is at least as old as this
+     * boot. A restart thus counts against the budget too long rather than too briefly, even in a sandbox with its own
+     * uptime.
      */
     long leastAgeMillis(BootTime earlier) {
         boolean comparable = earlier.boot.equals(boot) && earlier.sinceMillis <= sinceMillis;

@@ -15,8 +15,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The ledger on disk. A file that is broken is no empty ledger: it may have been a full one, and nothing restarts on its account. Not
- * thread-safe.
+ * Stores the restart ledger on disk. A corrupt file may have held an exhausted budget, so it blocks restarts instead of
+ * counting as an empty ledger. Not thread-safe.
  */
 public final class LedgerFile {
     private static final int MAGIC = 0x46425852;
@@ -26,12 +26,15 @@ public final class LedgerFile {
 
     private final ChecksummedFile file;
 
-    /** The file {@code restarts} in that folder, which must exist. */
+    /** Uses the file {@code restarts} in the folder, which must exist. */
     public LedgerFile(Path folder) {
         this.file = new ChecksummedFile(folder, "restarts", MAGIC, VERSION);
     }
 
-    /** The ledger; an empty one if there is no file, nothing if it is broken, with one line in the log. */
+    /**
+     * Returns the ledger, or {@link RestartLedger#EMPTY} if there is no file. Logs a line and returns no value if the
+     * file is corrupt.
+     */
     Optional<RestartLedger> read() {
         try {
             Optional<byte[]> content = file.read();
@@ -43,7 +46,7 @@ public final class LedgerFile {
         }
     }
 
-    /** Whether it is kept. */
+    /** Writes the ledger. Returns whether that succeeded. */
     boolean write(RestartLedger ledger) {
         try {
             file.write(encode(ledger));
@@ -74,7 +77,9 @@ public final class LedgerFile {
         return bytes.toByteArray();
     }
 
-    /** Throws {@link IOException} or {@link IllegalArgumentException} if the bytes are not what {@link #encode} writes. */
+    /**
+     * Throws {@link IOException} or {@link IllegalArgumentException} if the bytes are not what {@link #encode} writes.
+     */
     static RestartLedger decode(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         List<BootTime> restarts = new ArrayList<>();

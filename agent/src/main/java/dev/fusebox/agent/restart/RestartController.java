@@ -18,17 +18,18 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * Restarts this pod's containers where a burn or the operator asks for it: decides, keeps that on disk, says goodbye, and ends with {@value
- * #EXIT_CODE}. Nothing is restarted that could not be counted. On the loop's thread.
+ * Restarts this pod's containers after a burn or on the operator's order: decides, records the restart on disk,
+ * announces a leave, and exits with {@value #EXIT_CODE}. A restart that cannot be recorded does not happen. On the
+ * loop's thread.
  */
 public final class RestartController implements NoticeListener {
     /** The agent's exit code for which the pod's rule restarts all containers. */
     public static final int EXIT_CODE = 88;
 
-    /** So long at least, for words that are on their way out of this process. */
+    /** Minimum wait before the exit, so that outgoing messages can leave the process. */
     static final long MIN_FLUSH_NANOS = Nanos.ofMillis(50);
 
-    /** So long at most: a peer that is dead acknowledges nothing. */
+    /** Maximum wait before the exit: a dead peer never acknowledges. */
     static final long MAX_FLUSH_NANOS = Nanos.ofMillis(1_000);
 
     private static final long POLL_NANOS = Nanos.ofMillis(20);
@@ -44,18 +45,18 @@ public final class RestartController implements NoticeListener {
     private boolean terminating;
     private long endBegunNanos;
 
-    /** What it asks of the agent around it. */
+    /** The clock, timer and actions that the agent provides. */
     public interface Pod {
-        /** Monotonic. */
+        /** Returns the monotonic time. */
         long nowNanos();
 
-        /** Once, so much later. */
+        /** Runs the action once after the delay. */
         void after(long nanos, Runnable action);
 
-        /** Tells peers that what follows in burnt epochs is no failure. */
+        /** Announces to peers that, in burnt epochs, the coming exit is not a failure. */
         void announceLeave();
 
-        /** Whether all that must arrive at peers and operator is on its way. */
+        /** Returns whether all messages that must reach peers and operator have been sent. */
         boolean isFlushed();
 
         void answer(OrderResult result);
@@ -65,9 +66,10 @@ public final class RestartController implements NoticeListener {
     }
 
     /**
-     * Restarts that have not begun.
+     * Creates a controller that has not started.
      *
-     * @param ruleOnPod whether the pod says that the exit code restarts its containers: without, the agent alone would be restarted
+     * @param ruleOnPod whether the pod has a rule that restarts all containers on the exit code; without one, only the
+     *     agent would restart
      */
     public RestartController(MemberId self, boolean ruleOnPod, RestartStore store, Pod pod) {
         this.self = self;
@@ -76,7 +78,7 @@ public final class RestartController implements NoticeListener {
         this.pod = pod;
     }
 
-    /** Takes up what an earlier session of this agent planned and did not come to do. */
+    /** Resumes the restarts that an earlier session planned but did not execute. */
     public void start() {
         store.rules().forEach(planner::rules);
         List<GroupEpoch> planned = store.ledger().map(RestartLedger::planned).orElse(List.of());
@@ -87,17 +89,17 @@ public final class RestartController implements NoticeListener {
         planned.forEach(epoch -> pod.after(waitNanos(), this::restartIfDue));
     }
 
-    /** What rosters said last, of all groups. */
+    /** Returns the latest rules of all groups. */
     public Collection<PodRules> known() {
         return planner.all();
     }
 
-    /** Whether this pod's containers are about to be restarted: their application is not there to form a new epoch with. */
+    /** Returns whether a restart is planned or in progress. The application then cannot take part in a new epoch. */
     public boolean pending() {
         return planner.pending() || ending;
     }
 
-    /** How often it came to that; what ended this process is counted across restarts. */
+    /** Returns the count of an outcome. Executed restarts are counted across sessions. */
     public long count(RestartOutcome outcome) {
         return switch (outcome) {
             case BURN -> store.ledger().map(RestartLedger::byFate).orElse(0L);
@@ -106,20 +108,20 @@ public final class RestartController implements NoticeListener {
         };
     }
 
-    /** The pod itself ends: there is nothing left to restart. */
+    /** Cancels all restarts, because the pod is terminating. */
     public void terminating() {
         terminating = true;
         planner.stop();
     }
 
-    /** What a group's newest roster says. */
+    /** Applies the pod rules of a group's newest roster. */
     public void rules(PodRules newest) {
         Collection<PodRules> before = planner.all();
         superseded(planner.rules(newest));
         saveIfChanged(before);
     }
 
-    /** That group is no more. */
+    /** Forgets a removed group, and cancels its planned restarts. */
     public void removed(String group) {
         Collection<PodRules> before = planner.all();
         superseded(planner.removed(group));
@@ -140,7 +142,7 @@ public final class RestartController implements NoticeListener {
         }
     }
 
-    /** An order of the operator. */
+    /** Handles the operator's restart order, and reports the result. */
     public void order(RestartOrder order) {
         Optional<RestartLedger> ledger = store.ledger();
         Optional<BootTime> now = store.now();
@@ -178,7 +180,7 @@ public final class RestartController implements NoticeListener {
         for (GroupEpoch epoch : due) {
             Optional<RestartOutcome> refusal = refusal(planner.rule(epoch));
             if (refusal.isEmpty()) {
-                // One restart serves them all, and each that waits.
+                // One restart covers all due and all planned epochs.
                 restart(epoch, due);
                 return;
             }
@@ -241,7 +243,7 @@ public final class RestartController implements NoticeListener {
 
     private void exitWhenFlushed() {
         if (terminating) {
-            // The pod goes down, and takes its containers with it.
+            // The pod is terminating, which stops its containers anyway.
             return;
         }
         if (pod.isFlushed() || pod.nowNanos() - endBegunNanos >= MAX_FLUSH_NANOS) {

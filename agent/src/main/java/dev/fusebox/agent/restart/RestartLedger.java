@@ -7,15 +7,16 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What must be known of this pod's restarts across them. Immutable; lists hold the newest last, and forget the oldest.
+ * The history of this pod's restarts, which must survive them. Immutable; each list has the newest entry last, and
+ * drops the oldest.
  *
- * @param restarts when, at most {@value RestartRule#MAX_ACTIONS}: no budget allows more
- * @param epochs burnt epochs that led to a restart, at most {@value #MAX_EPOCHS}: none does twice
- * @param planned burnt epochs that shall lead to one, at most {@value #MAX_EPOCHS}
+ * @param restarts the times of restarts, at most {@value RestartRule#MAX_ACTIONS}: no budget allows more
+ * @param epochs burnt epochs that caused a restart and must not cause another, at most {@value #MAX_EPOCHS}
+ * @param planned burnt epochs with a planned restart, at most {@value #MAX_EPOCHS}
  * @param orders ids of obeyed orders, at most {@value #MAX_ORDERS}
- * @param leaderEpoch the highest of an order
- * @param byFate how many restarts followed from a burn, ever
- * @param byOrder how many were ordered, ever
+ * @param leaderEpoch the highest leader epoch of an obeyed order
+ * @param byFate total number of restarts after a burn
+ * @param byOrder total number of ordered restarts
  */
 public record RestartLedger(
         List<BootTime> restarts,
@@ -28,7 +29,7 @@ public record RestartLedger(
     static final int MAX_EPOCHS = 256;
     static final int MAX_ORDERS = 256;
 
-    /** A pod that never restarted. */
+    /** The ledger of a pod that never restarted. */
     public static final RestartLedger EMPTY = new RestartLedger(List.of(), List.of(), List.of(), List.of(), 0, 0, 0);
 
     public RestartLedger {
@@ -41,7 +42,7 @@ public record RestartLedger(
         }
     }
 
-    /** How many restarts may still have been within the window that ends now. */
+    /** Returns an upper bound for the number of restarts in the window that ends now. */
     long within(int windowSeconds, BootTime now) {
         return restarts.stream()
                 .filter(at -> now.leastAgeMillis(at) < windowSeconds * 1_000L)
@@ -58,7 +59,7 @@ public record RestartLedger(
         return new RestartLedger(restarts, epochs, without(planned, dropped), orders, leaderEpoch, byFate, byOrder);
     }
 
-    /** One restart for all these epochs. */
+    /** Returns the ledger after one restart that covers all these epochs. */
     RestartLedger restarted(Collection<GroupEpoch> burnt, BootTime now) {
         List<GroupEpoch> all = new ArrayList<>(epochs);
         all.addAll(burnt);
@@ -66,7 +67,7 @@ public record RestartLedger(
                 and(restarts, now), all, without(planned, burnt), orders, leaderEpoch, byFate + 1, byOrder);
     }
 
-    /** One restart by order, which serves those that are planned as well. */
+    /** Returns the ledger after an ordered restart, which also covers all planned ones. */
     RestartLedger obeyed(String order, BootTime now) {
         List<GroupEpoch> all = new ArrayList<>(epochs);
         all.addAll(planned);
@@ -74,7 +75,7 @@ public record RestartLedger(
                 and(restarts, now), all, List.of(), and(orders, order), leaderEpoch, byFate, byOrder + 1);
     }
 
-    /** An order that is carried out by a restart that has begun already. */
+    /** Returns the ledger with an order that the restart in progress fulfils. */
     RestartLedger alsoObeyed(String order) {
         return new RestartLedger(restarts, epochs, planned, and(orders, order), leaderEpoch, byFate, byOrder);
     }

@@ -6,17 +6,18 @@ import dev.fusebox.proto.v1.OrderResult;
 import java.util.Optional;
 
 /**
- * What to do about an order, and why. Pure.
+ * The decision about a restart order, with its reason. Pure.
  *
- * @param outcome OBEYED: it is to be kept, answered, and carried out, in this order
- * @param counted as what, unless it is obeyed
- * @param detail for people, empty if obeyed
+ * @param outcome if OBEYED, the order must be saved, then answered, then executed
+ * @param counted the outcome to count if the order is not obeyed
+ * @param detail human-readable; empty if obeyed
  */
 record RestartOrderDecision(OrderResult.Outcome outcome, RestartOutcome counted, String detail) {
     /**
-     * Obeyed once per id, if it is meant for this pod, of the newest leader known, and can be carried out.
+     * Decides about an order. Each id is obeyed once, if the order is for this pod, comes from the newest known leader,
+     * and can be executed.
      *
-     * @param ruleOnPod whether this agent's end restarts the pod's containers
+     * @param ruleOnPod whether the agent's exit restarts the pod's containers
      * @param ledger empty if it cannot be read
      */
     static RestartOrderDecision to(

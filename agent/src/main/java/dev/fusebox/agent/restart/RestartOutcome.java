@@ -1,6 +1,6 @@
 package dev.fusebox.agent.restart;
 
-/** What became of a reason to restart; each is a value of the metric's label {@code outcome}. */
+/** The outcome of a restart request; each is a value of the metric's label {@code outcome}. */
 public enum RestartOutcome {
     /** A burn restarted the pod. */
     BURN,
@@ -8,13 +8,13 @@ public enum RestartOutcome {
     ORDER,
     /** An order that was obeyed before. */
     REPEATED,
-    /** A restart that the roster's rule does not allow, as last pushed. */
+    /** The latest restart rule does not allow the restart. */
     NOT_ALLOWED,
-    /** As many restarts as the rule allows were in its window. */
+    /** The restart budget of the current window is used up. */
     BUDGET,
-    /** Nothing tells what was restarted before: no folder for state, a broken ledger, or no clock that outlives processes. */
+    /** The restart history is unavailable: no state folder, a corrupt ledger, or no boot clock. */
     NO_LEDGER,
-    /** The pod does not say that the agent's exit code restarts its containers. */
+    /** The pod has no rule that restarts its containers on the agent's exit code. */
     NO_RULE_ON_POD,
     /** The group's next epoch came first. */
     SUPERSEDED,

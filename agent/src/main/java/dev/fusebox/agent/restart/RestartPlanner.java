@@ -14,21 +14,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * When a burn restarts this pod's containers: after the delay of its rule, unless the group's next epoch came first, for the next epoch
- * must not burn of it. Whatever burnt it counts, but that it never formed: then no application has begun. Pure; time is an argument. Not
- * thread-safe.
+ * Plans the restart of this pod's containers after a burn. The restart is due after the rule's delay, and is cancelled
+ * if the group's next epoch arrives first, because it would burn that epoch. Every cause of a burn counts, except that
+ * the epoch never formed: then no application has started. Pure; time is an argument. Not thread-safe.
  */
 public final class RestartPlanner {
-    /** As many groups as one roster's receiver may be in. */
+    /** Maximum number of groups for which rules are kept. */
     private static final int MAX_GROUPS = 1_024;
 
     private final Map<String, PodRules> rules = new TreeMap<>();
     private final Map<GroupEpoch, Long> dueNanos = new LinkedHashMap<>();
 
     /**
-     * The group's newest rules, as pushed.
+     * Applies a group's newest rules.
      *
-     * @return restarts that were planned and are not any more: their group has gone on
+     * @return the epochs with a restart that is now cancelled, because the group has a later epoch
      */
     public List<GroupEpoch> rules(PodRules newest) {
         String group = newest.groupEpoch().group();
@@ -45,19 +45,22 @@ public final class RestartPlanner {
                 .toList());
     }
 
-    /** The group is no more, and nothing follows from what was. */
+    /** Removes a group, and returns the epochs for which that cancels a restart. */
     public List<GroupEpoch> removed(String group) {
         rules.remove(group);
         return drop(
                 dueNanos.keySet().stream().filter(e -> e.group().equals(group)).toList());
     }
 
-    /** Whether that leads to a restart, planned now. */
+    /** Handles a burn. Returns whether a restart was planned. */
     public boolean burnt(GroupEpoch epoch, Cause.Kind cause, long nowNanos) {
         return cause != Cause.Kind.NOT_FORMED && plan(epoch, nowNanos);
     }
 
-    /** Whether a restart for that burnt epoch is planned now: its fate wants it, no later one is known, and it is not planned yet. */
+    /**
+     * Plans a restart for a burnt epoch if the fate asks for one, no later epoch is known, and none is planned yet.
+     * Returns whether this call planned one.
+     */
     boolean plan(GroupEpoch epoch, long nowNanos) {
         Optional<PodRules> of = Optional.ofNullable(rules.get(epoch.group()))
                 .filter(r -> r.groupEpoch().equals(epoch) && r.restartsContainers());
@@ -68,7 +71,7 @@ public final class RestartPlanner {
         return true;
     }
 
-    /** The burnt epochs whose time has come, removed. */
+    /** Removes and returns the epochs with a restart that is due. */
     public List<GroupEpoch> pollDue(long nowNanos) {
         return drop(dueNanos.entrySet().stream()
                 .filter(e -> e.getValue() <= nowNanos)
@@ -76,28 +79,28 @@ public final class RestartPlanner {
                 .toList());
     }
 
-    /** The rule for that group's restarts as last pushed. */
+    /** Returns the group's latest restart rule. */
     public RestartRule rule(GroupEpoch epoch) {
         PodRules last = rules.get(epoch.group());
         return last == null ? RestartRule.FORBIDDEN : last.restart();
     }
 
-    /** Whether a restart is planned. */
+    /** Returns whether a restart is planned. */
     public boolean pending() {
         return !dueNanos.isEmpty();
     }
 
-    /** When the first is due. */
+    /** Returns when the next restart is due. */
     public long nextDeadlineNanos() {
         return dueNanos.values().stream().min(Long::compare).orElse(Nanos.NEVER);
     }
 
-    /** What is known of all groups. */
+    /** Returns the latest rules of all groups. */
     public Collection<PodRules> all() {
         return List.copyOf(rules.values());
     }
 
-    /** Nothing is planned any more. */
+    /** Cancels all planned restarts. */
     public void stop() {
         dueNanos.clear();
     }

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** What outlives the restarts of this pod, with or without a folder behind it. On the loop's thread. */
+/** Holds the restart ledger and the pod rules, optionally backed by a folder. On the loop's thread. */
 public final class RestartStore {
     private final Optional<LedgerFile> ledgerFile;
     private final Optional<RulesFile> rulesFile;
@@ -14,9 +14,9 @@ public final class RestartStore {
     private Optional<RestartLedger> ledger;
 
     /**
-     * Reads what is there.
+     * Loads the ledger.
      *
-     * @param folder without one nothing outlives a restart
+     * @param folder if empty, nothing survives a restart
      */
     public RestartStore(Optional<Path> folder, BootClock clock) {
         this.ledgerFile = folder.map(LedgerFile::new);
@@ -25,17 +25,17 @@ public final class RestartStore {
         this.ledger = ledgerFile.flatMap(LedgerFile::read);
     }
 
-    /** Empty where nobody can tell what was restarted before. */
+    /** Returns the ledger; empty if the restart history is unavailable. */
     Optional<RestartLedger> ledger() {
         return ledger;
     }
 
-    /** Now, in a time that outlives processes. */
+    /** Returns the current time since boot. */
     Optional<BootTime> now() {
         return clock.now();
     }
 
-    /** Whether that outlives this process from now on. */
+    /** Saves the ledger. Returns whether it will survive this process. */
     boolean save(RestartLedger newer) {
         if (newer.equals(ledger.orElse(null))) {
             return true;

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * What rosters said last about this pod, so that it holds where this agent restarts and the operator cannot be reached. A broken file says
- * nothing, and what was not said is not allowed. Not thread-safe.
+ * Stores the latest pod rules, so that they still apply if the agent restarts while the operator is unreachable. A
+ * corrupt file counts as no rules, which allows nothing. Not thread-safe.
  */
 public final class RulesFile {
     private static final int MAGIC = 0x46425850;
@@ -25,7 +25,7 @@ public final class RulesFile {
 
     private final ChecksummedFile file;
 
-    /** The file {@code rules} in that folder, which must exist. */
+    /** Uses the file {@code rules} in the folder, which must exist. */
     public RulesFile(Path folder) {
         this.file = new ChecksummedFile(folder, "rules", MAGIC, VERSION);
     }
@@ -56,7 +56,9 @@ public final class RulesFile {
         return out.toByteArray();
     }
 
-    /** Throws {@link IOException} or {@link IllegalArgumentException} if the bytes are not what {@link #encode} writes. */
+    /**
+     * Throws {@link IOException} or {@link IllegalArgumentException} if the bytes are not what {@link #encode} writes.
+     */
     static List<PodRules> decode(byte[] bytes) throws IOException {
         ByteArrayInputStream in = new ByteArrayInputStream(bytes);
         List<PodRules> rules = new ArrayList<>();

@@ -1,7 +1,7 @@
 /**
- * Restarts of this pod's own containers, in place: the agent ends with a code for which the pod says {@code RestartAllContainers}, and
- * the kubelet does the rest, with no API server in the way. When, how often and for whom is decided by pure classes; what must outlive
- * the restart is in a ledger on the pod's own disk.
+ * In-place restarts of this pod's containers: the agent exits with a code that the pod maps to
+ * {@code RestartAllContainers}, and the kubelet does the rest without the API server. Pure classes decide when and how
+ * often to restart, and which orders to obey. State that must survive the restart is in a ledger on the pod's disk.
  */
 @NullMarked
 package dev.fusebox.agent.restart;

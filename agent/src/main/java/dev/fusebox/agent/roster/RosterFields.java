@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The fields of a roster file as they are read, in any order. Names and words are those of the FailureGroup. */
+/** Collects the fields of a roster file, in any order. Names and values match those of the FailureGroup. */
 final class RosterFields {
     private static final Map<String, DetectorKind> DETECTORS =
             Arrays.stream(DetectorKind.values()).collect(Collectors.toMap(DetectorKind::specName, Function.identity()));
@@ -47,7 +47,7 @@ final class RosterFields {
                 .read();
     }
 
-    /** Throws {@link IllegalArgumentException} with the reason if they do not fit together. */
+    /** Builds the roster. Throws {@link IllegalArgumentException} with the reason if the fields are inconsistent. */
     Roster roster() {
         return new Roster(new GroupEpoch(group, epoch), revision, members, detection, fate, burnOnLeave);
     }

@@ -24,7 +24,7 @@ public final class RosterFile {
     private RosterFile() {}
 
     /**
-     * The roster in that file.
+     * Returns the roster in that file.
      *
      * @param self must be one of its members
      * @throws RosterFileException one line that names file, line and reason

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.logging.Logger;
 
 /**
- * Looks at a roster file when told to and passes on what is newer. A file that is broken by then changes nothing: the last good
- * roster stays, with one line in the log. Not thread-safe.
+ * Polls a roster file, and passes on newer rosters. If the file is invalid, logs one line and keeps the last good
+ * roster. Not thread-safe.
  */
 public final class RosterWatch {
     private static final Logger LOG = Logger.getLogger(RosterWatch.class.getName());
@@ -23,7 +23,7 @@ public final class RosterWatch {
     private FileTime seen;
     private boolean missing;
 
-    /** Behind the roster that was read at the start. */
+    /** Creates a watch; {@code current} is the roster that was read at startup. */
     public RosterWatch(Path file, MemberId self, Roster current, Consumer<Roster> changed) {
         this.file = file;
         this.self = self;
@@ -32,7 +32,7 @@ public final class RosterWatch {
         this.seen = FileTime.fromMillis(0);
     }
 
-    /** Looks once. */
+    /** Reads the file if its modification time has changed. */
     public void reloadIfChanged() {
         try {
             FileTime modified = Files.getLastModifiedTime(file);

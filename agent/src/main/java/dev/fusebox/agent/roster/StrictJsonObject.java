@@ -9,14 +9,14 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads one JSON object key by key, refuses keys that are not expected, and knows the line of everything. */
+/** Reads one JSON object key by key, rejects unknown keys, and reports errors with their line. */
 final class StrictJsonObject {
     private final JsonParser json;
     private final String what;
     private final Map<String, Field> fields = new HashMap<>();
     private final Set<String> required = new LinkedHashSet<>();
 
-    /** Reads the value of one key; the parser stands on its first token. */
+    /** Reads the value of one key; the parser is at the value's first token. */
     interface Field {
         void read(JsonParser json) throws IOException, InvalidJsonException;
     }
@@ -29,7 +29,7 @@ final class StrictJsonObject {
         void is(int value);
     }
 
-    /** Something in the file is wrong, at that line. */
+    /** An error in the file, with its line number. */
     static final class InvalidJsonException extends Exception {
         private static final long serialVersionUID = 1;
         private final int line;
@@ -44,7 +44,7 @@ final class StrictJsonObject {
         }
     }
 
-    /** An object; {@code what} names it in messages. */
+    /** Creates a reader; {@code what} names the object in error messages. */
     StrictJsonObject(JsonParser json, String what) {
         this.json = json;
         this.what = what;
@@ -68,7 +68,7 @@ final class StrictJsonObject {
         return this;
     }
 
-    /** Reads it; the parser stands on its opening brace before, and on its closing one after. */
+    /** Reads the object, moving the parser from the opening to the closing brace. */
     void read() throws IOException, InvalidJsonException {
         expect(json.currentToken() == JsonToken.START_OBJECT, what + " must be an object");
         JsonLocation start = json.currentTokenLocation();
@@ -89,7 +89,7 @@ final class StrictJsonObject {
         }
     }
 
-    /** Reads each element of an array of at most so many. */
+    /** Reads an array of at most {@code max} elements. */
     static void array(JsonParser json, String what, int max, Field element) throws IOException, InvalidJsonException {
         if (json.currentToken() != JsonToken.START_ARRAY) {
             throw wrong(json, what + " must be an array");

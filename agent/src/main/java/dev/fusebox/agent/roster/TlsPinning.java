@@ -7,16 +7,16 @@ import dev.fusebox.core.roster.RosterMember;
 import java.util.List;
 
 /**
- * Keeps TLS for members that had it: a pod never loses its certificate. A new leader that has not heard a member's agent yet sends a roster with
- * plain text for it, and then any pod could speak for that member.
+ * Prevents a member's downgrade from TLS to plain text: a pod never loses its certificate. A new leader lists a member
+ * with plain text until its agent has attached, and any pod could then impersonate that member.
  */
 public final class TlsPinning {
     private TlsPinning() {}
 
     /**
-     * The new roster, with TLS for each member that has it in a known one.
+     * Returns the new roster, with TLS for each member that has TLS in a known roster.
      *
-     * @param known rosters in force
+     * @param known the current rosters
      */
     public static Roster pin(Roster fresh, List<Roster> known) {
         List<RosterMember> members = fresh.members().stream()

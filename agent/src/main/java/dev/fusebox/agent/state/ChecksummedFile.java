@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * A file that is whole or broken, never half: magic, format version, length, CRC32C, content. It is replaced by a rename, so that a
- * reader sees the old content or the new one. It is not forced to the disk: a crash of this process loses nothing that was written, and
- * a crash of the node leaves an older or a broken file, which each user of this class must be safe with. Not thread-safe.
+ * A file in which corruption and truncation are detected: magic, format version, length, CRC32C, content. The file is
+ * replaced by a rename, so that a reader sees the old or the new content. There is no fsync: a process crash loses
+ * nothing, but a node crash may leave an older or corrupt file, which every caller must tolerate. Not thread-safe.
  */
 public final class ChecksummedFile {
     private static final int HEADER_BYTES = 16;
@@ -26,7 +26,7 @@ public final class ChecksummedFile {
     private static final Set<StandardOpenOption> OVERWRITE =
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
 
-    /** One of them holds a private key. */
+    /** One of these files holds a private key. */
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
@@ -35,7 +35,7 @@ public final class ChecksummedFile {
     private final int magic;
     private final int version;
 
-    /** The file of that name in that folder, which must exist. */
+    /** Uses the named file in the folder, which must exist. */
     public ChecksummedFile(Path folder, String name, int magic, int version) {
         this.file = folder.resolve(name);
         this.next = folder.resolve(name + ".next");
@@ -44,9 +44,9 @@ public final class ChecksummedFile {
     }
 
     /**
-     * Its content; empty if there is no such file.
+     * Returns the content; empty if the file does not exist.
      *
-     * @throws IOException if it is broken, of another version or cannot be read; the message says which
+     * @throws IOException if the file is corrupt, has another version or cannot be read; the message says which
      */
     public Optional<byte[]> read() throws IOException {
         if (!Files.exists(file)) {
@@ -58,7 +58,7 @@ public final class ChecksummedFile {
         return Optional.of(content(Files.readAllBytes(file)));
     }
 
-    /** Replaces it. */
+    /** Replaces the content atomically. */
     public void write(byte[] content) throws IOException {
         try (SeekableByteChannel channel = Files.newByteChannel(next, OVERWRITE, OWNER_ONLY)) {
             channel.write(ByteBuffer.wrap(framed(content)));

@@ -48,7 +48,9 @@ final class StateCodec {
         return bytes.toByteArray();
     }
 
-    /** Throws {@link IOException} or {@link IllegalArgumentException} if the bytes are not what {@link #encode} writes. */
+    /**
+     * Throws {@link IOException} or {@link IllegalArgumentException} if the bytes are not what {@link #encode} writes.
+     */
     static PersistedState decode(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         long bootCounter = counter(in);
@@ -72,7 +74,7 @@ final class StateCodec {
         return new PersistedState(bootCounter, incarnation, new PersistedEpochs(groups, tombstones));
     }
 
-    /** One that can be counted on from, for longer than any agent lives. */
+    /** Reads a counter, rejecting values that could overflow within an agent's lifetime. */
     private static long counter(DataInputStream in) throws IOException {
         long counter = in.readLong();
         if (counter < 0 || counter > MAX_COUNTER) {

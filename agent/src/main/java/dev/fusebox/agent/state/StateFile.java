@@ -8,8 +8,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * What the member keeps. After a crash of the node an older or broken file is as safe as none: peers show that the epoch burnt. It is
- * not forced to the disk because a busy one would hold up the one thread that detects. Not thread-safe.
+ * Stores the member's state. After a node crash, an older or corrupt file is as safe as none: peers reveal that the
+ * epoch burnt. There is no fsync, because a busy disk would block the only detection thread. Not thread-safe.
  */
 public final class StateFile {
     private static final int MAGIC = 0x46425853;
@@ -19,12 +19,15 @@ public final class StateFile {
     private final ChecksummedFile file;
     private boolean failing;
 
-    /** The file {@code state} in that folder, which must exist. */
+    /** Uses the file {@code state} in the folder, which must exist. */
     public StateFile(Path folder) {
         this.file = new ChecksummedFile(folder, "state", MAGIC, VERSION);
     }
 
-    /** What was kept. A file that is missing, broken or of another version is {@link PersistedState#NONE}, with one line in the log if it is there. */
+    /**
+     * Returns the saved state, or {@link PersistedState#NONE} if the file is missing, corrupt or of another version.
+     * Logs one line in the last two cases.
+     */
     public PersistedState read() {
         try {
             Optional<byte[]> content = file.read();
@@ -35,7 +38,10 @@ public final class StateFile {
         }
     }
 
-    /** Replaces what was kept. A disk that fails is named once, and the member goes on: to tell is more than to remember. */
+    /**
+     * Replaces the saved state. A disk failure is logged once and the member continues: notifying matters more than
+     * persisting.
+     */
     public void write(PersistedState state) {
         try {
             file.write(StateCodec.encode(state));
@@ -48,7 +54,7 @@ public final class StateFile {
         }
     }
 
-    /** Whether the last write succeeded. */
+    /** Returns whether the last write succeeded. */
     public boolean healthy() {
         return !failing;
     }

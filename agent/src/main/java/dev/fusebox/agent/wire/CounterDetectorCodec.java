@@ -6,7 +6,7 @@ import dev.fusebox.core.message.Message.Gossip;
 import dev.fusebox.core.message.Message.PathBeat;
 import java.util.List;
 
-/** What the detectors that count send. Decoding inside this package throws {@link IllegalArgumentException}. */
+/** Codec for the messages of the counter-based detectors. Decoding throws {@link IllegalArgumentException}. */
 final class CounterDetectorCodec {
     private CounterDetectorCodec() {}
 

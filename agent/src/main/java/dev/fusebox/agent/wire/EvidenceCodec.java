@@ -9,9 +9,9 @@ import dev.fusebox.core.message.Evidence.Vote;
 import dev.fusebox.core.message.Evidence.Vouch;
 import dev.fusebox.core.message.Evidence.Withdrawal;
 
-/** What observers state about subjects. Decoding throws {@link IllegalArgumentException} on anything out of range. */
+/** Codec for observers' evidence. Decoding throws {@link IllegalArgumentException} on anything out of range. */
 public final class EvidenceCodec {
-    /** A detector's level, in thousandths. */
+    /** Maximum suspicion level, in thousandths. */
     static final int MAX_LEVEL_MILLI = 300_000;
 
     private EvidenceCodec() {}
@@ -31,7 +31,7 @@ public final class EvidenceCodec {
                         .setLevelMilli(vote.levelMilli())
                         .setNonce(vote.nonce()));
             case Vouch vouch ->
-                // Agents of the first release want to know whom the subject answered, and what.
+                // Agents of the first release require the asker, the nonce and the incarnation.
                 wire.setVouch(dev.fusebox.proto.v1.Vouch.newBuilder()
                         .setAsker(evidence.observer().value())
                         .setNonce(1)
@@ -73,7 +73,10 @@ public final class EvidenceCodec {
                 wire.getFlooded());
     }
 
-    /** Agents of the first release also repeat what others heard: with that they withdraw their own word. */
+    /**
+     * Decodes a vouch. Agents of the first release also relay the vouches of others; unless flooded, such a vouch
+     * counts as a withdrawal of the sender's own statement.
+     */
     private static Statement vouch(dev.fusebox.proto.v1.Evidence wire) {
         boolean own = wire.getVouch().getAsker().equals(wire.getObserver());
         return own || wire.getFlooded() ? new Vouch() : new Withdrawal();

@@ -2,23 +2,26 @@ package dev.fusebox.agent.wire;
 
 import dev.fusebox.core.roster.MemberId;
 
-/** The ranges of the wire format. Each check gives the value back or throws; the codecs turn that into an empty result. */
+/**
+ * Validates fields of the wire format. Each check returns the value or throws; the codecs turn the exception into an
+ * empty result.
+ */
 final class FieldValidator {
-    /** Texts for people. */
+    /** Limit for human-readable texts. */
     static final int MAX_TEXT_LENGTH = 256;
 
     /** Addresses: the longest host name, a colon and a port. */
     static final int MAX_ADDRESS_LENGTH = 259;
 
-    /** Entries of one list, where the format says 64. */
+    /** Limit for lists that the wire format caps at 64 entries. */
     static final int MAX_GROUPS = 64;
 
-    /** An unsigned 64-bit counter beyond this is no counter: it would take centuries to reach. */
+    /** Limit for unsigned 64-bit counters; a real counter would take centuries to reach it. */
     private static final long MAX_COUNTER = 1L << 53;
 
     private FieldValidator() {}
 
-    /** Not thrown beyond this package. */
+    /** A field is invalid. Code outside this package sees at most an {@link IllegalArgumentException}. */
     static final class RefusedException extends IllegalArgumentException {
         RefusedException(String what) {
             super(what);
@@ -51,7 +54,7 @@ final class FieldValidator {
         return PrintableText.of(value);
     }
 
-    /** Ids and names are compared, so they are refused where a text is mended. */
+    /** Rejects control characters. Ids and names are compared, so they cannot be sanitised like other texts. */
     static String id(String name, String value) {
         if (!PrintableText.isPlain(value)) {
             throw new RefusedException(name + " has control characters");

@@ -13,28 +13,28 @@ import dev.fusebox.proto.v1.ReportedFact;
 import java.util.List;
 import java.util.Optional;
 
-/** What comes down from the operator. */
+/** Decodes messages from the operator. */
 public final class OperatorCodec {
-    /** The longest list of subjects to probe. */
+    /** Maximum number of case subjects. */
     public static final int MAX_SUBJECTS = 32;
 
     private static final int MAX_RETRY_MILLISECONDS = 600_000;
 
     private OperatorCodec() {}
 
-    /** A message of the operator. */
+    /** A decoded message from the operator. */
     public sealed interface Command {}
 
-    /** News for the member. */
+    /** An input for the member. */
     public record MemberInput(Input input) implements Command {}
 
-    /** A roster: news for the member, and what it says about this pod. */
+    /** A roster for the member, and the rules in it for this pod. */
     public record RosterPushed(Roster roster, PodRules rules) implements Command {}
 
-    /** An order about this pod. */
+    /** An order to restart this pod's containers. */
     public record RestartOrdered(RestartOrder order) implements Command {}
 
-    /** Whom to go on probing; replaces the list before. */
+    /** The case subjects to probe; replaces the previous list. */
     public record WatchCases(List<CaseSubject> subjects) implements Command {
         public WatchCases {
             subjects = List.copyOf(subjects);
@@ -42,13 +42,13 @@ public final class OperatorCodec {
     }
 
     /**
-     * "Not here."
+     * The replica refuses the stream.
      *
-     * @param leaderAddress host:port of whom to ask instead, empty if unknown
+     * @param leaderAddress host:port of the leader to try instead; empty if unknown
      */
     public record Refused(String reason, String leaderAddress, int retryAfterMilliseconds) implements Command {}
 
-    /** The word in that message; empty if anything about it is wrong. */
+    /** Decodes a message; returns empty if it is malformed. */
     public static Optional<Command> decode(OperatorMessage wire) {
         try {
             return Optional.of(

@@ -6,15 +6,15 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /**
- * Where a peer listens: {@code 198.18.0.10:7946} or {@code [2001:db8::1]:7946}, with {@code tls:} before it if that member has a
- * certificate. Names are refused: no resolver stands between members.
+ * A peer's address: {@code 198.18.0.10:7946} or {@code [2001:db8::1]:7946}, prefixed with {@code tls:} if that member
+ * has a certificate. Host names are rejected, so that members do not depend on DNS.
  *
- * @param tls whether it takes TLS, and members that have a certificate use nothing else
+ * @param tls whether the peer accepts TLS; if so, members with a certificate use only TLS with it
  */
 public record PeerAddress(InetSocketAddress socket, boolean tls) {
     private static final String TLS = "tls:";
 
-    /** Empty if it is not an IP address and a port. */
+    /** Parses an address; returns empty if it is not an IP address and a port. */
     public static Optional<PeerAddress> parse(String address) {
         try {
             boolean tls = isTls(address);
@@ -29,17 +29,17 @@ public record PeerAddress(InetSocketAddress socket, boolean tls) {
         }
     }
 
-    /** As text, from what the wire has apart. */
+    /** Joins the two fields of the wire format into one address. */
     public static String text(String hostAndPort, boolean tls) {
         return tls ? TLS + hostAndPort : hostAndPort;
     }
 
-    /** Whether an address in a roster takes TLS. */
+    /** Returns whether a roster address has the TLS prefix. */
     public static boolean isTls(String address) {
         return address.startsWith(TLS);
     }
 
-    /** What others than agents connect by. */
+    /** Returns the address without the TLS prefix, for programs other than agents. */
     public static String hostAndPort(String address) {
         return isTls(address) ? address.substring(TLS.length()) : address;
     }

@@ -22,7 +22,7 @@ import dev.fusebox.proto.v1.PeerMessage;
 import java.util.List;
 import java.util.Optional;
 
-/** Frames between agents. */
+/** Codec for the frames between agents. */
 public final class PeerCodec {
     private static final int MAX_LOCAL_HEALTH = 8;
     private static final int MAX_PROTOCOL_VERSION = 65_535;
@@ -51,7 +51,7 @@ public final class PeerCodec {
         return frame.build();
     }
 
-    /** The message in that frame; empty if anything about it is wrong. */
+    /** Decodes a frame; returns empty if it is malformed. */
     public static Optional<Message> decode(PeerMessage frame) {
         try {
             return Optional.of(

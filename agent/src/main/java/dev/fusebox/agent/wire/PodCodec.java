@@ -9,13 +9,13 @@ import dev.fusebox.proto.v1.Roster;
 import java.util.Optional;
 
 /**
- * What rosters and orders say about the receiver's own pod. Decoding throws {@link IllegalArgumentException} on anything out of range.
- * A roster without a rule allows nothing; a fate that this agent does not know yet does nothing to its pod.
+ * Codec for pod rules and restart orders. Decoding throws {@link IllegalArgumentException} on anything out of range. A
+ * roster without a restart rule allows no restart, and an unknown fate causes none.
  */
 public final class PodCodec {
     private PodCodec() {}
 
-    /** That part of a roster; the rest of it is empty. */
+    /** Returns a roster message that holds only the pod rules. */
     public static Roster encode(PodRules rules) {
         RestartRule restart = rules.restart();
         Roster.Builder wire = Roster.newBuilder()
@@ -30,7 +30,7 @@ public final class PodCodec {
         return wire.build();
     }
 
-    /** That part of a roster. */
+    /** Extracts the pod rules from a roster message. */
     public static PodRules decode(Roster wire) {
         return new PodRules(
                 GroupCodec.decode(wire.getGroupEpoch()),
@@ -83,8 +83,7 @@ public final class PodCodec {
                         }
                         yield new ApplicationCheck.Progress();
                     }
-                    // A newer kind of check that this agent cannot carry out shows as none: better refused than not
-                    // looked at.
+                    // A newer kind of check arrives as not set. Refusing it is better than silently skipping the check.
                     case KIND_NOT_SET -> throw FieldValidator.unknown("application check");
                 };
         return new ApplicationCheck(

@@ -1,10 +1,13 @@
 package dev.fusebox.agent.wire;
 
-/** Texts and ids from other programs, which end up in logs, in the group's status and on terminals. */
+/** Sanitises texts and ids from other programs, which end up in logs, in the group's status and on terminals. */
 public final class PrintableText {
     private PrintableText() {}
 
-    /** The text with a space in place of each character that could begin a line, control a terminal or change the order of what is shown. */
+    /**
+     * Returns the text with a space in place of each character that could begin a line, control a terminal or change
+     * the order of what is shown.
+     */
     public static String of(String text) {
         if (isPlain(text)) {
             return text;
@@ -14,7 +17,7 @@ public final class PrintableText {
         return plain.toString();
     }
 
-    /** Whether it has no such character. */
+    /** Returns whether the text has no character that {@link #of} would replace. */
     public static boolean isPlain(String text) {
         return text.codePoints().noneMatch(PrintableText::isControl);
     }

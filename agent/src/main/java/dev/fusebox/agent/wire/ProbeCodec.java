@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 
 /** Probes, direct and through helpers. Decoding inside this package throws {@link IllegalArgumentException}. */
 public final class ProbeCodec {
-    /** Longer rounds than any setting leads to. */
+    /** Longer than the probe round of any valid settings. */
     private static final int MAX_ROUND_MILLISECONDS = 600_000;
 
     private static final int MAX_PROOF_BYTES = 2 * 1024;
@@ -28,7 +28,7 @@ public final class ProbeCodec {
                 .build();
     }
 
-    /** A probe that came on a path of its own; empty if malformed. */
+    /** Decodes a probe that came on its own connection; returns empty if it is malformed. */
     public static Optional<ProbeQuery> query(dev.fusebox.proto.v1.ProbeQuery wire) {
         try {
             return Optional.of(decode(wire));
@@ -45,7 +45,7 @@ public final class ProbeCodec {
                 .build();
     }
 
-    /** The answer to a probe on a path of its own; empty if malformed. */
+    /** Decodes the reply to a probe on its own connection; returns empty if it is malformed. */
     public static Optional<ProbeReply> reply(dev.fusebox.proto.v1.ProbeReply wire) {
         try {
             return Optional.of(decode(wire));

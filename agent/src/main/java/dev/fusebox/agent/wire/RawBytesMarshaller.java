@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** Messages of gRPC as they are on the wire, for calls of which a whole codec would be too much. Stateless. */
+/** Passes gRPC messages through as bytes, for calls that are too simple to need a codec. Stateless. */
 public final class RawBytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
     @Override
     public InputStream stream(byte[] value) {

@@ -38,9 +38,8 @@ public final class RosterCodec {
         Fate fate =
                 switch (wire.getFate()) {
                     case NONE -> Fate.NONE;
-                    // What a fate does to pods is decided elsewhere. One that a newer operator knows tells applications
-                    // at
-                    // least: refusing it would leave this member out, and the epoch could not form.
+                    // PodCodec handles what a fate does to the pod. An unknown fate from a newer operator still
+                    // notifies: refusing it would leave this member out, and the epoch could not form.
                     case NOTIFY, RESTART_CONTAINERS, RESTART_PODS, UNRECOGNIZED -> Fate.NOTIFY;
                     case FATE_UNSPECIFIED -> throw FieldValidator.unknown("fate");
                 };

@@ -1,6 +1,6 @@
 /**
- * Between the wire format and the facts of {@code core}. What comes in is checked here, field by field, before anything else
- * sees it; what is wrong becomes an empty result, never an exception.
+ * Converts between the wire format and the types of {@code core}. Incoming messages are validated here, field by field,
+ * before other code sees them. A malformed message becomes an empty result, never an exception.
  */
 @NullMarked
 package dev.fusebox.agent.wire;

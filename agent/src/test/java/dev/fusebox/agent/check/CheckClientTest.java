@@ -41,7 +41,7 @@ class CheckClientTest {
                 caller.getInputStream().read(new byte[512]);
                 caller.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
             } catch (IOException over) {
-                // The look is over.
+                // The check has ended.
             }
         });
         boolean well = look(new ApplicationCheck.HttpGet("/healthz", application.getLocalPort()));
@@ -74,7 +74,7 @@ class CheckClientTest {
         assertThat(look(new ApplicationCheck.GrpcPort(port))).isFalse();
     }
 
-    /** It accepts, and says nothing: the kernel does that for a process that stands still. */
+    /** The server accepts and stays silent, as the kernel does for a stalled process. */
     @Test
     void silenceIsAMissAtTheTimeout() throws Exception {
         assertThat(look(new ApplicationCheck.HttpGet("/", application.getLocalPort())))

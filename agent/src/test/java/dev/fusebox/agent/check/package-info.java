@@ -1,4 +1,4 @@
-/** CheckClient at applications that tests play. */
+/** Application checks against fake applications. */
 @NullMarked
 package dev.fusebox.agent.check;
 

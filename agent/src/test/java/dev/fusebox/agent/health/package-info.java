@@ -1,4 +1,4 @@
-/** What the endpoint on the pod's address takes and refuses. */
+/** Which requests the health endpoint accepts and refuses. */
 @NullMarked
 package dev.fusebox.agent.health;
 

@@ -121,7 +121,7 @@ class HttpEndpointTest {
                 .address();
     }
 
-    /** With a clock of its own, which stands still. */
+    /** Returns a connection with a frozen clock. */
     private static EmbeddedChannel connection(Handler handler) {
         EmbeddedChannel connection = new EmbeddedChannel();
         connection.freezeTime();

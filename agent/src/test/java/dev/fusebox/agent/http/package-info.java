@@ -1,4 +1,4 @@
-/** Connections that ask nothing, and those that do. */
+/** Idle and active HTTP connections. */
 @NullMarked
 package dev.fusebox.agent.http;
 

@@ -49,7 +49,7 @@ class CertificateEnrolmentTest {
                 Pem.encode(operator.authorities.certificates().get(0)));
     }
 
-    /** An agent that starts. */
+    /** Starts an agent. */
     private Credentials start() {
         return start(Optional.of(state), 1);
     }
@@ -83,7 +83,7 @@ class CertificateEnrolmentTest {
         assertThat(changes).hasValue(1);
     }
 
-    /** From the worst moment on: just before the next one was due. */
+    /** The outage starts at the worst moment: just before a renewal is due. */
     @Test
     void twelveHoursWithoutAnOperatorAreBridged() {
         Credentials credentials = start();
@@ -114,7 +114,7 @@ class CertificateEnrolmentTest {
         assertThat(operator.tokens).hasSize(1);
     }
 
-    /** Among them one that began later, whose certificate holds when the others' ends, and one that was restarted since. */
+    /** Includes an agent that started later, with a certificate that outlasts the others, and a restarted agent. */
     @Test
     void agentsAcceptEachOtherForAsLongAsNoneGetsANewCertificate() throws GeneralSecurityException {
         Credentials first = start();
@@ -152,7 +152,9 @@ class CertificateEnrolmentTest {
                 && other.accepts(one.own().orElseThrow().certificate(), name -> true);
     }
 
-    /** Each looks at its neighbour's certificate as it would in a handshake, while one authority takes over from another and leaders change. */
+    /**
+     * Each agent validates its neighbour's certificate as in a handshake, while authorities rotate and leaders change.
+     */
     @Test
     void twoHundredAgentsAcceptEachOtherWhileTheAuthoritiesChange() throws GeneralSecurityException {
         thread.run(Duration.ofDays(181));
@@ -174,12 +176,12 @@ class CertificateEnrolmentTest {
         assertThat(signers).hasSize(2);
     }
 
-    /** How that agent would call the operator now. */
+    /** Returns whether the agent would call the operator in plain text now. */
     private boolean callsInPlainText(Credentials credentials) {
         return credentials.operator(new IdentityFolder(folder).isPlainText()) instanceof InsecureChannelCredentials;
     }
 
-    /** For how long the ConfigMap is missing, and how late the agent may be then. */
+    /** The parameters are how long the ConfigMap is missing, and the agent's maximum delay after that. */
     @ParameterizedTest
     @CsvSource({"0, 150", "300, 150", "2000, 150", "10000, 800", "120000, 6000", "36000000, 6000"})
     void aCertificateComesSoonAfterItsAuthorities(long missing, long late) throws IOException {
@@ -236,7 +238,7 @@ class CertificateEnrolmentTest {
         assertThat(credentials.isCertified()).isTrue();
     }
 
-    /** Members go on with their certificates, which their rosters ask for. */
+    /** Members keep using their certificates, because their rosters require TLS. */
     @Test
     void anInstallationThatStopsGivingCertificatesIsCalledInPlainText() throws IOException {
         Credentials credentials = start();

@@ -8,7 +8,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ProbeSignaturesTest {
-    /** A helper that knew the next nonce would have the answer to it before the subject dies. */
+    /** A helper that could predict the nonce could obtain the reply before the subject dies. */
     @Test
     void noNonceFollowsFromTheStateOfTheMembersGenerator() {
         ProbeSignatures identity = Credentials.insecure(new MemberId("a")).identity();

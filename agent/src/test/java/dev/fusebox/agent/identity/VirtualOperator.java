@@ -31,7 +31,7 @@ final class VirtualOperator extends ManagedChannel {
     final List<String> tokens = new ArrayList<>();
     boolean away;
 
-    /** By so much this operator's clock differs from the agents'. */
+    /** The offset of this operator's clock from the agents' clock. */
     Duration ahead = Duration.ZERO;
 
     private final InstantSource clock;
@@ -41,7 +41,7 @@ final class VirtualOperator extends ManagedChannel {
         this.authorities = Authorities.first("cluster.local", clock.instant());
     }
 
-    /** Another replica leads from now on: it finds the authorities where the first one kept them. */
+    /** Changes the leader. The new replica loads the authorities that the previous one saved. */
     void changes() throws GeneralSecurityException {
         authorities = Authorities.ofPem(authorities.pem());
     }

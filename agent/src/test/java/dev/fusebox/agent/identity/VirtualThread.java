@@ -14,7 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A thread in virtual time: what was scheduled happens while {@link #run} passes it. */
+/** An executor in virtual time: scheduled tasks run while {@link #run} advances the clock. */
 final class VirtualThread extends AbstractExecutorService implements ScheduledExecutorService, InstantSource {
     private final PriorityQueue<Due> waiting =
             new PriorityQueue<>(Comparator.comparing((Due due) -> due.at).thenComparing(due -> due.number));

@@ -97,7 +97,7 @@ class LocalApiTest {
                 .toList();
     }
 
-    /** Stands for the member: a signal burns an intact fuse. */
+    /** Fakes the member: a signal burns an intact fuse. */
     private void onInput(Input input) {
         inputs.add(input);
         if (input instanceof Input.Signalled signal) {

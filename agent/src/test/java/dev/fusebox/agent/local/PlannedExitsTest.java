@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Time stands still but for {@link #run}. */
+/** Time advances only in {@link #run}. */
 class PlannedExitsTest {
     private static final Notice LEFT = new Notice.MemberLeft(new GroupEpoch("g", 1), new MemberId("other"));
     private static final Notice BURNT = new Notice.FuseBurnt(
@@ -153,7 +153,7 @@ class PlannedExitsTest {
         assertThat(said).containsExactly("well", "failing");
     }
 
-    /** As an application does that begins again after each burn. */
+    /** Models an application that starts over after each burn. */
     @Test
     void afterAWordOverTheNetworkANewLifelineIsWatchedAsBefore() {
         exits.opened();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Applications wait for their group through a real socket; the alarm rings when the test says so. */
+/** Applications wait for their group through a real socket; the test fires the timeouts. */
 @Timeout(60)
 class RendezvousTest {
     private static final MemberId SELF = new MemberId("m1");
@@ -88,7 +88,7 @@ class RendezvousTest {
         assertThat(deadlines).isEmpty();
     }
 
-    /** Whose place came later, some know already when they ask and others do not: they would wait for each other for ever. */
+    /** Members learn of a joiner at different times. With different lists they would wait for each other for ever. */
     @Test
     void whoJoinedTheEpochLaterIsNotCountedByTheOthers() throws Exception {
         show(member(SELF, 1), member(new MemberId("m0"), 1), member(new MemberId("m2"), 2));

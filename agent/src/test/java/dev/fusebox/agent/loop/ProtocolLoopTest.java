@@ -49,7 +49,7 @@ class ProtocolLoopTest {
                 .endsWith("beats");
     }
 
-    /** The timer is among the tasks that the event loop has begun with, and one before it takes long. */
+    /** The timer is in the event loop's current batch of tasks, behind a slow task. */
     @Test
     void aTimerThatFiresLateWaitsForTheNextReading() {
         group.formed();
@@ -65,7 +65,7 @@ class ProtocolLoopTest {
                 .endsWith("beats");
     }
 
-    /** The ports are open before the member is: an application may be faster. */
+    /** The ports open before the member starts, so an application's input may come first. */
     @Test
     void whatComesBeforeTheLoopBeginsIsTakenThen() {
         a.loop.accept(new Input.RosterReceived(group.roster()));
@@ -89,7 +89,7 @@ class ProtocolLoopTest {
                 .allMatch(sent -> sent instanceof Message.Reliable r && r.payload() instanceof Message.Burn);
     }
 
-    /** Whose heartbeats a read, and when it sent its own: each once in a row. */
+    /** Returns the order in which member a read and sent heartbeats, without consecutive duplicates. */
     private List<String> steps() {
         List<String> steps = new ArrayList<>();
         for (Object entry : a.log) {

@@ -31,8 +31,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * A group whose members run on Netty's event loops, on one virtual clock and without sockets: what one sends waits until the other's
- * loop reads. The test drives the loops.
+ * Runs a group's members on Netty's event loops, on one virtual clock and without sockets. A message is queued until
+ * the receiver's loop reads. The test drives the loops.
  */
 final class VirtualLoops {
     static final String GROUP = "g";
@@ -55,7 +55,7 @@ final class VirtualLoops {
         return Objects.requireNonNull(stations.get(id));
     }
 
-    /** All of them, each on a node of its own. */
+    /** Returns a roster of all members, each on its own node. */
     Roster roster() {
         List<RosterMember> members = stations.keySet().stream()
                 .map(id -> new RosterMember(id, id.value(), id.value() + ":1", "node-" + id, "", 1))
@@ -63,7 +63,7 @@ final class VirtualLoops {
         return new Roster(new GroupEpoch(GROUP, 1), 1, members, DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
     }
 
-    /** Everyone begins and gets the roster, and three seconds pass. */
+    /** Starts all members, gives them the roster, and advances three seconds. */
     VirtualLoops formed() {
         stations.values().forEach(station -> {
             station.begin();
@@ -77,7 +77,7 @@ final class VirtualLoops {
         run(milliseconds, station -> true);
     }
 
-    /** That one waits for a processor for so long, while the others go on. */
+    /** Advances time while one member is starved of CPU and the others run. */
     void runWithout(Station waiting, int milliseconds) {
         run(milliseconds, station -> station != waiting);
     }
@@ -96,7 +96,7 @@ final class VirtualLoops {
         final ProtocolLoop loop;
         final List<NoticeListener> listeners = new ArrayList<>();
         final List<Notice> told = new ArrayList<>();
-        /** What it read and sent, in order. */
+        /** The messages that this member read and sent, in order. */
         final List<Object> log = new ArrayList<>();
 
         PersistedState kept = PersistedState.NONE;

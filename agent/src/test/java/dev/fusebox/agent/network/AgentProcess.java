@@ -22,7 +22,7 @@ final class AgentProcess {
     }
 
     static AgentProcess start(TestNetwork network, int host, String id, Path roster, Path state) throws IOException {
-        // What else this machine does is not what is tested here.
+        // Other load on this machine must not affect the test.
         List<String> command = List.of(
                 "nice",
                 "-n",
@@ -43,12 +43,12 @@ final class AgentProcess {
         return id;
     }
 
-    /** Waits until that epoch is intact or burnt here; whether it is intact. */
+    /** Waits until the epoch is intact or burnt at this agent. Returns whether it is intact. */
     boolean awaitFormed(String groupEpoch) throws InterruptedException {
         return log.await(line -> line.contains(groupEpoch + " fuse ")).contains("fuse intact");
     }
 
-    /** Waits until it is told of the burn; the time it was, in nanoseconds of this host. */
+    /** Waits until the agent reports the burn. Returns the time of the report, in nanoseconds of this host. */
     long awaitBurn(int epoch) throws InterruptedException {
         return Long.parseLong(events.await(line -> isBurn(line, epoch)).split(" ")[1]);
     }
@@ -65,7 +65,7 @@ final class AgentProcess {
         TestNetwork.run(List.of("kill", "-" + name, Long.toString(process.pid())));
     }
 
-    /** Ends it as the kubelet does, and waits for all that it says; its exit status. */
+    /** Terminates the agent as the kubelet does, waits for all its output, and returns its exit status. */
     int terminate() throws InterruptedException {
         process.destroy();
         if (!process.waitFor(30, TimeUnit.SECONDS)) {

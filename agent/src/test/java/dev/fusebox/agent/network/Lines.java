@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /** The lines of a stream as they come. Thread-safe. */
 final class Lines {
-    /** Nothing here takes so long unless it hangs. */
+    /** A timeout that only a hanging test reaches. */
     private static final long HANG_NANOS = 60_000_000_000L;
 
     private final List<String> lines = new ArrayList<>();

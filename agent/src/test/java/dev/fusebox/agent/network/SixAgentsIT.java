@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Six agents on six hosts: whatever happens to one, every live one is told, once. */
+/** Six agents on six hosts: however one fails, every survivor is notified once. */
 @Timeout(180)
 class SixAgentsIT {
     private static final int MEMBERS = 6;
@@ -33,7 +33,10 @@ class SixAgentsIT {
         network = TestNetwork.of(MEMBERS);
     }
 
-    /** Starts them, and forms epochs, as the operator does, until one is intact everywhere: the first is often lost to cold starts. */
+    /**
+     * Starts them, and forms epochs, as the operator does, until one is intact everywhere: the first is often lost to
+     * cold starts.
+     */
     @BeforeEach
     void startAgents() throws IOException, InterruptedException {
         writeRoster();

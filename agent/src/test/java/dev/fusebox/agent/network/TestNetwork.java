@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Hosts as network namespaces on a bridge that has a namespace of its own: nothing of it is seen from outside. A keeper process
- * removes it all when this JVM closes the pipe to it, which the operating system does however this JVM ends.
+ * Hosts as network namespaces on a bridge that has a namespace of its own: nothing of it is seen from outside. A keeper
+ * process removes it all when this JVM closes the pipe to it, which the operating system does however this JVM ends.
  */
 final class TestNetwork implements AutoCloseable {
     private static final String NETWORK = "198.18.64.";
@@ -56,7 +56,7 @@ final class TestNetwork implements AutoCloseable {
         return full;
     }
 
-    /** From now on nothing passes between that host and the others, and nobody is told. */
+    /** Silently drops all traffic between this host and the others. */
     void cut(int host) throws IOException, InterruptedException {
         run(inBridge("nft", "add", "rule", "bridge", "faults", "forward", "iifname", "h" + host, "drop"));
         run(inBridge("nft", "add", "rule", "bridge", "faults", "forward", "oifname", "h" + host, "drop"));

@@ -1,4 +1,4 @@
-/** What is shown beside the application's own streams. */
+/** Outputs for notices other than the application's event streams. */
 @NullMarked
 package dev.fusebox.agent.notice;
 

@@ -143,7 +143,7 @@ class OperatorLinkTest {
                 .containsExactly("2 INTACT", "1 BURNT");
     }
 
-    /** The first leader may have had no API server to write it down. */
+    /** The first leader may have been unable to save this to the API server. */
     @Test
     void theNextLeaderHearsWhyTheEpochBeforeBurnt() throws Exception {
         GroupEpoch ended = new GroupEpoch("team/g", 1);
@@ -166,7 +166,7 @@ class OperatorLinkTest {
         return new Evidence(G, new MemberId("self"), PEER, 4, 1, what);
     }
 
-    /** A new leader has nothing else to judge by. */
+    /** A new leader has no other evidence. */
     @Test
     void eachStreamBeginsWithTheOwnStatementsThatStand() throws Exception {
         attach(operator.address());
@@ -306,7 +306,7 @@ class OperatorLinkTest {
                 .containsExactly("rules team/g#2 after 0 inputs", "order 17-1", "watch peer", "removed team/g");
     }
 
-    /** Writes down what it hears. */
+    /** Records the commands that it receives. */
     private final class TestPod implements PodCommands {
         private final List<String> heard = new CopyOnWriteArrayList<>();
 

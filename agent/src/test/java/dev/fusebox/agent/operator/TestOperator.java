@@ -13,7 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** An operator that says what a test tells it to, on a real socket. */
+/** A fake operator on a real socket, scripted by the test. */
 public final class TestOperator extends OperatorIngestGrpc.OperatorIngestImplBase implements AutoCloseable {
     private static final long HANG_SECONDS = 30;
 
@@ -66,7 +66,7 @@ public final class TestOperator extends OperatorIngestGrpc.OperatorIngestImplBas
         return next;
     }
 
-    /** The newest stream that nobody asked for yet. */
+    /** Waits for a stream that this method has not returned yet. */
     public StreamObserver<OperatorMessage> awaitAttached() throws InterruptedException {
         StreamObserver<OperatorMessage> down = attached.poll(HANG_SECONDS, TimeUnit.SECONDS);
         if (down == null) {

@@ -22,7 +22,7 @@ class AcceptedStreamTest {
                     Credentials.insecure(new MemberId("a")), id -> true, id -> false, input -> {}, new Counts()),
             () -> {});
 
-    /** Its caller sends nothing, and takes whatever comes. */
+    /** A call that receives nothing and discards what is sent. */
     private static final class SilentCall extends ServerCall<Optional<PeerMessage>, Optional<PeerMessage>> {
         @Override
         public void request(int messages) {}
@@ -47,7 +47,7 @@ class AcceptedStreamTest {
         }
     }
 
-    /** Hundreds of thousands of them would fill the agent's memory until their time-outs. */
+    /** Otherwise hundreds of thousands of reset streams would fill the agent's memory until their timeouts. */
     @Test
     void aStreamThatIsResetLeavesNoTimerBehind() {
         stream.cancelWhenSettled(helloTimeout);

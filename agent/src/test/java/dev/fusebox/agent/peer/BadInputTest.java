@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a peer sends that is wrong is counted and dropped, and nothing else changes: a real member behind a real socket. */
+/** Invalid input from a peer is counted and dropped, without other effects. Uses a real member and a real socket. */
 @Timeout(60)
 class BadInputTest {
     private static final MemberId SELF = new MemberId("b");

@@ -37,7 +37,7 @@ class CertifiedPeersTest {
     private static final long SECOND = 1_000_000_000;
     private static final InstantSource CLOCK = InstantSource.system();
 
-    /** By so much the members' clocks are ahead of this test's. */
+    /** How far the members' clocks are ahead of the test's clock. */
     private volatile Duration passed = Duration.ZERO;
 
     private final BlockingQueue<Refusal> refused = new LinkedBlockingQueue<>();
@@ -59,7 +59,7 @@ class CertifiedPeersTest {
         return CLOCK.instant().plus(passed);
     }
 
-    /** As a roster says it. */
+    /** Returns whether a roster would list both members with TLS. */
     private boolean bothCertified() {
         return ofA.isCertified() && ofB.isCertified();
     }
@@ -117,7 +117,7 @@ class CertifiedPeersTest {
         assertThat(b.inputs.next()).isEqualTo(new Input.Received(A, heartbeat(1)));
     }
 
-    /** Their first certificates come when they already talk: a moment without a word would look like a failure. */
+    /** The first certificates arrive while the members are connected; a gap in traffic would look like a failure. */
     @Test
     void theyChangeToTlsWithoutAGap() throws Exception {
         dial("");
@@ -216,7 +216,7 @@ class CertifiedPeersTest {
         greet();
     }
 
-    /** Both resume the session of the first connection, which asks neither for its certificate. */
+    /** The members resume the TLS session of the first connection, which skips certificate validation. */
     @Test
     void aCertificateThatHasEndedIsRefusedOnAResumedSessionToo() throws Exception {
         ofA.use(certificate(authority, "a"));
@@ -321,7 +321,10 @@ class CertifiedPeersTest {
         assertThat(ofA.identity().mayQuote(plain)).isTrue();
     }
 
-    /** Both live. To take the failed handshake for a dead process would burn a group because a certificate ended. */
+    /**
+     * Both members are alive. Treating the failed handshake as a dead process would burn a group over an expired
+     * certificate.
+     */
     @Test
     void aHandshakeThatFailsIsNoSignOfDeath() throws Exception {
         ofA.use(certificate(authority, "a"));

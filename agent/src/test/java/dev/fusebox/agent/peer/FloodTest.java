@@ -18,13 +18,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whoever floods an agent loses its connection, and the members go on hearing each other meanwhile. */
+/** A caller that floods an agent loses its connection, and traffic between members continues. */
 @Timeout(60)
 class FloodTest {
     private static final int FRAMES = 100_000;
     private static final int FULL = 16_384;
 
-    /** It has a warning for each frame; agents leave warnings of libraries out. */
+    /** Logs a warning for each frame; a real agent suppresses the warnings of libraries. */
     private static final Logger TRANSPORT = Logger.getLogger("io.grpc.netty");
 
     private final TestAgent a = new TestAgent("a", "b");
@@ -33,7 +33,7 @@ class FloodTest {
 
     FloodTest() throws Exception {}
 
-    /** What comes one after the other. */
+    /** The frames of a flood. */
     private interface Flood {
         void frames(RawHttp2 connection, int number) throws IOException;
     }
@@ -108,7 +108,7 @@ class FloodTest {
                 .isTrue();
     }
 
-    /** 16 KiB that say four million times as much. */
+    /** An HPACK bomb: a small header block that expands greatly when decoded. */
     @Test
     void headersThatUnfold() throws Exception {
         byte[] bomb = new byte[FULL / 2];
@@ -124,7 +124,7 @@ class FloodTest {
         assertThat(b.inputs.isEmpty()).isTrue();
     }
 
-    /** All but a few are refused; nobody needs to lose a connection for that. */
+    /** All but a few are refused, so the connection need not be closed. */
     @Test
     void callsThatSayNothing() throws Exception {
         isEnded((connection, number) ->
@@ -132,7 +132,7 @@ class FloodTest {
         assertThat(b.inputs.isEmpty()).isTrue();
     }
 
-    /** Each asks for an answer, which waits for whoever does not read. */
+    /** Each frame requires a reply, and the replies pile up if the caller does not read. */
     @Test
     void questionsOfOneWhoReadsNothing() throws Exception {
         assertThat(isEnded((connection, number) -> connection.frame(RawHttp2.PING, 0, 0, new byte[8])))

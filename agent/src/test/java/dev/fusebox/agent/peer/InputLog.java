@@ -6,7 +6,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Stands for a member: takes inputs and lets a test wait for them, in order. */
+/** Fakes a member: records inputs, and lets a test wait for them in order. */
 final class InputLog implements Consumer<Input> {
     private static final long HANG_SECONDS = 30;
 

@@ -112,7 +112,7 @@ class PeerTransportTest {
 
     @Test
     void aPeerThatIsFrozenEndsADialInTimeAndItsHostTakesProbes() throws Exception {
-        // The kernel completes the connection, and nobody answers on it.
+        // The kernel completes the connection, but no process answers.
         try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + frozen.getLocalPort();
             a.loop.run(() -> a.transport.sendFreshProbe(address, query(5), SECOND));
@@ -133,7 +133,7 @@ class PeerTransportTest {
         assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeAnswered(B, reply(9)));
     }
 
-    /** One question waits, for longer than its round; who asks again finds out whether the host is still there, and no more. */
+    /** One probe call stays pending beyond its round; further probes only check that the host accepts connections. */
     @Test
     void aProcessThatWaitsForAProcessorIsAskedOnceAndItsLateAnswerCounts() throws Exception {
         CountDownLatch processor = new CountDownLatch(1);
@@ -209,7 +209,7 @@ class PeerTransportTest {
         assertThat(b.inputs.isEmpty()).isTrue();
     }
 
-    /** That question reaches b, and b's member answers it. */
+    /** Waits until the probe reaches b, and answers it as b's member. */
     private void answer(long nonce) throws Exception {
         Input.FreshProbeReceived received = (Input.FreshProbeReceived) b.inputs.next();
         assertThat(received.query()).isEqualTo(query(nonce));

@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** A connection on which frames are written by hand, and no rule is kept. */
+/** A connection for writing raw HTTP/2 frames, including invalid ones. */
 final class RawHttp2 implements AutoCloseable {
     static final int HEADERS = 1;
     static final int RESET = 3;
@@ -37,7 +37,7 @@ final class RawHttp2 implements AutoCloseable {
         out.write(frame.array());
     }
 
-    /** The header block of a call to a peer, with that behind it. */
+    /** Returns the header block of a call to a peer, followed by these bytes. */
     static byte[] call(byte... more) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         // POST and http are numbers of the static table, and so are the names of path and content type.

@@ -85,12 +85,12 @@ final class RawPeer extends ClientCall.Listener<byte[]> implements AutoCloseable
         }
     }
 
-    /** Says that it has said everything. */
+    /** Closes the sending side of the call. */
     void halfClose() {
         call.halfClose();
     }
 
-    /** Begins to probe, without a deadline, and never says whom: how that ended. */
+    /** Starts a probe call without a deadline, never sends the query, and returns the final status. */
     Status probeInSilence() throws Exception {
         CompletableFuture<Status> ended = new CompletableFuture<>();
         ClientCall<byte[], byte[]> probe = channel.newCall(

@@ -25,12 +25,12 @@ final class TestAgent implements AutoCloseable {
         this(Credentials.insecure(new MemberId(id)), member -> false, known);
     }
 
-    /** One with these credentials, that believes no plain text of certified members. */
+    /** Creates an agent with these credentials, which rejects plain text from certified members. */
     TestAgent(Credentials credentials, Predicate<MemberId> certified, String... known) throws Exception {
         this(credentials, certified, System::nanoTime, known);
     }
 
-    /** The same with that clock; it knows the names of members, and none of their addresses. */
+    /** Creates an agent with this clock. The agent knows the ids of members, but not their addresses. */
     TestAgent(Credentials credentials, Predicate<MemberId> certified, LongSupplier clock, String... known)
             throws Exception {
         this.id = credentials.identity().self();

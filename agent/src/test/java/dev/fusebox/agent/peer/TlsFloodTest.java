@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A stranger that begins one TLS connection after the other takes an agent no more than its share of each second. */
+/** An unknown caller that keeps starting TLS handshakes gets no more than its quota per second. */
 @Timeout(60)
 class TlsFloodTest {
     private static final InstantSource CLOCK = InstantSource.system();
@@ -34,7 +34,7 @@ class TlsFloodTest {
     private final Authority authority = Authority.create("cluster.local", CLOCK.instant(), DAY);
     private final TestAgent a = agent("a");
 
-    /** Its second never ends. */
+    /** This agent's clock is frozen, so the quota is never refilled. */
     private final TestAgent b = agent("b");
 
     private final TestAgent c = agent("c");
@@ -67,7 +67,7 @@ class TlsFloodTest {
         assertThat(b.inputs.next()).isEqualTo(new Input.Received(member.id, member.helloTo("b")));
     }
 
-    /** What a client says first, as a record. */
+    /** Returns a ClientHello as a TLS record. */
     private static byte[] greeting() throws Exception {
         SSLEngine client = SSLContext.getDefault().createSSLEngine();
         client.setUseClientMode(true);

@@ -24,7 +24,7 @@ class BootTimeTest {
                 .isEqualTo(9_000);
     }
 
-    /** A sandbox whose uptime is its own begins at 0 with each start of the pod's containers. */
+    /** A sandbox with its own uptime starts at 0 each time the pod's containers start. */
     @Test
     void anUptimeThatWentBackIsAnotherStart() {
         assertThat(new BootTime("b1", 3_000).leastAgeMillis(new BootTime("b1", 8_000)))

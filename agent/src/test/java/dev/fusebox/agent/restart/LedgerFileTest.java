@@ -58,7 +58,7 @@ class LedgerFileTest {
         assertThat(new LedgerFile(folder).read()).contains(RestartLedger.EMPTY);
     }
 
-    /** It may have been a full one. */
+    /** The corrupt ledger may have held an exhausted budget. */
     @Test
     void aBrokenLedgerIsNoEmptyOne() throws IOException {
         new LedgerFile(folder).write(LEDGER);

@@ -315,7 +315,7 @@ class RestartControllerTest {
         assertThat(restarts.count(RestartOutcome.NO_RULE_ON_POD)).isEqualTo(1);
     }
 
-    /** The operator keeps its own budget; what it does counts here, but is not refused here. */
+    /** The operator has its own budget. Its orders count against the local budget, but are not limited by it. */
     @Test
     void ordersTakeFromTheLocalBudgetAndDoNotAskIt() {
         for (int i = 1; i <= 3; i++) {

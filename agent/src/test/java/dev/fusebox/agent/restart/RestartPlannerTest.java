@@ -61,7 +61,7 @@ class RestartPlannerTest {
         assertThat(planner.nextDeadlineNanos()).isEqualTo(BURN + Nanos.ofMillis(1_000));
     }
 
-    /** Or the next epoch would burn of it. */
+    /** Otherwise the restart would burn the next epoch. */
     @Test
     void theNextEpochSupersedesWhatIsPlanned() {
         planner.rules(rules(7, true, 1_000));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 
-/** A pod whose time passes when told: it writes down what happens to it, and keeps its clock of the machine in files. */
+/** A pod in virtual time. Records the actions on it, and keeps its boot clock in files. */
 final class VirtualPod implements RestartController.Pod {
     final List<String> happened = new ArrayList<>();
     boolean said = true;
@@ -31,7 +31,7 @@ final class VirtualPod implements RestartController.Pod {
         return new RestartStore(folder, new BootClock(clocks.resolve("boot_id"), clocks.resolve("uptime")));
     }
 
-    /** Lets time pass, and happen what is due. */
+    /** Advances time, and runs the tasks that are due. */
     void run(long milliseconds) {
         long end = nowNanos + Nanos.ofMillis(milliseconds);
         while (!due.isEmpty() && due.peek().atNanos <= end) {
@@ -44,7 +44,7 @@ final class VirtualPod implements RestartController.Pod {
         tick();
     }
 
-    /** This process is gone, and with it whatever it would have done. */
+    /** Simulates the exit of the process, which drops its pending tasks. */
     void processEnds() {
         due.clear();
         happened.clear();

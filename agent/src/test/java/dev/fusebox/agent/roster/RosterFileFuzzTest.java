@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever a roster file holds: it is a roster with this member in it, or one line that names the file and says what is wrong. */
+/** Any file content yields a roster with this member, or a one-line error that names the file and the problem. */
 class RosterFileFuzzTest {
     private static final MemberId SELF = new MemberId("a");
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever the state file holds, also behind a checksum that is right: it is a state to start with, or none. */
+/** Any content of the state file, even with a correct checksum, yields a usable state or no state. */
 class StateFuzzTest {
     private static final MemberId SELF = new MemberId("a");
     private static final Logger LOG = Logger.getLogger(StateFile.class.getName());
@@ -97,7 +97,7 @@ class StateFuzzTest {
                 .array());
     }
 
-    /** An agent starts with it, and keeps what it says. */
+    /** Starts an agent with this file, and saves the resulting state. */
     private void startWith(byte[] file) throws IOException {
         Files.write(folder.resolve("state"), file);
         PersistedState kept = new StateFile(folder).read();

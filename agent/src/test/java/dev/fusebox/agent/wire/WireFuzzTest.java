@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever bytes come: a decoder says nothing or gives a message that can be said again, and never throws. */
+/** For any bytes, a decoder returns empty or a message that can be encoded again, and never throws. */
 class WireFuzzTest {
     static Stream<byte[]> frames() {
         return PeerCodecTest.messages().stream()

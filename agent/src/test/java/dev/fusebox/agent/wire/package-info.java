@@ -1,4 +1,4 @@
-/** Messages survive the wire, and what is wrong does not get in. */
+/** Messages survive a round trip, and malformed ones are rejected. */
 @NullMarked
 package dev.fusebox.agent.wire;
 

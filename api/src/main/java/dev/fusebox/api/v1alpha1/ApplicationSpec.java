@@ -10,7 +10,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
-/** How an agent looks at the application beside it. */
+/** How an agent checks its application. */
 @ValidationRule(
         value =
                 "[has(self.httpGet), has(self.tcpSocket), has(self.grpc), has(self.progress)].filter(given, given).size() == 1",
@@ -54,7 +54,7 @@ public final class ApplicationSpec {
             "So many misses in a row are a failure of the application; counts from its first success. 1 to 100.")
     public Integer failureThreshold = 3;
 
-    /** A request. */
+    /** An HTTP GET check. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public static final class HttpGet {
         @Size(min = 1, max = 1_024)
@@ -80,7 +80,7 @@ public final class ApplicationSpec {
         public Integer port;
     }
 
-    /** No settings of its own. */
+    /** The progress check, which has no settings. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public static final class Progress {}
 }

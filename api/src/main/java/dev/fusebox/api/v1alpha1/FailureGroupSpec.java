@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.ValidationRule;
 
-/** What the owner of a group wants. */
+/** The desired state of a group. */
 @ValidationRule(
         value = "!(self.fate in ['RestartContainers', 'RestartPods']) || self.remediation.maxActions > 0",
         message =
@@ -74,7 +74,7 @@ public final class FailureGroupSpec {
         RestartPods
     }
 
-    /** Who begins the next epoch. */
+    /** Whether the next epoch begins automatically after a burn. */
     public enum Reform {
         Automatic,
         Manual

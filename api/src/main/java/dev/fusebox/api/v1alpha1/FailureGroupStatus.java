@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the operator knows of a group. No clocks, no levels, nothing that changes with every heartbeat.
+ * The observed state of a group. Contains no clocks, suspicion levels or other values that change with each heartbeat.
  *
- * <p>{@link #leaderEpoch} and {@link #intent} are applied under a field manager of their own; whoever applies the rest leaves them null,
- * and so neither owns nor removes them.
+ * <p>{@link #leaderEpoch} and {@link #intent} are applied by a separate field manager. The writer of the other fields
+ * leaves them null, and so neither owns nor removes them.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class FailureGroupStatus {
@@ -89,7 +89,7 @@ public final class FailureGroupStatus {
         public Integer suspected;
     }
 
-    /** What was done last. */
+    /** The most recent repair action. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public static final class LastAction {
         @Size(max = 63)

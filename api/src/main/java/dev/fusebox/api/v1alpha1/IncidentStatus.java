@@ -66,7 +66,7 @@ public final class IncidentStatus {
     @JsonPropertyDescription("When the operator heard of it.")
     public String at;
 
-    /** One rule of the operator, about one incident. */
+    /** The result of one of the operator's rules for an incident. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public static final class Rule {
         @Size(max = 63)

@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 
-/** What the operator is about to do, written before it does it, so that a successor knows. */
+/** The action that the operator is about to take. Written ahead, so that the next leader knows of it. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class IntentStatus {
     @Size(max = 63)

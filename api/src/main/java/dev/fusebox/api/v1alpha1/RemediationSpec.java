@@ -11,7 +11,10 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the operator may do. Every action needs all rules of the operator to hold; these settings can only forbid more. */
+/**
+ * Which repairs the operator may make. Every action must also pass all of the operator's rules; these settings can only
+ * add restrictions.
+ */
 @ValidationRule(
         value = "self.nodeAction != 'RemediationTemplate' || has(self.remediationTemplate)",
         message =
@@ -102,7 +105,7 @@ public final class RemediationSpec {
             "Reasons to pause, such as an upgrade under way; while there is any, no action begins. At most 16 different ones.")
     public List<@Size(min = 1, max = 256) String> pauseRequests = new ArrayList<>();
 
-    /** How far the operator goes. */
+    /** Whether the operator only observes, reports repairs, or carries them out. */
     public enum Mode {
         Observe,
         DryRun,

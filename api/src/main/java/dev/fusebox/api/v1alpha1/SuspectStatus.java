@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
-/** One member in trouble. */
+/** A suspected or failed member. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class SuspectStatus {
     @Size(max = 63)
@@ -88,7 +88,7 @@ public final class SuspectStatus {
         public Integer phiMilli;
     }
 
-    /** Channels that do not pass through the members. */
+    /** Evidence from sources other than the members. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public static final class Channels {
         @JsonPropertyDescription(
@@ -113,14 +113,14 @@ public final class SuspectStatus {
         Unknown
     }
 
-    /** As Kubernetes writes the status of a condition. */
+    /** The status values of a Kubernetes condition. */
     public enum Ready {
         True,
         False,
         Unknown
     }
 
-    /** States of a stream. */
+    /** States of an agent's stream to the operator. */
     public enum AgentStream {
         Connected,
         Lost

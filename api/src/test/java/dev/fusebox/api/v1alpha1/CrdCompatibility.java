@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Whether every object that a released definition accepted is accepted by a later one and means the same: no field is gone or has another
- * type, none is newly required, no range, enum or pattern is narrower, defaults are what they were, and a rule that is new names at least
- * one field that is new.
+ * Whether every object that a released definition accepted is accepted by a later one and means the same: no field is
+ * gone or has another type, none is newly required, no range, enum or pattern is narrower, defaults are what they were,
+ * and a rule that is new names at least one field that is new.
  */
 final class CrdCompatibility {
     private static final Pattern PATH = Pattern.compile("self((?:\\.\\w+)+)");
@@ -27,7 +27,7 @@ final class CrdCompatibility {
 
     private CrdCompatibility() {}
 
-    /** What would break, one line each; empty is good. */
+    /** Returns one line for each incompatible change. */
     static List<String> breaks(CustomResourceDefinition released, CustomResourceDefinition now) {
         CrdCompatibility check = new CrdCompatibility();
         check.equal("group", released.getSpec().getGroup(), now.getSpec().getGroup());

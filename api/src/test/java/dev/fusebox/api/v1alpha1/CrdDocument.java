@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The CRD as it is shipped: what the generator makes of the classes, with what it has no annotations for: printer columns in the order in
- * which people read them, lists that are maps by a key or sets, an intent that is never merged, the bounds of a number or percentage, and
- * what the fields of a condition mean.
+ * The CRD as it is shipped: what the generator makes of the classes, with what it has no annotations for: printer
+ * columns in the order in which people read them, lists that are maps by a key or sets, an intent that is never merged,
+ * the bounds of a number or percentage, and what the fields of a condition mean.
  */
 final class CrdDocument {
-    /** Where the shipped document lies, from this module's folder. */
+    /** The path of the shipped document, relative to this module. */
     static final Path SHIPPED = Path.of("src/main/crd/failuregroups.fusebox.dev.yaml");
 
     private static final String GENERATED = "/META-INF/fabric8/failuregroups.fusebox.dev-v1.yml";

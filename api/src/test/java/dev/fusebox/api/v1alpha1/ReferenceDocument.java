@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** The reference of FailureGroup for people: one table for each block of the definition, one row for each field. */
 final class ReferenceDocument {
-    /** Where the committed document lies, from this module's folder. */
+    /** The path of the committed document, relative to this module. */
     static final Path COMMITTED = Path.of("../docs/reference/failuregroup.md");
 
     private static final double LARGEST_EXACT = 9_007_199_254_740_991.0;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** deploy/samples/failuregroup.yaml shows every field of the spec with its default. */
 class SampleTest {
-    /** Cannot stand beside the other fields of the sample. */
+    /** Fields that are mutually exclusive with other fields of the sample. */
     private static final Set<String> ALTERNATIVES = Set.of(
             "selector.matchExpressions",
             "detection.application.tcpSocket",

@@ -11,23 +11,26 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** The agent beside this application. Every call ends in time: with its answer, or with an {@link AgentException}. Thread-safe. */
+/**
+ * A client for the agent in this pod. Every call has a time limit: it returns or throws an {@link AgentException}.
+ * Thread-safe.
+ */
 public final class Agent {
     private static final String DEFAULT_ENDPOINT = "http://127.0.0.1:7117";
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration DEFAULT_WAIT = Duration.ofSeconds(30);
 
-    /** The agent lets nobody wait for longer at once. */
+    /** The longest wait that the agent allows in one request. */
     private static final long LONGEST_WAIT_MILLIS = 300_000;
 
     private final URI endpoint;
     private final Duration timeout;
 
     /**
-     * The agent at that address; nothing is asked yet.
+     * Creates a client for the endpoint, without connecting.
      *
-     * @param timeout of a single answer
-     * @throws IllegalArgumentException if it is no http address with a host
+     * @param timeout the timeout of a single request
+     * @throws IllegalArgumentException if the endpoint is not an http address with a host
      */
     public Agent(String endpoint, Duration timeout) {
         this.endpoint = parse(endpoint);
@@ -35,20 +38,21 @@ public final class Agent {
     }
 
     /**
-     * The agent of this pod: at the environment's {@code FUSEBOX_ENDPOINT}, by default {@value #DEFAULT_ENDPOINT}.
+     * Returns a client for this pod's agent, at the address in the environment variable {@code FUSEBOX_ENDPOINT}, by
+     * default {@value #DEFAULT_ENDPOINT}.
      *
-     * @throws IllegalArgumentException with one line that says what to do, if that is no http address
+     * @throws IllegalArgumentException if that is not an http address; the one-line message says what to do
      */
     public static Agent local() {
         return new Agent(System.getenv().getOrDefault("FUSEBOX_ENDPOINT", DEFAULT_ENDPOINT), DEFAULT_TIMEOUT);
     }
 
-    /** The same agent, asked with another limit for a single answer. */
+    /** Returns a client for the same agent with another request timeout. */
     public Agent withTimeout(Duration other) {
         return new Agent(endpoint.toString(), other);
     }
 
-    /** All groups of this pod, with their members, as they are now. */
+    /** Returns the current state of all groups of this pod, with their members. */
     public List<Group> groups() throws AgentException {
         List<Group> groups = new ArrayList<>();
         for (Json group :
@@ -58,20 +62,20 @@ public final class Agent {
         return groups;
     }
 
-    /** One group as it is now, by its whole name or the last part of it. */
+    /** Returns the current state of one group, given its full name or the last segment of the name. */
     public Group group(String name) throws AgentException {
         return Group.of(json(ask("GET", path(name), "", timeout)));
     }
 
-    /** Waits for 30 s at the most until the group is whole. */
+    /** Waits up to 30 s until the group is Intact. */
     public Group await(String group) throws AgentException {
         return await(group, 0, DEFAULT_WAIT);
     }
 
     /**
-     * Waits until the group is whole under that epoch or a later one: all members get the same members in the same order.
+     * Waits until the group is Intact in this epoch or a later one. All members get the same members in the same order.
      *
-     * @throws AgentException with {@link Reason#NOT_WHOLE} if that takes longer; the message says how the group stands
+     * @throws AgentException with {@link Reason#NOT_WHOLE} on timeout; the message gives the group's state
      */
     public Group await(String group, long epoch, Duration longest) throws AgentException {
         long endNanos = System.nanoTime() + longest.toNanos();
@@ -89,27 +93,27 @@ public final class Agent {
         }
     }
 
-    /** Burns the group's fuse: every member is told. Returns when that can no longer be lost. */
+    /** Burns the group's fuse, which notifies every member. Returns once the burn can no longer be lost. */
     public Group signal(String group, String reason) throws AgentException {
         return Group.of(json(ask("POST", path(group) + "/signal", reason(reason), timeout)));
     }
 
-    /** The application gets on. */
+    /** Reports that the application is making progress. */
     public void progress() throws AgentException {
         ask("POST", "/v1/progress", "", timeout);
     }
 
-    /** The application ends as planned: whatever ends in this pod from now on is no failure. */
+    /** Announces a planned exit: from now on, no exit in this pod counts as a failure. */
     public void leave(String reason) throws AgentException {
         ask("POST", "/v1/leave", reason(reason), timeout);
     }
 
-    /** Holds the lifeline from now on: see {@link Lifeline}. */
+    /** Opens and holds a {@link Lifeline}. */
     public Lifeline lifeline() throws AgentException, InterruptedException {
         return lifeline(ConnectionListener.logging());
     }
 
-    /** The same, for who wants to hear how the connection fares. */
+    /** Opens and holds a {@link Lifeline}, and reports connection changes to the listener. */
     public Lifeline lifeline(ConnectionListener listener) throws AgentException, InterruptedException {
         return new Lifeline(new Reconnecting(
                 limit -> stream("/v1/lifeline", "", limit),
@@ -118,12 +122,12 @@ public final class Agent {
                 Reconnecting.Time.real()));
     }
 
-    /** What happens to the groups from now on; first how they stand. */
+    /** Subscribes to the events of this pod's groups, starting with a snapshot. */
     public Events events() throws AgentException, InterruptedException {
         return events(ConnectionListener.logging());
     }
 
-    /** The same, for who wants to hear how the connection fares. */
+    /** Subscribes like {@link #events()}, and reports connection changes to the listener. */
     public Events events(ConnectionListener listener) throws AgentException, InterruptedException {
         return new Events(
                 (lastId, limit) ->
@@ -164,7 +168,7 @@ public final class Agent {
         try {
             said = Json.read(body).field("error").text();
         } catch (IllegalArgumentException noJson) {
-            // Then it has no words, and is no agent.
+            // A response without an error message does not come from an agent; handled below.
         }
         boolean aboutGroup = path.startsWith("/v1/groups/") && !path.contains("/await?");
         if (said.isEmpty() || (status == 404 && !aboutGroup)) {
@@ -205,7 +209,7 @@ public final class Agent {
                 return uri;
             }
         } catch (IllegalArgumentException malformed) {
-            // Said below, in the same words as for any other unusable address.
+            // Falls through to the same message as for any other unusable address.
         }
         throw new IllegalArgumentException(
                 "FUSEBOX_ENDPOINT: \"" + endpoint + "\" is no http address; set it to one like " + DEFAULT_ENDPOINT);

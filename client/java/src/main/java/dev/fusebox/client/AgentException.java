@@ -4,21 +4,21 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 
-/** The agent could not be asked, or said no. The message is one line. */
+/** A request to the agent failed or was refused. The message is one line. */
 public final class AgentException extends IOException {
     private static final long serialVersionUID = 1;
 
-    /** What a program may want to tell apart. */
+    /** The kinds of error that a caller can distinguish. */
     public enum Reason {
-        /** Nobody answers there, or not in time. */
+        /** The agent did not answer, or not in time. */
         UNREACHABLE,
         /** No group of this pod has that name. */
         NO_SUCH_GROUP,
-        /** The group did not become whole in time. */
+        /** The group did not become Intact in time. */
         NOT_WHOLE,
-        /** The agent said no: its words are in the message. */
+        /** The agent refused the request; the message gives its reason. */
         REFUSED,
-        /** What answers does not speak this API, or an older one. */
+        /** The server is not an agent, or implements an older version of the API. */
         NOT_UNDERSTOOD
     }
 
@@ -35,9 +35,9 @@ public final class AgentException extends IOException {
     }
 
     /**
-     * What went wrong on the way there or back, in words; the cause has the machine's.
+     * Wraps an I/O error in a readable message, keeping the original as the cause.
      *
-     * @param at where the agent should be, {@code " at ADDRESS"}; empty where it was
+     * @param at {@code " at ADDRESS"}; empty for a connection that was already established
      */
     static AgentException of(String at, IOException broken) {
         return switch (broken) {

@@ -1,13 +1,13 @@
 package dev.fusebox.client;
 
-/** Hears when a lasting connection to the agent comes and goes: once per outage, however many tries it takes. */
+/** Notified when a long-lived connection to the agent opens or is lost: once per outage, not once per retry. */
 public interface ConnectionListener {
     void opened();
 
-    /** It is tried again. */
+    /** Called when the connection is lost. The client keeps retrying. */
     void lost(AgentException why);
 
-    /** Says it in the program's log. */
+    /** Returns a listener that writes to the application's log. */
     static ConnectionListener logging() {
         System.Logger log = System.getLogger("dev.fusebox.client");
         return new ConnectionListener() {

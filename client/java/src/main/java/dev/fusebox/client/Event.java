@@ -1,13 +1,14 @@
 package dev.fusebox.client;
 
 /**
- * What happened to a group: {@code fuse-intact}, {@code fuse-burnt}, {@code member-suspected}, {@code member-refuted}, {@code
- * member-failed}, {@code member-left}, {@code member-recovered}, {@code members-reported}, {@code link-degraded}; and {@code snapshot},
- * how it stands when the agent begins to tell.
+ * An event of a group: {@code fuse-intact}, {@code fuse-burnt}, {@code member-suspected}, {@code member-refuted},
+ * {@code member-failed}, {@code member-left}, {@code member-recovered}, {@code members-reported},
+ * {@code link-degraded}; or {@code snapshot}, the group's state at the start of a stream.
  *
- * @param data all that the agent says about it
- * @param late a fuse that burnt or became intact while nobody listened: a snapshot showed it, and {@code data} is the group
- * @param heardNanos {@link System#nanoTime()} when it had been read
+ * @param data the event's full payload
+ * @param late whether the fuse burnt or became intact while this client was not connected; the event is then derived
+ *     from a snapshot, and {@code data} is the group
+ * @param heardNanos {@link System#nanoTime()} when the event was read
  */
 public record Event(String name, Json data, boolean late, long heardNanos) {
     public static final String FUSE_BURNT = "fuse-burnt";

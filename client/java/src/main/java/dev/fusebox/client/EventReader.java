@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Reads the text/event-stream format (WHATWG HTML, "Server-sent events", section 9.2.6): fields by line, an event ends
- * with an empty line, a line that starts with a colon is a comment. One for each connection: an event that was cut off is dropped, as the
- * format demands.
+ * with an empty line, a line that starts with a colon is a comment. One for each connection: an event that was cut off
+ * is dropped, as the format demands.
  */
 final class EventReader {
     private final LongSupplier nanoClock;
@@ -20,14 +20,14 @@ final class EventReader {
     }
 
     /**
-     * One event as it came.
+     * An event with its data still unparsed.
      *
-     * @param id its place in the stream, to resume behind it; empty if it had none
+     * @param id the position from which to resume the stream; empty if the event had none
      * @param heardNanos when its data had been read
      */
     record Raw(String id, String name, String data, long heardNanos) {}
 
-    /** Takes a line; the event that it ends, if that carries data. */
+    /** Consumes a line. Returns the event that the line completes, if that event has data. */
     Optional<Raw> read(String line) {
         if (line.isEmpty()) {
             Optional<Raw> event = data.isEmpty()

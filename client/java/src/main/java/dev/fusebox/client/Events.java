@@ -12,9 +12,10 @@ import java.util.Queue;
 import java.util.random.RandomGenerator;
 
 /**
- * What happens to this pod's groups, in order, each once. After a lost connection it goes on behind the last event that was heard; where
- * the agent has forgotten that place, or was restarted, it sends a snapshot, and what that shows of a fuse that nobody told here follows as
- * an event of its own: who waits for {@code fuse-burnt} does not miss it. For one thread; others may close it.
+ * The events of this pod's groups, in order, each once. After a lost connection the stream resumes after the last event
+ * received. If the agent no longer has that position, or was restarted, it sends a snapshot. A missed change of a fuse
+ * in the snapshot follows as a separate event, so a caller that waits for {@code fuse-burnt} does not miss it. For one
+ * reading thread; other threads may call {@link #close}.
  */
 public final class Events implements AutoCloseable {
     private final Reconnecting lines;
@@ -24,12 +25,12 @@ public final class Events implements AutoCloseable {
     private EventReader reader = new EventReader(System::nanoTime);
     private String lastId = "";
 
-    /** Opens the stream behind an event; from a snapshot if the id is empty. */
+    /** Opens the stream after the given event, or with a snapshot if the id is empty. */
     interface Opening {
         Exchange open(String lastId, Duration timeout) throws IOException;
     }
 
-    /** Returns when the agent has said how things stand: nothing that happens from then on is missed. */
+    /** Blocks until the first snapshot has arrived, so that no later event is missed. */
     Events(Opening opening, ConnectionListener listener, RandomGenerator random, Reconnecting.Time time)
             throws AgentException, InterruptedException {
         lines = new Reconnecting(
@@ -44,9 +45,9 @@ public final class Events implements AutoCloseable {
     }
 
     /**
-     * Waits for the next one.
+     * Waits for the next event.
      *
-     * @throws AgentException if the agent stays away for minutes; it may be asked again
+     * @throws AgentException if the agent is unreachable for minutes; the method may be called again
      */
     public Event next() throws AgentException, InterruptedException {
         while (heard.isEmpty()) {
@@ -63,7 +64,7 @@ public final class Events implements AutoCloseable {
     private void read() throws AgentException, InterruptedException {
         Optional<Raw> event = Optional.empty();
         while (event.isEmpty()) {
-            // First the line: it may come from a new connection, which has a new reader.
+            // Read the line first: that may reconnect, which replaces the reader.
             String line = lines.line();
             event = reader.read(line);
         }
@@ -101,7 +102,7 @@ public final class Events implements AutoCloseable {
         }
     }
 
-    /** Whether this was news; only what happens to a fuse is remembered. */
+    /** Records a fuse event, and returns whether it is new. Returns false for other events. */
     private boolean remember(Event event) {
         return switch (event.name()) {
             case Event.FUSE_BURNT -> raise(newestBurntEpoch, event);

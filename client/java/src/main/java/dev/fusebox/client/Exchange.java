@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One HTTP request on a connection of its own, and its answer. It is written out here because the JDK's clients limit a single read or
- * the wait for the headers: whoever answers a byte now and then, or without end, would hold the application. Here a deadline ends each
- * step, and lines and bodies have a largest size. For one thread; others may close it.
+ * One HTTP request and its response, on a dedicated connection. The JDK's clients limit only a single read or the wait
+ * for the headers, so a server that trickles bytes or never stops would block the application. This class has a
+ * deadline for each step, and a size limit for lines and bodies. For one thread; other threads may call {@link #close}.
  */
 final class Exchange implements Closeable {
     /** More than a group of ten thousand members needs. */
@@ -38,9 +38,9 @@ final class Exchange implements Closeable {
     private long leftBytes = UNTIL_CLOSED;
 
     /**
-     * Asks, and waits for the answer's beginning.
+     * Sends the request, and waits for the response headers.
      *
-     * @param headers lines, each with its end
+     * @param headers additional header lines, each ending in CRLF
      * @param timeout for connection, request and headers together
      */
     Exchange(URI endpoint, String method, String path, String headers, String body, Duration timeout)
@@ -68,12 +68,12 @@ final class Exchange implements Closeable {
         return status;
     }
 
-    /** From now on, what is read must be there in that time. */
+    /** Sets the deadline for all further reads, relative to now. */
     void limit(Duration timeout) {
         deadlineNanos = System.nanoTime() + timeout.toNanos();
     }
 
-    /** The rest of the answer. */
+    /** Reads the rest of the body. */
     String body() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (int next = nextByte(); next >= 0; next = nextByte()) {
@@ -82,7 +82,7 @@ final class Exchange implements Closeable {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /** The next line of the answer, without its end; empty when there are no more. */
+    /** Returns the next line of the body without its terminator; empty at the end of the body. */
     Optional<String> line() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (int next = nextByte(); next != '\n'; next = nextByte()) {
@@ -122,7 +122,7 @@ final class Exchange implements Closeable {
         return code;
     }
 
-    /** A line outside of the body. */
+    /** Reads a status, header or chunk framing line. */
     private String headLine() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (int next = in.read(); next != '\n'; next = in.read()) {
@@ -134,7 +134,7 @@ final class Exchange implements Closeable {
         return text(bytes);
     }
 
-    /** The next byte of the body, or -1 behind it. */
+    /** Returns the next byte of the body, or -1 at its end. */
     private int nextByte() throws IOException {
         if (leftBytes == 0 && chunked) {
             if (!firstChunk) {
@@ -183,7 +183,7 @@ final class Exchange implements Closeable {
         return (int) Math.min(millis, Integer.MAX_VALUE);
     }
 
-    /** What answers is something else. */
+    /** The response is not valid HTTP, or is too large. */
     static final class NotHttpException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -192,7 +192,7 @@ final class Exchange implements Closeable {
         }
     }
 
-    /** Reads until the deadline, however little comes at a time. */
+    /** Enforces the deadline across reads, even if data trickles in. */
     private final class Timed extends InputStream {
         private final InputStream from;
 

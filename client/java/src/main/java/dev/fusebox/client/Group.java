@@ -27,7 +27,7 @@ public record Group(String name, long epoch, String fuse, List<Member> members) 
                 json.field("members").items().stream().map(Member::of).toList());
     }
 
-    /** This pod's place among the members, from 0; -1 if it is none of them. */
+    /** Returns this pod's index among the members, from 0; -1 if the pod is not a member. */
     public int rank() {
         for (int i = 0; i < members.size(); i++) {
             if (members.get(i).self()) {

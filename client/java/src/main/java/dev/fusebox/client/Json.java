@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A JSON value. What is absent reads as {@link Nothing}, so that a reader can walk into optional fields without asking
- * first; as the local API grows, fields that a program does not know are passed over.
+ * A JSON value. An absent value reads as {@link Nothing}, so that callers can navigate optional fields without checks.
+ * Unknown fields are ignored, so that the local API can grow.
  */
 public sealed interface Json {
     /**
      * Reads one value.
      *
-     * @throws IllegalArgumentException with the place, if it is not well-formed
+     * @throws IllegalArgumentException with the position, if the text is not well-formed
      */
     static Json read(String text) {
         return JsonReader.read(text);
@@ -37,12 +37,12 @@ public sealed interface Json {
         return this instanceof Items items ? items.inOrder() : List.of();
     }
 
-    /** The text, or an empty one. */
+    /** Returns the string value; an empty string for other types. */
     default String text() {
         return this instanceof Text text ? text.value() : "";
     }
 
-    /** The whole number, exact up to 2^53, or 0. */
+    /** Returns the integer value, exact up to 2^53; 0 for other types. */
     default long number() {
         return this instanceof Number number ? (long) number.value() : 0;
     }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads one JSON text (RFC 8259) by recursive descent, at most {@value #DEEPEST} levels deep. It exists only because
- * this client brings nothing with it.
+ * Reads one JSON text (RFC 8259) by recursive descent, at most {@value #DEEPEST} levels deep. Exists only so that this
+ * client has no dependencies.
  */
 final class JsonReader {
     private static final int DEEPEST = 32;
@@ -20,7 +20,9 @@ final class JsonReader {
     }
 
     /**
-     * @throws IllegalArgumentException with the place, if it is not one well-formed JSON value
+     * Parses the text.
+     *
+     * @throws IllegalArgumentException with the position, if the text is not one well-formed JSON value
      */
     static Json read(String text) {
         JsonReader reader = new JsonReader(text);
@@ -32,7 +34,7 @@ final class JsonReader {
         return value;
     }
 
-    /** That text as a JSON string. */
+    /** Returns the text as a JSON string literal. */
     static String quoted(String text) {
         StringBuilder json = new StringBuilder("\"");
         for (int i = 0; i < text.length(); i++) {
@@ -164,7 +166,7 @@ final class JsonReader {
         }
     }
 
-    /** The character here; the end of the text fits nowhere. */
+    /** Returns the current character; throws at the end of the text. */
     private char peek() {
         if (at >= text.length()) {
             throw wrong("more");

@@ -1,15 +1,15 @@
 package dev.fusebox.client;
 
 /**
- * A connection that lasts as long as the application. However its process ends, the operating system closes it, and the agent tells the
- * group; {@link #close()} does the same. Say {@link Agent#leave} before an end that is planned. A thread of its own holds it, and takes it up
- * again with an agent that was restarted.
+ * A connection that stays open as long as the application runs. However the process ends, the operating system closes
+ * the connection, and the agent notifies the group; {@link #close()} has the same effect. Call {@link Agent#leave}
+ * before a planned exit. A background thread holds the connection, and reopens it after a restart of the agent.
  */
 public final class Lifeline implements AutoCloseable {
     private final Reconnecting lines;
     private final Thread holder;
 
-    /** Returns when it is held. */
+    /** Blocks until the agent has confirmed the lifeline. */
     Lifeline(Reconnecting lines) throws AgentException, InterruptedException {
         this.lines = lines;
         lines.line();
@@ -18,7 +18,7 @@ public final class Lifeline implements AutoCloseable {
         holder.start();
     }
 
-    /** The application has failed, unless it took leave. */
+    /** Closes the lifeline. This reports a failure, unless {@link Agent#leave} was called. */
     @Override
     public void close() {
         lines.close();
@@ -28,10 +28,10 @@ public final class Lifeline implements AutoCloseable {
     private void hold() {
         while (true) {
             try {
-                // The content is only a sign that the agent lives.
+                // The lines are only keep-alives.
                 lines.line();
             } catch (AgentException away) {
-                // The listener knows; the agent may come back after any time.
+                // The listener has been notified. Keep retrying: the agent may come back at any time.
             } catch (IllegalStateException | InterruptedException closed) {
                 return;
             }

@@ -20,7 +20,7 @@ public record Member(String id, String name, String node, String address, boolea
                 json.field("state").text());
     }
 
-    /** The address without the agent's port. */
+    /** Returns the address without the agent's port. */
     public String host() {
         String host = address.substring(0, Math.max(0, address.lastIndexOf(':')));
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;

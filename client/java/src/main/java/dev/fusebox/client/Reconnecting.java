@@ -8,34 +8,35 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * The lines of a stream that is opened again when it breaks, after a pause that doubles from 50 ms to 2 s with full jitter. An agent that
- * was there is waited for longer than a crash loop pauses; one that never was, for a moment. Read by one thread; others may close it.
+ * Reads lines from a stream, and reopens the stream when it breaks, with full-jitter backoff that doubles from 50 ms to
+ * 2 s. Once the agent has been reached, retries outlast a crash loop's backoff; before that, they end after a few
+ * seconds. For one reading thread; other threads may call {@link #close}.
  */
 final class Reconnecting implements Closeable {
     static final Duration PATIENCE_AT_FIRST = Duration.ofSeconds(3);
     static final Duration PATIENCE_LATER = Duration.ofMinutes(6);
 
     /**
-     * The agent says something every 10 s. It has as long to begin: a lifeline that a starving agent opens for nobody, since its holder was
-     * impatient, would be a failure.
+     * Read timeout; the agent sends a keep-alive every 10 s. Opening the stream has the same timeout: if the client
+     * gave up early, a CPU-starved agent would see a lifeline open and close, and report a failure.
      */
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
     private static final long SHORTEST_MILLIS = 50;
     private static final long LONGEST_MILLIS = 2000;
 
-    /** Opens the stream, within that time. */
+    /** Opens the stream within the timeout. */
     interface Opening {
         Exchange open(Duration timeout) throws IOException;
     }
 
-    /** What time it is, and how it passes. */
+    /** A clock that can sleep. */
     interface Time {
         long nanos();
 
         void sleep(long millis) throws InterruptedException;
 
-        /** That of this machine. */
+        /** Returns the system's monotonic clock. */
         static Time real() {
             return new Time() {
                 @Override
@@ -68,9 +69,9 @@ final class Reconnecting implements Closeable {
     }
 
     /**
-     * The next line. When this has thrown it may be asked again, and is as patient as before.
+     * Returns the next line. May be called again after an exception, and then retries for the full time again.
      *
-     * @throws IllegalStateException if it is closed
+     * @throws IllegalStateException if this reader is closed
      */
     String line() throws AgentException, InterruptedException {
         long beganNanos = time.nanos();
@@ -130,7 +131,7 @@ final class Reconnecting implements Closeable {
                 exchange.get().close();
             }
         } catch (IOException gone) {
-            // It is closed all the same.
+            // The connection is discarded either way.
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.fusebox.client;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes note of how a connection fares. */
+/** Records connection events. */
 final class Connections implements ConnectionListener {
     final List<String> heard = new ArrayList<>();
 

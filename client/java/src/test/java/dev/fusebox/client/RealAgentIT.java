@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The same calls against the real thing. */
+/** Tests the client against real agents. */
 @Timeout(180)
 class RealAgentIT {
     @BeforeEach
@@ -96,7 +96,7 @@ class RealAgentIT {
         return event;
     }
 
-    /** An agent that has just been started, as soon as it answers. */
+    /** Waits until a newly started agent answers, and returns a client for it. */
     private static Agent awaitAgent(RealAgents agents, String id) throws Exception {
         while (true) {
             try (Events started = agents.beside(id).events(new Connections())) {

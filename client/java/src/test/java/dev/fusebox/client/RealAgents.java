@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** Two agents as they are shipped, a group of their own on loopback addresses that nobody else uses. */
+/** Two packaged agents that form a group, on loopback addresses that no other test uses. */
 final class RealAgents implements AutoCloseable {
     private static final Path LAUNCHER = Path.of("../../agent/target/fusebox-agent/bin/fusebox-agent");
 
@@ -40,7 +40,7 @@ final class RealAgents implements AutoCloseable {
     }
 
     void start(String id) throws IOException {
-        // What else this machine does is not what is tested here.
+        // Other load on this machine must not affect the test.
         ProcessBuilder builder = new ProcessBuilder(
                 "nice",
                 "-n",
@@ -64,7 +64,7 @@ final class RealAgents implements AutoCloseable {
         Objects.requireNonNull(agents.get(id)).destroyForcibly().waitFor();
     }
 
-    /** The application's view of one of them. */
+    /** Returns a client for one of the agents. */
     Agent beside(String id) {
         return new Agent("http://127.0.0.1:" + ports.get(id), Duration.ofSeconds(10));
     }

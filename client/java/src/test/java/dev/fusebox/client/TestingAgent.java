@@ -15,7 +15,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Whatever may answer at an agent's address, byte by byte as a test wants it: one script per connection, in order. */
+/** A fake agent that sends exactly the bytes that a test specifies: one script per connection, in order. */
 final class TestingAgent implements AutoCloseable {
     /** Only a guard against a test that hangs. */
     private static final long GUARD_SECONDS = 30;
@@ -24,7 +24,7 @@ final class TestingAgent implements AutoCloseable {
     interface Script {
         void answer(OutputStream out) throws IOException;
 
-        /** Whether the connection then stands until the client closes it. */
+        /** Returns whether the connection then stays open until the client closes it. */
         default boolean holds() {
             return false;
         }
@@ -52,7 +52,7 @@ final class TestingAgent implements AutoCloseable {
         return out -> out.write(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Begins an endless answer, with those pieces in it, and ends it in the middle. */
+    /** Starts a streaming response with these pieces, and then breaks it off. */
     static Script stream(String... pieces) {
         StringBuilder body = new StringBuilder("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
         for (String piece : pieces) {
@@ -64,7 +64,7 @@ final class TestingAgent implements AutoCloseable {
         return text(body.toString());
     }
 
-    /** That answer, and then nothing until the client closes. */
+    /** Sends the response, and then stays silent until the client closes. */
     static Script held(Script begin) {
         return new Script() {
             @Override
@@ -83,13 +83,16 @@ final class TestingAgent implements AutoCloseable {
         return new Agent("http://127.0.0.1:" + server.getLocalPort(), Duration.ofMillis(500));
     }
 
-    /** A connection of its own to it. */
+    /** Opens a new connection to this fake. */
     Exchange open() throws IOException {
         URI address = URI.create("http://127.0.0.1:" + server.getLocalPort());
         return new Exchange(address, "GET", "/", "", "", Duration.ofSeconds(GUARD_SECONDS));
     }
 
-    /** The next request: its first line, its Last-Event-ID if it has one, its body. One that does not name the client says so. */
+    /**
+     * Returns the next request: its first line, its Last-Event-ID if any, and its body. Marks a request that lacks the
+     * client header.
+     */
     String nextRequest() throws InterruptedException {
         return next(requests);
     }
@@ -150,7 +153,7 @@ final class TestingAgent implements AutoCloseable {
                 // Nothing more is expected.
             }
         } catch (IOException reset) {
-            // An end as well.
+            // An error also counts as a close.
         }
     }
 

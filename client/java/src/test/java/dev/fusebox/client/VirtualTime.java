@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** Passes only while somebody sleeps, and takes note of it. */
+/** A clock that advances only during a sleep, and records each sleep. */
 final class VirtualTime implements Reconnecting.Time {
     final List<Long> pausesMillis = new ArrayList<>();
     private long nowNanos;
@@ -21,7 +21,7 @@ final class VirtualTime implements Reconnecting.Time {
         nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    /** Draws the largest number that was asked for. */
+    /** Returns a generator that always draws the largest allowed number. */
     static RandomGenerator longest() {
         return new RandomGenerator() {
             @Override

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The authorities that are believed, oldest first. Halfway through the newest one's life another joins it; it signs only once everybody has
- * heard of it, and an old one is believed until it ends.
+ * The trusted certificate authorities, oldest first. A new authority is added halfway through the lifetime of the
+ * newest one, and starts signing only once all agents know it. An old authority is trusted until it expires.
  */
 public record Authorities(List<Authority> all) {
     static final Duration LIFE = Duration.ofDays(365);
 
-    /** Each agent has renewed its certificate by then, and was given the new authority with it. */
+    /** Within this time every agent has renewed its certificate, and so has received the new authority. */
     static final Duration UNTIL_KNOWN = Duration.ofDays(2);
 
     public Authorities {
@@ -26,12 +26,12 @@ public record Authorities(List<Authority> all) {
         all = List.copyOf(all);
     }
 
-    /** The first of an installation. */
+    /** Creates the first authority of an installation. */
     public static Authorities first(String trustDomain, Instant now) {
         return new Authorities(List.of(Authority.create(trustDomain, now, LIFE)));
     }
 
-    /** As they are to be at that time; these very ones if nothing is due. */
+    /** Returns the authorities after any rotation that is due; this instance if nothing changes. */
     public Authorities at(Instant now) {
         List<Authority> next = new ArrayList<>(all);
         next.removeIf(authority -> !now.isBefore(end(authority)));
@@ -41,7 +41,7 @@ public record Authorities(List<Authority> all) {
         return next.equals(all) ? this : new Authorities(next);
     }
 
-    /** The one that signs at that time: the newest that is known everywhere. */
+    /** Returns the authority to sign with: the newest one that all agents know. */
     public Authority signer(Instant now) {
         return all.reversed().stream()
                 .filter(authority -> !now.isBefore(
@@ -50,7 +50,7 @@ public record Authorities(List<Authority> all) {
                 .orElse(all.get(0));
     }
 
-    /** What others check certificates by. */
+    /** Returns the trust bundle. */
     public List<X509Certificate> certificates() {
         return all.stream().map(Authority::certificate).toList();
     }
@@ -59,14 +59,14 @@ public record Authorities(List<Authority> all) {
         return SpiffeId.of(all.get(0).certificate()).orElseThrow().trustDomain();
     }
 
-    /** With the keys. */
+    /** Returns all authorities as PEM, including their private keys. */
     public String pem() {
         StringBuilder text = new StringBuilder();
         all.forEach(a -> text.append(Pem.encode(a.certificate())).append(Pem.encode(a.key())));
         return text.toString();
     }
 
-    /** From the same text. */
+    /** Parses the output of {@link #pem}. */
     public static Authorities ofPem(String text) throws GeneralSecurityException {
         List<Authority> found = new ArrayList<>();
         for (String block : text.split("(?=-----BEGIN CERTIFICATE-----)", -1)) {

@@ -26,19 +26,19 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** One key that signs certificates, and its own certificate. */
+/** A certificate authority: a signing key and its self-signed certificate. */
 public record Authority(PrivateKey key, X509Certificate certificate) {
-    /** Clocks of hosts differ by so much and more. */
+    /** Certificates are backdated by this much to allow for clock skew between hosts. */
     private static final Duration SKEW = Duration.ofMinutes(5);
 
     private static final int SERIAL_BITS = 127;
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** A new one, with a new key. */
+    /** Creates an authority with a new key. */
     public static Authority create(String trustDomain, Instant now, Duration life) {
         KeyPair keys = Credential.newKeys();
         BigInteger serial = serial();
-        // Two that overlap are told apart by their names.
+        // The serial number in the name distinguishes authorities with overlapping lifetimes.
         X500Principal name = new X500Principal("CN=Fusebox " + serial.toString(16));
         return new Authority(
                 keys.getPrivate(),
@@ -51,7 +51,9 @@ public record Authority(PrivateKey key, X509Certificate certificate) {
                         keys.getPrivate()));
     }
 
-    /** A certificate for that key, and nothing else of whoever asks: who it is must be known by then. */
+    /**
+     * Issues a certificate. Only the public key comes from the requester; the caller must have verified the identity.
+     */
     public X509Certificate issue(SpiffeId to, PublicKey subject, Instant now, Duration life) {
         return sign(
                 new JcaX509v3CertificateBuilder(

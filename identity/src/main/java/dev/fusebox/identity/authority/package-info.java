@@ -1,4 +1,4 @@
-/** Issues certificates. For the operator alone. */
+/** Issues certificates. Used only by the operator. */
 @NullMarked
 package dev.fusebox.identity.authority;
 

@@ -34,8 +34,8 @@ class AuthoritiesTest {
     }
 
     /**
-     * Three years, day by day: an agent renews its certificate twice a day and learns the authorities with it, one of them up to a day late.
-     * Whatever anybody shows is accepted by everybody else.
+     * Simulates three years, day by day. Agents renew twice a day and receive the authorities with each certificate,
+     * one agent up to a day late. Every certificate in use is accepted by all other agents.
      */
     @Test
     void nobodyIsEverRefusedWhileTheAuthoritiesChange() {
