@@ -43,7 +43,7 @@ class PodRestartTest {
 
     private final TestOperator operator = new TestOperator(0);
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final List<AgentMessage> heard = new ArrayList<>();
+    private final List<AgentMessage> received = new ArrayList<>();
 
     PodRestartTest() throws Exception {}
 
@@ -73,10 +73,10 @@ class PodRestartTest {
 
     private AgentMessage await(Predicate<AgentMessage> wanted) throws InterruptedException {
         AgentMessage next = operator.next();
-        heard.add(next);
+        received.add(next);
         while (!wanted.test(next)) {
             next = operator.next();
-            heard.add(next);
+            received.add(next);
         }
         return next;
     }
@@ -113,7 +113,7 @@ class PodRestartTest {
         await(fuse(FuseState.BURNT));
 
         assertThat(ended.await(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(heard).anyMatch(m -> m.getIdle().getApplication() == ApplicationState.APPLICATION_FAILED_STATE);
+        assertThat(received).anyMatch(m -> m.getIdle().getApplication() == ApplicationState.APPLICATION_FAILED_STATE);
     }
 
     @Test

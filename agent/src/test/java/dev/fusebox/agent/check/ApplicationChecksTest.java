@@ -19,7 +19,7 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     private static final ApplicationCheck.Kind TCP = new ApplicationCheck.TcpPort(80);
 
     private final PriorityQueue<Due> due = new PriorityQueue<>(Comparator.comparingLong(Due::atNanos));
-    private final List<String> told = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     private final List<Consumer<Boolean>> underWay = new ArrayList<>();
     private long nowNanos;
     private long progress;
@@ -35,12 +35,12 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
 
     @Override
     public void failed(String reason) {
-        told.add(reason);
+        reported.add(reason);
     }
 
     @Override
     public void recovered() {
-        told.add("recovered");
+        reported.add("recovered");
     }
 
     private void run(long milliseconds) {
@@ -78,7 +78,7 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     void progressCountsFromItsFirstWord() {
         want(1, new ApplicationCheck.Progress());
         run(60_000);
-        assertThat(told).isEmpty();
+        assertThat(reported).isEmpty();
         assertThat(checks.armed()).isFalse();
         progresses(1);
         assertThat(checks.armed()).isTrue();
@@ -89,13 +89,13 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
         want(1, new ApplicationCheck.Progress());
         progresses(5);
         run(2_999);
-        assertThat(told).isEmpty();
+        assertThat(reported).isEmpty();
         run(1);
-        assertThat(told).containsExactly("progress missed 3 times");
+        assertThat(reported).containsExactly("progress missed 3 times");
         run(60_000);
-        assertThat(told).hasSize(1);
+        assertThat(reported).hasSize(1);
         progresses(1);
-        assertThat(told).containsExactly("progress missed 3 times", "recovered");
+        assertThat(reported).containsExactly("progress missed 3 times", "recovered");
     }
 
     @Test
@@ -104,9 +104,9 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
         for (boolean well : new boolean[] {true, false, false, true, false, false}) {
             answer(well);
         }
-        assertThat(told).isEmpty();
+        assertThat(reported).isEmpty();
         answer(false);
-        assertThat(told).containsExactly("connecting to port 80 missed 3 times");
+        assertThat(reported).containsExactly("connecting to port 80 missed 3 times");
         assertThat(checks.succeeded()).isEqualTo(2);
         assertThat(checks.missed()).isEqualTo(5);
     }
@@ -117,7 +117,7 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
         for (int i = 0; i < 10; i++) {
             answer(false);
         }
-        assertThat(told).isEmpty();
+        assertThat(reported).isEmpty();
         assertThat(checks.missed()).isZero();
     }
 
@@ -136,7 +136,7 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
         want(2, TCP);
         answer(false);
         answer(false);
-        assertThat(told).hasSize(1);
+        assertThat(reported).hasSize(1);
     }
 
     @Test
@@ -147,7 +147,7 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
             answer(false);
         }
         checks.removed("g");
-        assertThat(told).containsExactly("connecting to port 80 missed 3 times", "recovered");
+        assertThat(reported).containsExactly("connecting to port 80 missed 3 times", "recovered");
         run(60_000);
         assertThat(underWay).isEmpty();
     }

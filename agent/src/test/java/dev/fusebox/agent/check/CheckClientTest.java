@@ -28,11 +28,11 @@ class CheckClientTest {
         loop.close();
     }
 
-    private boolean look(ApplicationCheck.Kind kind) throws Exception {
-        CompletableFuture<Boolean> well = new CompletableFuture<>();
+    private boolean runCheck(ApplicationCheck.Kind kind) throws Exception {
+        CompletableFuture<Boolean> healthy = new CompletableFuture<>();
         CheckClient looks = new CheckClient(loop.eventLoop());
-        loop.run(() -> looks.start(kind, 1_000, well::complete));
-        return well.get(30, TimeUnit.SECONDS);
+        loop.run(() -> looks.start(kind, 1_000, healthy::complete));
+        return healthy.get(30, TimeUnit.SECONDS);
     }
 
     private boolean get(String answer) throws Exception {
@@ -44,9 +44,9 @@ class CheckClientTest {
                 // The check has ended.
             }
         });
-        boolean well = look(new ApplicationCheck.HttpGet("/healthz", application.getLocalPort()));
+        boolean healthy = runCheck(new ApplicationCheck.HttpGet("/healthz", application.getLocalPort()));
         serving.join(10_000);
-        return well;
+        return healthy;
     }
 
     @Test
@@ -61,7 +61,7 @@ class CheckClientTest {
 
     @Test
     void beingAcceptedIsWell() throws Exception {
-        assertThat(look(new ApplicationCheck.TcpPort(application.getLocalPort())))
+        assertThat(runCheck(new ApplicationCheck.TcpPort(application.getLocalPort())))
                 .isTrue();
     }
 
@@ -69,17 +69,17 @@ class CheckClientTest {
     void nobodyThereIsAMiss() throws Exception {
         int port = application.getLocalPort();
         application.close();
-        assertThat(look(new ApplicationCheck.TcpPort(port))).isFalse();
-        assertThat(look(new ApplicationCheck.HttpGet("/", port))).isFalse();
-        assertThat(look(new ApplicationCheck.GrpcPort(port))).isFalse();
+        assertThat(runCheck(new ApplicationCheck.TcpPort(port))).isFalse();
+        assertThat(runCheck(new ApplicationCheck.HttpGet("/", port))).isFalse();
+        assertThat(runCheck(new ApplicationCheck.GrpcPort(port))).isFalse();
     }
 
     /** The server accepts and stays silent, as the kernel does for a stalled process. */
     @Test
     void silenceIsAMissAtTheTimeout() throws Exception {
-        assertThat(look(new ApplicationCheck.HttpGet("/", application.getLocalPort())))
+        assertThat(runCheck(new ApplicationCheck.HttpGet("/", application.getLocalPort())))
                 .isFalse();
-        assertThat(look(new ApplicationCheck.GrpcPort(application.getLocalPort())))
+        assertThat(runCheck(new ApplicationCheck.GrpcPort(application.getLocalPort())))
                 .isFalse();
     }
 }

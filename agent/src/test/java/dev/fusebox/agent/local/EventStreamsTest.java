@@ -29,8 +29,8 @@ class EventStreamsTest {
         }
 
         @Override
-        public StreamingBody stream(String contentType, Listener told) {
-            listener = told;
+        public StreamingBody stream(String contentType, Listener bodyListener) {
+            listener = bodyListener;
             return this;
         }
 

@@ -322,7 +322,7 @@ class LocalApiTest {
             assertThat(field(lines, "event: ")).isEqualTo("snapshot");
             assertThat(field(lines, "data: ")).startsWith("{\"self\":");
 
-            tell(new Notice.MemberRefuted(G, SELF));
+            publish(new Notice.MemberRefuted(G, SELF));
 
             assertThat(field(lines, "id: ")).isEqualTo(Long.toString((BOOT << 32) + 1));
             assertThat(field(lines, "event: ")).isEqualTo("member-refuted");
@@ -335,7 +335,7 @@ class LocalApiTest {
     @Test
     void whoComesBackHearsWhatWasMissedWithoutASnapshot() throws Exception {
         for (int i = 0; i < 3; i++) {
-            tell(new Notice.MemberRefuted(G, SELF));
+            publish(new Notice.MemberRefuted(G, SELF));
         }
         try (Socket socket = open(
                 "GET /v1/events HTTP/1.1\r\nHost: localhost\r\nLast-Event-ID: " + ((BOOT << 32) + 1) + "\r\n\r\n")) {
@@ -357,7 +357,7 @@ class LocalApiTest {
                     .write("GET /v1/events HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             Cause burn = Cause.of(Cause.Kind.SIGNAL, java.util.Collections.nCopies(32, SELF), SELF, "x".repeat(256));
             for (int i = 0; i < 20_000 && counts.of(DropReason.SLOW_SUBSCRIBER) == 0; i++) {
-                tell(new Notice.FuseBurnt(G, burn, 0));
+                publish(new Notice.FuseBurnt(G, burn, 0));
             }
 
             assertThat(counts.of(DropReason.SLOW_SUBSCRIBER)).isEqualTo(1);
@@ -367,14 +367,14 @@ class LocalApiTest {
     @Test
     void whileALargeGroupFormsNobodyCountsItsMembers() throws Exception {
         for (int i = 0; i < 1_000; i++) {
-            tell(new Notice.MemberJoined(G, new MemberId("m" + i)));
+            publish(new Notice.MemberJoined(G, new MemberId("m" + i)));
         }
-        tell(new Notice.MemberSuspected(G, SELF, 1, 5, 8_000));
+        publish(new Notice.MemberSuspected(G, SELF, 1, 5, 8_000));
 
         assertThat(viewsTaken).hasValue(0);
     }
 
-    private void tell(Notice notice) throws Exception {
+    private void publish(Notice notice) throws Exception {
         loop.run(() -> api.onNotice(notice, 0));
     }
 

@@ -22,18 +22,18 @@ class PlannedExitsTest {
 
     private long now;
     private final List<Call> calls = new ArrayList<>();
-    private final List<String> said = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     private final PlannedExits exits = ends(0);
 
     private PlannedExits ends(long quietPatienceNanos) {
         return new PlannedExits(
-                this::say, () -> said.add("leave"), List::of, this::after, () -> quietPatienceNanos, () -> now);
+                this::say, () -> reported.add("leave"), List::of, this::after, () -> quietPatienceNanos, () -> now);
     }
 
     private record Call(long at, Runnable action) {}
 
     private void say(Input input) {
-        said.add(input instanceof Input.ApplicationWell ? "well" : "failing");
+        reported.add(input instanceof Input.ApplicationWell ? "well" : "failing");
     }
 
     private Runnable after(long nanos, Runnable action) {
@@ -60,7 +60,7 @@ class PlannedExitsTest {
     void inAQuietGroupAnEndIsAFailureAtOnce() {
         exits.opened();
         exits.closed();
-        assertThat(said).containsExactly("well", "failing");
+        assertThat(reported).containsExactly("well", "failing");
     }
 
     @Test
@@ -71,7 +71,7 @@ class PlannedExitsTest {
         run(700);
         exits.terminationBegins();
         run(2_000);
-        assertThat(said).containsExactly("well", "leave");
+        assertThat(reported).containsExactly("well", "leave");
     }
 
     @Test
@@ -79,12 +79,12 @@ class PlannedExitsTest {
         exits.opened();
         exits.opened();
         exits.terminationBegins();
-        assertThat(said).containsExactly("well", "well");
+        assertThat(reported).containsExactly("well", "well");
         exits.closed();
         run(60_000);
-        assertThat(said).containsExactly("well", "well");
+        assertThat(reported).containsExactly("well", "well");
         exits.closed();
-        assertThat(said).containsExactly("well", "well", "leave");
+        assertThat(reported).containsExactly("well", "well", "leave");
     }
 
     @Test
@@ -94,9 +94,9 @@ class PlannedExitsTest {
         exits.closed();
         run(50);
         exits.terminationBegins();
-        assertThat(said).containsExactly("well", "well", "failing", "well");
+        assertThat(reported).containsExactly("well", "well", "failing", "well");
         exits.closed();
-        assertThat(said).endsWith("well", "leave");
+        assertThat(reported).endsWith("well", "leave");
     }
 
     @Test
@@ -107,14 +107,14 @@ class PlannedExitsTest {
         run(299);
         patient.terminationBegins();
         run(2_000);
-        assertThat(said).containsExactly("well", "leave");
+        assertThat(reported).containsExactly("well", "leave");
 
         patient.opened();
         patient.closed();
         run(299);
-        assertThat(said).containsExactly("well", "leave", "well");
+        assertThat(reported).containsExactly("well", "leave", "well");
         run(1);
-        assertThat(said).containsExactly("well", "leave", "well", "failing");
+        assertThat(reported).containsExactly("well", "leave", "well", "failing");
     }
 
     @Test
@@ -124,10 +124,10 @@ class PlannedExitsTest {
         run(20_000);
         exits.closed();
         run(99_999);
-        assertThat(said).containsExactly("well");
+        assertThat(reported).containsExactly("well");
         assertThat(exits.terminating()).isTrue();
         run(1);
-        assertThat(said).containsExactly("well", "failing");
+        assertThat(reported).containsExactly("well", "failing");
         assertThat(exits.terminating()).isFalse();
     }
 
@@ -138,7 +138,7 @@ class PlannedExitsTest {
         run(50);
         exits.onNetworkPrestop();
         run(60_000);
-        assertThat(said).containsExactly("well", "failing", "well");
+        assertThat(reported).containsExactly("well", "failing", "well");
         assertThat(exits.terminating()).isTrue();
     }
 
@@ -150,7 +150,7 @@ class PlannedExitsTest {
         run(60_000);
         exits.onNetworkPrestop();
         run(60_000);
-        assertThat(said).containsExactly("well", "failing");
+        assertThat(reported).containsExactly("well", "failing");
     }
 
     /** Models an application that starts over after each burn. */
@@ -163,9 +163,9 @@ class PlannedExitsTest {
         run(5);
         exits.opened();
         run(200_000);
-        assertThat(said).containsExactly("well", "well");
+        assertThat(reported).containsExactly("well", "well");
         exits.closed();
-        assertThat(said).containsExactly("well", "well", "failing");
+        assertThat(reported).containsExactly("well", "well", "failing");
     }
 
     @Test
@@ -174,9 +174,9 @@ class PlannedExitsTest {
         exits.onNotice(LEFT, now);
         exits.closed();
         run(799);
-        assertThat(said).containsExactly("well");
+        assertThat(reported).containsExactly("well");
         run(1);
-        assertThat(said).containsExactly("well", "failing");
+        assertThat(reported).containsExactly("well", "failing");
     }
 
     @Test
@@ -187,10 +187,10 @@ class PlannedExitsTest {
         run(400);
         exits.opened();
         run(140);
-        assertThat(said).as("nobody was told yet").containsExactly("well", "failing");
+        assertThat(reported).as("nobody was told yet").containsExactly("well", "failing");
         exits.onNotice(BURNT, now);
         run(2_000);
-        assertThat(said).containsExactly("well", "failing", "well");
+        assertThat(reported).containsExactly("well", "failing", "well");
     }
 
     @Test
@@ -200,9 +200,9 @@ class PlannedExitsTest {
         exits.closed();
         run(850);
         exits.opened();
-        assertThat(said).containsExactly("well", "failing");
+        assertThat(reported).containsExactly("well", "failing");
         run(1_000);
-        assertThat(said).as("a group that forms tells nobody").containsExactly("well", "failing", "well");
+        assertThat(reported).as("a group that forms tells nobody").containsExactly("well", "failing", "well");
     }
 
     @Test
@@ -213,7 +213,7 @@ class PlannedExitsTest {
         run(20);
         exits.opened();
         run(2_000);
-        assertThat(said).containsExactly("well", "well");
+        assertThat(reported).containsExactly("well", "well");
     }
 
     @Test
@@ -223,9 +223,9 @@ class PlannedExitsTest {
         exits.onNotice(LEFT, now);
         run(29_999);
         exits.closed();
-        assertThat(said).isEmpty();
+        assertThat(reported).isEmpty();
         run(1_000);
         exits.closed();
-        assertThat(said).containsExactly("failing", "failing");
+        assertThat(reported).containsExactly("failing", "failing");
     }
 }

@@ -26,7 +26,7 @@ class ProtocolLoopTest {
         group.station("d").die();
         group.run(3_000);
 
-        assertThat(a.told)
+        assertThat(a.notices)
                 .hasAtLeastOneElementOfType(Notice.MemberFailed.class)
                 .hasAtLeastOneElementOfType(Notice.FuseBurnt.class);
         assertThat(a.kept.fuses().epochs())
@@ -73,7 +73,7 @@ class ProtocolLoopTest {
 
         a.begin();
 
-        assertThat(a.told).singleElement().isInstanceOf(Notice.RosterAcknowledged.class);
+        assertThat(a.notices).singleElement().isInstanceOf(Notice.RosterAcknowledged.class);
     }
 
     @Test
@@ -83,7 +83,7 @@ class ProtocolLoopTest {
 
         a.loop.accept(new Input.Signalled(VirtualLoops.GROUP, "out of memory"));
 
-        assertThat(a.told).last().isInstanceOf(Notice.FuseBurnt.class);
+        assertThat(a.notices).last().isInstanceOf(Notice.FuseBurnt.class);
         assertThat(a.log)
                 .hasSize(3)
                 .allMatch(sent -> sent instanceof Message.Reliable r && r.payload() instanceof Message.Burn);

@@ -95,7 +95,7 @@ final class VirtualLoops {
         final ManualIoEventLoop eventLoop;
         final ProtocolLoop loop;
         final List<NoticeListener> listeners = new ArrayList<>();
-        final List<Notice> told = new ArrayList<>();
+        final List<Notice> notices = new ArrayList<>();
         /** The messages that this member read and sent, in order. */
         final List<Object> log = new ArrayList<>();
 
@@ -115,7 +115,7 @@ final class VirtualLoops {
         void begin() {
             // A test may run on another thread than the one that set it up.
             eventLoop.setOwningThread(Thread.currentThread());
-            listeners.add((notice, at) -> told.add(notice));
+            listeners.add((notice, at) -> notices.add(notice));
             loop.start(new EffectHandlers(this, state -> kept = state, listeners, report -> {}, counter -> {}));
         }
 

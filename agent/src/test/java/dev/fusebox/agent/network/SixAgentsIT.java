@@ -80,9 +80,9 @@ class SixAgentsIT {
         }
         long continuedNanos = System.nanoTime();
         agents.get(VICTIM).signal("CONT");
-        long told = agents.get(VICTIM).awaitBurn(epoch);
+        long notified = agents.get(VICTIM).awaitBurn(epoch);
         System.out.printf(
-                "stop: the stopped one was told %d ms after it continued%n", (told - continuedNanos) / 1_000_000);
+                "stop: the stopped one was told %d ms after it continued%n", (notified - continuedNanos) / 1_000_000);
 
         assertToldOnce("stop", startNanos, agents, "BURN ");
     }

@@ -302,38 +302,38 @@ class OperatorLinkTest {
 
         assertThat(nextInput()).isInstanceOf(Input.RosterReceived.class);
         assertThat(nextInput()).isEqualTo(new Input.GroupRemoved("team/g"));
-        assertThat(pod.heard())
+        assertThat(pod.received())
                 .containsExactly("rules team/g#2 after 0 inputs", "order 17-1", "watch peer", "removed team/g");
     }
 
     /** Records the commands that it receives. */
     private final class TestPod implements PodCommands {
-        private final List<String> heard = new CopyOnWriteArrayList<>();
+        private final List<String> received = new CopyOnWriteArrayList<>();
 
-        List<String> heard() throws Exception {
+        List<String> received() throws Exception {
             loop.run(() -> {});
-            return heard;
+            return received;
         }
 
         @Override
         public void rules(PodRules rules) {
-            heard.add("rules " + rules.groupEpoch().group() + "#"
+            received.add("rules " + rules.groupEpoch().group() + "#"
                     + rules.groupEpoch().epoch() + " after " + inputs.size() + " inputs");
         }
 
         @Override
         public void removed(String group) {
-            heard.add("removed " + group);
+            received.add("removed " + group);
         }
 
         @Override
         public void order(dev.fusebox.agent.pod.RestartOrder order) {
-            heard.add("order " + order.id());
+            received.add("order " + order.id());
         }
 
         @Override
         public void watch(List<CaseSubject> subjects) {
-            subjects.forEach(s -> heard.add("watch " + s.member()));
+            subjects.forEach(s -> received.add("watch " + s.member()));
         }
     }
 

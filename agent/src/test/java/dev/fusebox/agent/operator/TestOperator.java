@@ -18,7 +18,7 @@ public final class TestOperator extends OperatorIngestGrpc.OperatorIngestImplBas
     private static final long HANG_SECONDS = 30;
 
     private final Server server;
-    private final BlockingQueue<AgentMessage> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<AgentMessage> received = new LinkedBlockingQueue<>();
     private final BlockingQueue<StreamObserver<OperatorMessage>> attached = new LinkedBlockingQueue<>();
 
     public TestOperator(int port) throws IOException {
@@ -43,7 +43,7 @@ public final class TestOperator extends OperatorIngestGrpc.OperatorIngestImplBas
         return new StreamObserver<>() {
             @Override
             public void onNext(AgentMessage message) {
-                heard.add(message);
+                received.add(message);
             }
 
             @Override
@@ -59,7 +59,7 @@ public final class TestOperator extends OperatorIngestGrpc.OperatorIngestImplBas
     }
 
     public AgentMessage next() throws InterruptedException {
-        AgentMessage next = heard.poll(HANG_SECONDS, TimeUnit.SECONDS);
+        AgentMessage next = received.poll(HANG_SECONDS, TimeUnit.SECONDS);
         if (next == null) {
             throw new AssertionError("nothing heard in " + HANG_SECONDS + " s");
         }

@@ -46,7 +46,7 @@ class BadInputTest {
 
     private final LoopThread thread = new LoopThread();
     private final Counts counts = new Counts();
-    private final List<Notice> told = new CopyOnWriteArrayList<>();
+    private final List<Notice> notices = new CopyOnWriteArrayList<>();
     private final ProtocolLoop loop = new ProtocolLoop(
             new Member(
                     Credentials.insecure(SELF).identity(),
@@ -73,7 +73,7 @@ class BadInputTest {
     void joinGroup() throws Exception {
         thread.run(() -> {
             loop.start(new EffectHandlers(
-                    transport, state -> {}, List.of((notice, at) -> told.add(notice)), e -> {}, counts::count));
+                    transport, state -> {}, List.of((notice, at) -> notices.add(notice)), e -> {}, counts::count));
             loop.accept(new Input.RosterReceived(new Roster(
                     new GroupEpoch("g", 3),
                     1,
@@ -175,7 +175,7 @@ class BadInputTest {
 
     private void assertUnchanged(List<GroupView> before) throws Exception {
         assertThat(thread.call(loop::views)).isEqualTo(before);
-        assertThat(told).allMatch(notice -> notice instanceof Notice.RosterAcknowledged);
+        assertThat(notices).allMatch(notice -> notice instanceof Notice.RosterAcknowledged);
     }
 
     private static byte[] vote(String group, long epoch) {

@@ -50,7 +50,7 @@ class RestartControllerTest {
     /** A new session of the agent, with what the one before left on disk. */
     private RestartController start(boolean ruleOnPod) {
         pod.processEnds();
-        RestartController next = new RestartController(SELF, ruleOnPod, pod.memory(Optional.of(folder)), pod);
+        RestartController next = new RestartController(SELF, ruleOnPod, pod.store(Optional.of(folder)), pod);
         next.start();
         return next;
     }
@@ -84,7 +84,7 @@ class RestartControllerTest {
 
     @Test
     void itWaitsForItsWordsToArriveForASecondAtMost() {
-        pod.said = false;
+        pod.flushed = false;
         restarts.rules(rules(1, true, 0));
         burn(1);
         pod.run(900);
@@ -168,7 +168,7 @@ class RestartControllerTest {
 
     @Test
     void withoutAFolderNothingIsRestarted() {
-        restarts = new RestartController(SELF, true, pod.memory(Optional.empty()), pod);
+        restarts = new RestartController(SELF, true, pod.store(Optional.empty()), pod);
         restarts.start();
         burnAndRestart(1);
         assertThat(pod.happened).isEmpty();
@@ -280,7 +280,7 @@ class RestartControllerTest {
 
     @Test
     void anOrderDuringARestartIsServedByIt() {
-        pod.said = false;
+        pod.flushed = false;
         restarts.rules(rules(1, true, 0));
         burn(1);
         pod.run(10);

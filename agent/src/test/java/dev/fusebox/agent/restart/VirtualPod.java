@@ -15,7 +15,7 @@ import java.util.PriorityQueue;
 /** A pod in virtual time. Records the actions on it, and keeps its boot clock in files. */
 final class VirtualPod implements RestartController.Pod {
     final List<String> happened = new ArrayList<>();
-    boolean said = true;
+    boolean flushed = true;
     private final Path clocks;
     private long nowNanos = Nanos.ofMillis(1_000);
     private final PriorityQueue<Due> due = new PriorityQueue<>(Comparator.comparingLong(Due::atNanos));
@@ -27,7 +27,7 @@ final class VirtualPod implements RestartController.Pod {
         tick();
     }
 
-    RestartStore memory(Optional<Path> folder) {
+    RestartStore store(Optional<Path> folder) {
         return new RestartStore(folder, new BootClock(clocks.resolve("boot_id"), clocks.resolve("uptime")));
     }
 
@@ -78,7 +78,7 @@ final class VirtualPod implements RestartController.Pod {
 
     @Override
     public boolean isFlushed() {
-        return said;
+        return flushed;
     }
 
     @Override

@@ -43,11 +43,11 @@ class ReleasedMessagesTest {
                 new Message.Heartbeat(1, 2, 8, true, -1),
                 new Message.EpochList(List.of(new AdvertisedEpoch(G, 2, true)), true, true, -4, 1),
                 new Message.EpochList(List.of(), false, false, 0, 9),
-                said(new Evidence.Vote(1, 300_000, -7)),
-                said(new Evidence.Vouch()),
-                said(new Evidence.Withdrawal()),
-                said(new Evidence.LossVote(1)).flood(),
-                new Message.Reliable(9, 8, said(new Evidence.LossWithdrawal())),
+                evidence(new Evidence.Vote(1, 300_000, -7)),
+                evidence(new Evidence.Vouch()),
+                evidence(new Evidence.Withdrawal()),
+                evidence(new Evidence.LossVote(1)).flood(),
+                new Message.Reliable(9, 8, evidence(new Evidence.LossWithdrawal())),
                 new Evidence(G, A, A, 4, 5, new Evidence.Acknowledgement(3)),
                 new Message.Heartbeat(1, 2, 8, true, -1),
                 new Message.EpochList(List.of(new AdvertisedEpoch(G, 2, true, List.of(-1L, 5L))), true, true, -4, 2),
@@ -73,7 +73,7 @@ class ReleasedMessagesTest {
                 new Message.HelpResult(9, B, Message.HelpResult.Outcome.CANNOT_TELL, Optional.empty()));
     }
 
-    private static Evidence said(Evidence.Statement statement) {
+    private static Evidence evidence(Evidence.Statement statement) {
         return new Evidence(G, A, B, 4, 5, statement);
     }
 
