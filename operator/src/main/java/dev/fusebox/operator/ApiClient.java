@@ -1,6 +1,6 @@
 package dev.fusebox.operator;
 
-import dev.fusebox.operator.kubernetes.Deadline;
+import dev.fusebox.operator.kubernetes.ResponseDeadline;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,7 +11,7 @@ import java.time.Duration;
 final class ApiClient {
     private static final int REQUEST_MILLISECONDS = 5_000;
     private static final int CONNECT_MILLISECONDS = 2_000;
-    private static final int WATCH_AGAIN_MILLISECONDS = 500;
+    private static final int WATCH_RECONNECT_MILLISECONDS = 500;
 
     private ApiClient() {}
 
@@ -20,12 +20,12 @@ final class ApiClient {
                 .withRequestRetryBackoffLimit(0)
                 .withRequestTimeout(REQUEST_MILLISECONDS)
                 .withConnectionTimeout(CONNECT_MILLISECONDS)
-                .withWatchReconnectInterval(WATCH_AGAIN_MILLISECONDS)
+                .withWatchReconnectInterval(WATCH_RECONNECT_MILLISECONDS)
                 .build();
         return new KubernetesClientBuilder()
                 .withConfig(config)
-                .withHttpClientBuilderConsumer(http ->
-                        http.addOrReplaceInterceptor("deadline", new Deadline(Duration.ofMillis(REQUEST_MILLISECONDS))))
+                .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor(
+                        "deadline", new ResponseDeadline(Duration.ofMillis(REQUEST_MILLISECONDS))))
                 .build();
     }
 }

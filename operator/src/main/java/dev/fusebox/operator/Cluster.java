@@ -17,12 +17,12 @@ import org.slf4j.LoggerFactory;
 /** The part of the operator that needs an API server: begins once there is one, and survives its absence later. */
 final class Cluster implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
-    private static final long GROUPS_IN_A_PAGE = 100;
+    private static final long GROUP_PAGE_SIZE = 100;
     private static final long FIRST_WAIT_MILLISECONDS = 250;
     private static final long LONGEST_WAIT_MILLISECONDS = 5_000;
 
     /** The watches go on without it after that. */
-    private static final Duration FIRST_LIST = Duration.ofSeconds(10);
+    private static final Duration FIRST_LIST_TIMEOUT = Duration.ofSeconds(10);
 
     private final KubernetesClient client;
     private final Operator operator;
@@ -34,14 +34,14 @@ final class Cluster implements AutoCloseable {
         this.operator = new Operator(o -> o.withKubernetesClient(client)
                 .withCloseClientOnStop(false)
                 .withStopOnInformerErrorDuringStartup(false)
-                .withCacheSyncTimeout(FIRST_LIST)
+                .withCacheSyncTimeout(FIRST_LIST_TIMEOUT)
                 .withUseSSAToPatchPrimaryResource(true));
         operator.register(reconciler, config -> {
             config.withRetry(new GenericRetry()
                     .setInitialInterval(Duration.ofMillis(200))
                     .setMaxInterval(LONGEST_WAIT_MILLISECONDS)
                     .withoutMaxAttempts());
-            config.withInformerListLimit(GROUPS_IN_A_PAGE);
+            config.withInformerListLimit(GROUP_PAGE_SIZE);
             if (!namespaces.isEmpty()) {
                 config.settingNamespaces(namespaces);
             }

@@ -25,7 +25,7 @@ final class LeaderHandover implements LeadershipListener {
     private static final int UNDECIDED_MILLISECONDS = 500;
 
     /** A leader that ended is followed within 2 s, one that vanished within 17. */
-    private static final int NOBODY_MILLISECONDS = 1_500;
+    private static final int NO_LEADER_MILLISECONDS = 1_500;
 
     private final Leadership leadership;
     private final Hub hub;
@@ -67,7 +67,7 @@ final class LeaderHandover implements LeadershipListener {
         LOG.info("this replica follows {}", leadership.leaderAddress().orElse("nobody that is known to live"));
         hub.follow();
         events.clear();
-        agents.dismissAll(all -> elsewhere(leadership, all));
+        agents.dismissAll(all -> redirect(leadership, all));
     }
 
     /** This replica ends: its agents go to the next one. */
@@ -76,19 +76,19 @@ final class LeaderHandover implements LeadershipListener {
     }
 
     /** What an agent is told that comes now; empty if it is taken in. */
-    static Optional<Refusal> door(Leadership leadership) {
+    static Optional<Refusal> admissionRefusal(Leadership leadership) {
         return switch (leadership.role()) {
             case LEADING, SUSPENDED -> Optional.empty();
             case UNDECIDED -> Optional.of(refusal("no leader is known yet", "", UNDECIDED_MILLISECONDS, 1));
-            case FOLLOWING -> Optional.of(elsewhere(leadership, 1));
+            case FOLLOWING -> Optional.of(redirect(leadership, 1));
         };
     }
 
-    private static Refusal elsewhere(Leadership leadership, int agents) {
+    private static Refusal redirect(Leadership leadership, int agents) {
         return leadership
                 .leaderAddress()
                 .map(address -> refusal("another replica leads", address, 0, agents))
-                .orElseGet(() -> refusal("another replica led and may be gone", "", NOBODY_MILLISECONDS, agents));
+                .orElseGet(() -> refusal("another replica led and may be gone", "", NO_LEADER_MILLISECONDS, agents));
     }
 
     /** For one of so many agents that are refused at once. */

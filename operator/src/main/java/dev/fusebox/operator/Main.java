@@ -9,11 +9,11 @@ import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.kubernetes.KubernetesApi;
 import dev.fusebox.operator.kubernetes.Right;
 import dev.fusebox.operator.kubernetes.Rights;
-import dev.fusebox.operator.leader.Candidate;
+import dev.fusebox.operator.leader.LeaderCandidate;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.leader.Replica;
 import dev.fusebox.operator.remediation.Read;
-import dev.fusebox.operator.status.Transitions;
+import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.proto.v1.Refusal;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -143,7 +143,7 @@ public final class Main implements Callable<Integer> {
         Rights rights = new Rights(missing -> loop.ifPresent(
                 hub -> hub.rightsMissing(missing.stream().map(Right::text).toList())));
         try (KubernetesClient client = ApiClient.create();
-                Standing standing = new Standing(noLeaderElection);
+                Candidacy candidacy = new Candidacy(noLeaderElection);
                 EventQueue events = new EventQueue(client, leadership::isLeader, instance, wall);
                 Monitoring monitoring = new Monitoring(
                         metricsPort,
@@ -158,22 +158,22 @@ public final class Main implements Callable<Integer> {
                         clock,
                         wall::instant,
                         push -> gateway.ifPresent(g -> g.push(push.uid(), push.message())),
-                        key -> reconciler.ifPresent(r -> r.news(key)),
-                        (group, happening) -> {
-                            monitoring.happened(happening);
-                            events.offer(group.namespace(), group.name(), group.uid(), Transitions.of(happening));
+                        key -> reconciler.ifPresent(r -> r.enqueue(key)),
+                        (group, event) -> {
+                            monitoring.count(event);
+                            events.offer(group.namespace(), group.name(), group.uid(), EventComposer.of(event));
                         },
                         (uid, reason) -> {
                             monitoring.dropped(uid, reason);
                             gateway.ifPresent(g -> g.refused(uid, reason));
                         },
                         () -> new Review.Post(leadership.isLeader(), clock.getAsLong() - leadership.sinceNanos(), 0));
-                Security security = security(client, instance, hub, monitoring, clock, wall);
+                TransportSecurity security = security(client, instance, hub, monitoring, clock, wall);
                 AgentGateway agents = new AgentGateway(
                         agentsPort,
                         security.credentials(),
                         hub,
-                        door(leadership, hub),
+                        admission(leadership, hub),
                         monitoring::dropped,
                         hub::quarantined,
                         security.services(),
@@ -188,10 +188,10 @@ public final class Main implements Callable<Integer> {
                     version(),
                     agents.port(),
                     trustDomain.isEmpty() ? "plain text" : insecure ? "TLS and plain text" : "TLS");
-            LeaderHandover succession = new LeaderHandover(leadership, hub, agents, groups, events);
+            LeaderHandover handover = new LeaderHandover(leadership, hub, agents, groups, events);
             Replica replica = Replica.of(System.getenv(), agents.port());
             hub.act(
-                    new KubernetesApi(client, replica.namespace(), instance, standing::holdsLease),
+                    new KubernetesApi(client, replica.namespace(), instance, candidacy::holdsLease),
                     leadership::term,
                     () -> "i-" + UUID.randomUUID().toString().substring(0, 18),
                     Set.copyOf(nodeActionNamespaces));
@@ -199,37 +199,37 @@ public final class Main implements Callable<Integer> {
                 cluster = Optional.of(running);
                 running.start();
                 if (noLeaderElection) {
-                    succession.leading(leadership.term());
+                    handover.leading(leadership.term());
                 } else {
-                    standing.stand(replica.candidate(client, rights, leadership, succession, clock, wall));
+                    candidacy.start(replica.candidate(client, rights, leadership, handover, clock, wall));
                 }
                 stop.await();
             } catch (InterruptedException ended) {
                 LOG.info("ending");
             }
-            succession.ending();
+            handover.ending();
         }
     }
 
     /** Agents that can have a certificate from this operator attach with it alone. */
-    private Admission door(Leadership leadership, Hub hub) {
+    private Admission admission(Leadership leadership, Hub hub) {
         return new Admission() {
             @Override
             public Optional<Refusal> refusal() {
-                return LeaderHandover.door(leadership);
+                return LeaderHandover.admissionRefusal(leadership);
             }
 
             @Override
-            public boolean takesPlainText(String uid) {
+            public boolean acceptsPlainText(String uid) {
                 return trustDomain.isEmpty() || hub.isWithoutCertificate(uid);
             }
         };
     }
 
-    private Security security(
+    private TransportSecurity security(
             KubernetesClient client, String instance, Hub hub, Monitoring monitoring, LongSupplier clock, Clock wall) {
         return trustDomain
-                .map(domain -> new Security(
+                .map(domain -> new TransportSecurity(
                         domain,
                         insecure,
                         client,
@@ -239,15 +239,15 @@ public final class Main implements Callable<Integer> {
                         monitoring::refused,
                         clock,
                         wall))
-                .orElseGet(() -> new Security(client, hub::certifiableNamespaces));
+                .orElseGet(() -> new TransportSecurity(client, hub::certifiableNamespaces));
     }
 
     /** The candidate, once there is one. It is closed after everything that writes, and before the client. */
-    private static final class Standing implements AutoCloseable {
+    private static final class Candidacy implements AutoCloseable {
         private final boolean alone;
-        private volatile Optional<Candidate> candidate = Optional.empty();
+        private volatile Optional<LeaderCandidate> candidate = Optional.empty();
 
-        Standing(boolean alone) {
+        Candidacy(boolean alone) {
             this.alone = alone;
         }
 
@@ -260,14 +260,14 @@ public final class Main implements Callable<Integer> {
                     .orElseGet(() -> new Read.Found<>(alone));
         }
 
-        void stand(Candidate now) {
+        void start(LeaderCandidate now) {
             candidate = Optional.of(now);
-            now.stand();
+            now.start();
         }
 
         @Override
         public void close() {
-            candidate.ifPresent(Candidate::close);
+            candidate.ifPresent(LeaderCandidate::close);
         }
     }
 

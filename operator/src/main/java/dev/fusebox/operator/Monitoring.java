@@ -8,7 +8,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.HealthEvent;
 import dev.fusebox.operator.health.Suspicion;
 import dev.fusebox.operator.hub.Hub;
-import dev.fusebox.operator.ingest.Drop;
+import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.status.StatusComposer;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -90,7 +90,7 @@ final class Monitoring implements AutoCloseable {
         probes.start();
     }
 
-    void dropped(String uid, Drop reason) {
+    void dropped(String uid, DropReason reason) {
         dropped.labelValues(reason.text()).inc();
     }
 
@@ -99,10 +99,10 @@ final class Monitoring implements AutoCloseable {
     }
 
     /** Counts what was done and what was not. */
-    void happened(HealthEvent happening) {
-        if (happening instanceof HealthEvent.ActionTaken taken) {
+    void count(HealthEvent event) {
+        if (event instanceof HealthEvent.ActionTaken taken) {
             actions.labelValues(taken.action().name(), taken.result()).inc();
-        } else if (happening instanceof HealthEvent.ActionSkipped skipped) {
+        } else if (event instanceof HealthEvent.ActionSkipped skipped) {
             blocked.labelValues(skipped.reason()).inc();
         }
     }
@@ -197,7 +197,7 @@ final class Monitoring implements AutoCloseable {
     private static void members(GaugeWithCallback.Callback gauge, List<GroupState> groups) {
         long failed = groups.stream()
                 .mapToLong(g ->
-                        g.suspicions().stream().filter(Suspicion::convicted).count())
+                        g.suspicions().stream().filter(Suspicion::hasVerdict).count())
                 .sum();
         gauge.call(groups.stream().mapToLong(g -> g.selected().size()).sum(), "selected");
         gauge.call(groups.stream().mapToLong(GroupState::reporting).sum(), "reporting");

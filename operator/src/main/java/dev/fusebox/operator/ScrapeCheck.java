@@ -23,8 +23,8 @@ import java.util.function.Predicate;
  */
 final class ScrapeCheck extends Authenticator {
     private static final String SCHEME = "Bearer ";
-    private static final long HOLDS_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final int REMEMBERED = 100;
+    private static final long CACHE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MAX_CACHED_TOKENS = 100;
     private static final int TOO_MANY_REQUESTS = 429;
 
     private static final Result ALLOWED = new Success(new HttpPrincipal("scraper", "metrics"));
@@ -109,13 +109,13 @@ final class ScrapeCheck extends Authenticator {
 
     private synchronized boolean wasAllowed(String token) {
         Long since = allowed.get(token);
-        return since != null && clock.getAsLong() - since < HOLDS_NANOS;
+        return since != null && clock.getAsLong() - since < CACHE_NANOS;
     }
 
     private synchronized void remember(String token) {
         allowed.remove(token);
         allowed.put(token, clock.getAsLong());
-        if (allowed.size() > REMEMBERED) {
+        if (allowed.size() > MAX_CACHED_TOKENS) {
             allowed.remove(allowed.keySet().iterator().next());
         }
     }

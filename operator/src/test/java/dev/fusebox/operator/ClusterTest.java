@@ -56,8 +56,8 @@ class ClusterTest {
                 () -> Instant.EPOCH,
                 push -> rosters.add(
                         new long[] {push.message().getRoster().getGroupEpoch().getEpoch(), storedEpoch()}),
-                key -> reconciler.ifPresent(r -> r.news(key)),
-                (group, happening) -> {},
+                key -> reconciler.ifPresent(r -> r.enqueue(key)),
+                (group, event) -> {},
                 (uid, reason) -> {},
                 () -> new Review.Post(true, 0, 0));
         groups = new GroupReconciler(this::leads, hub, events, new Rights(missing -> {}), Clock.systemUTC());

@@ -31,13 +31,13 @@ public final class AgentStates {
     /** Ends of epochs that one agent told of: the newest. */
     static final int MAX_BURNS = 128;
 
-    private final Map<String, Page> pages = new HashMap<>();
+    private final Map<String, AgentState> agents = new HashMap<>();
 
     /** What is known of one agent. */
-    static final class Page {
+    static final class AgentState {
         boolean attached;
         long changedAtNanos;
-        long heardAtNanos;
+        long lastMessageNanos;
         ApplicationState application = ApplicationState.APPLICATION_UNKNOWN;
         String peerAddress = "";
         int peerPort;
@@ -45,11 +45,11 @@ public final class AgentStates {
         /** What the API server said of its address when it attached: where it says something else since, it knows better. */
         Optional<String> addressAtHello = Optional.empty();
 
-        final Map<String, GroupReport> groups = new Newest<>(MAX_GROUPS);
-        final Map<GroupEpoch, GroupReport> burns = new Newest<>(MAX_BURNS);
-        final Map<SubjectKey, MemberReport> members = new Newest<>(MAX_MEMBERS);
-        final Map<SubjectKey, Evidence> votes = new Newest<>(MAX_MEMBERS);
-        final Map<String, Probed> probed = new Newest<>(Cases.MAX_OPEN);
+        final Map<String, GroupReport> groups = new BoundedMap<>(MAX_GROUPS);
+        final Map<GroupEpoch, GroupReport> burns = new BoundedMap<>(MAX_BURNS);
+        final Map<SubjectKey, MemberReport> members = new BoundedMap<>(MAX_MEMBERS);
+        final Map<SubjectKey, Evidence> votes = new BoundedMap<>(MAX_MEMBERS);
+        final Map<String, ProbeResult> probed = new BoundedMap<>(Cases.MAX_OPEN);
 
         String address(PodFact pod) {
             addressAtHello = addressAtHello.or(() -> Optional.of(pod.address()));
@@ -58,14 +58,14 @@ public final class AgentStates {
 
         /** Whether the agent is in that epoch, as far as it told. */
         boolean isIn(GroupEpoch groupEpoch) {
-            GroupReport told = groups.get(groupEpoch.getGroup());
-            return told != null && told.getGroupEpoch().equals(groupEpoch);
+            GroupReport latest = groups.get(groupEpoch.getGroup());
+            return latest != null && latest.getGroupEpoch().equals(groupEpoch);
         }
 
         /** The epoch of that group that the agent is in; 0 if it knows none. */
         long epochOf(String group) {
-            GroupReport told = groups.get(group);
-            return told == null ? 0 : epoch(told);
+            GroupReport latest = groups.get(group);
+            return latest == null ? 0 : epoch(latest);
         }
 
         /**
@@ -93,17 +93,17 @@ public final class AgentStates {
     }
 
     /** Forgets the oldest of more than so many. */
-    private static final class Newest<K, V> extends LinkedHashMap<K, V> {
+    private static final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
         private static final long serialVersionUID = 1L;
-        private final int most;
+        private final int capacity;
 
-        Newest(int most) {
-            this.most = most;
+        BoundedMap(int capacity) {
+            this.capacity = capacity;
         }
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-            return size() > most;
+            return size() > capacity;
         }
     }
 
@@ -112,10 +112,10 @@ public final class AgentStates {
      *
      * @param attached whether it stands
      * @param sinceNanos since when it is so
-     * @param heardNanos when anything last came over it
+     * @param lastMessageNanos when anything last came over it
      * @param applicationFailed what the agent last said about its application
      */
-    public record Line(boolean attached, long sinceNanos, long heardNanos, boolean applicationFailed) {}
+    public record Connection(boolean attached, long sinceNanos, long lastMessageNanos, boolean applicationFailed) {}
 
     /**
      * What an agent's own probes of the subject of an open case say.
@@ -123,76 +123,76 @@ public final class AgentStates {
      * @param sinceNanos since when it is so
      * @param atNanos when the agent said it
      */
-    public record Probed(boolean reachable, long sinceNanos, long atNanos) {}
+    public record ProbeResult(boolean reachable, long sinceNanos, long atNanos) {}
 
     private record SubjectKey(String group, String subject) {}
 
     /** An agent's stream stands. */
     public void attached(AgentHello hello, long nowNanos) {
-        Page page = pages.computeIfAbsent(hello.getMember(), uid -> new Page());
-        page.attached = true;
-        page.changedAtNanos = nowNanos;
-        page.heardAtNanos = nowNanos;
-        page.application = hello.getApplication();
-        page.peerAddress = hello.getPeerAddress();
-        page.addressAtHello = Optional.empty();
-        page.peerPort = hello.getPeerPort();
-        page.peerTls = hello.getPeerTls();
-        page.groups.clear();
-        page.members.clear();
-        page.votes.clear();
-        page.probed.clear();
+        AgentState agent = agents.computeIfAbsent(hello.getMember(), uid -> new AgentState());
+        agent.attached = true;
+        agent.changedAtNanos = nowNanos;
+        agent.lastMessageNanos = nowNanos;
+        agent.application = hello.getApplication();
+        agent.peerAddress = hello.getPeerAddress();
+        agent.addressAtHello = Optional.empty();
+        agent.peerPort = hello.getPeerPort();
+        agent.peerTls = hello.getPeerTls();
+        agent.groups.clear();
+        agent.members.clear();
+        agent.votes.clear();
+        agent.probed.clear();
         String own = hello.getNamespace() + "/";
         hello.getGroupsList().stream()
                 .filter(report -> report.getGroupEpoch().getGroup().startsWith(own))
-                .forEach(page::put);
+                .forEach(agent::put);
     }
 
     /** The pod, with its agent's own word for where it listens. */
     public PodFact addressed(PodFact pod) {
-        return page(pod.uid())
-                .filter(page -> page.peerPort > 0)
-                .map(page -> pod.listening(page.address(pod), page.peerPort, page.peerTls))
+        return agent(pod.uid())
+                .filter(agent -> agent.peerPort > 0)
+                .map(agent -> pod.listening(agent.address(pod), agent.peerPort, agent.peerTls))
                 .orElse(pod);
     }
 
     /** It broke. */
     public void detached(String uid, long nowNanos) {
-        page(uid).filter(page -> page.attached).ifPresent(page -> {
-            page.attached = false;
-            page.changedAtNanos = nowNanos;
+        agent(uid).filter(agent -> agent.attached).ifPresent(agent -> {
+            agent.attached = false;
+            agent.changedAtNanos = nowNanos;
         });
     }
 
     /** Something came over it. */
     public void onContact(String uid, long nowNanos) {
-        page(uid).ifPresent(page -> page.heardAtNanos = nowNanos);
+        agent(uid).ifPresent(agent -> agent.lastMessageNanos = nowNanos);
     }
 
     /** The agent's stream; empty if it never had one to this operator. */
-    public Optional<Line> line(String uid) {
-        return page(uid)
-                .map(page -> new Line(
-                        page.attached,
-                        page.changedAtNanos,
-                        page.heardAtNanos,
-                        page.application == ApplicationState.APPLICATION_FAILED_STATE));
+    public Optional<Connection> connection(String uid) {
+        return agent(uid)
+                .map(agent -> new Connection(
+                        agent.attached,
+                        agent.changedAtNanos,
+                        agent.lastMessageNanos,
+                        agent.application == ApplicationState.APPLICATION_FAILED_STATE));
     }
 
     /** The agent's own state in a group; reports about an older epoch than the last are refused. */
     public boolean report(String uid, GroupReport report) {
-        Optional<Page> page =
-                page(uid).filter(p -> p.epochOf(report.getGroupEpoch().getGroup()) <= epoch(report));
-        page.ifPresent(p -> p.put(report));
-        return page.isPresent();
+        Optional<AgentState> agent =
+                agent(uid).filter(a -> a.epochOf(report.getGroupEpoch().getGroup()) <= epoch(report));
+        agent.ifPresent(a -> a.put(report));
+        return agent.isPresent();
     }
 
     /** What the agent holds about a member; void outside the epoch that the agent is in. */
     public boolean report(String uid, MemberReport report) {
-        Optional<Page> page = page(uid).filter(p -> p.isIn(report.getGroupEpoch()));
-        page.ifPresent(
-                p -> p.members.put(new SubjectKey(report.getGroupEpoch().getGroup(), report.getSubject()), report));
-        return page.isPresent();
+        Optional<AgentState> agent = agent(uid).filter(a -> a.isIn(report.getGroupEpoch()));
+        agent.ifPresent(
+                a -> a.members.put(new SubjectKey(report.getGroupEpoch().getGroup(), report.getSubject()), report));
+        return agent.isPresent();
     }
 
     /**
@@ -200,57 +200,57 @@ public final class AgentStates {
      * speaks for another observer is refused: the reporter is who the stream says it is.
      */
     public boolean report(String uid, Evidence evidence) {
-        Optional<Page> page = page(uid)
-                .filter(p -> p.isIn(evidence.getGroupEpoch())
+        Optional<AgentState> agent = agent(uid)
+                .filter(a -> a.isIn(evidence.getGroupEpoch())
                         && evidence.getObserver().equals(uid)
                         && !evidence.getSubject().equals(uid));
         SubjectKey about = new SubjectKey(evidence.getGroupEpoch().getGroup(), evidence.getSubject());
         switch (evidence.getStatementCase()) {
-            case VOTE -> page.ifPresent(p -> p.votes.put(about, evidence));
-            case VOUCH, WITHDRAWAL -> page.ifPresent(p -> p.votes.remove(about));
+            case VOTE -> agent.ifPresent(a -> a.votes.put(about, evidence));
+            case VOUCH, WITHDRAWAL -> agent.ifPresent(a -> a.votes.remove(about));
             case LOSS_VOTE, LOSS_WITHDRAWAL, STATEMENT_NOT_SET -> {}
         }
-        return page.isPresent();
+        return agent.isPresent();
     }
 
     /** What the agent's probes of the subject of a case say. */
     public void report(String uid, CaseReport report, long nowNanos) {
         long age = Math.clamp(report.getForMilliseconds(), 0, MAX_AGE_MILLISECONDS) * 1_000_000L;
-        Probed said = new Probed(report.getReachable(), nowNanos - age, nowNanos);
-        page(uid).ifPresent(p -> p.probed.put(report.getSubject(), said));
+        ProbeResult result = new ProbeResult(report.getReachable(), nowNanos - age, nowNanos);
+        agent(uid).ifPresent(a -> a.probed.put(report.getSubject(), result));
     }
 
     /** How the agent's application is; whether that is news. */
     public boolean application(String uid, ApplicationState state) {
-        Optional<Page> page = page(uid).filter(p -> p.application != state);
-        page.ifPresent(p -> p.application = state);
-        return page.isPresent();
+        Optional<AgentState> agent = agent(uid).filter(a -> a.application != state);
+        agent.ifPresent(a -> a.application = state);
+        return agent.isPresent();
     }
 
     /** The pod is gone for good. */
     public void forget(String uid) {
-        pages.remove(uid);
+        agents.remove(uid);
     }
 
     /** How many agents are connected. */
     public int attachedCount() {
-        return (int) pages.values().stream().filter(p -> p.attached).count();
+        return (int) agents.values().stream().filter(a -> a.attached).count();
     }
 
     /** Whether that agent is connected. */
     public boolean isAttached(String uid) {
-        return page(uid).filter(p -> p.attached).isPresent();
+        return agent(uid).filter(a -> a.attached).isPresent();
     }
 
     boolean applicationFailed(String uid) {
-        return page(uid)
-                .filter(p -> p.application == ApplicationState.APPLICATION_FAILED_STATE)
+        return agent(uid)
+                .filter(a -> a.application == ApplicationState.APPLICATION_FAILED_STATE)
                 .isPresent();
     }
 
     /** That agent's last word about the group. */
     Optional<GroupReport> report(String uid, String group) {
-        return page(uid).map(p -> p.groups.get(group));
+        return agent(uid).map(a -> a.groups.get(group));
     }
 
     /** The same, if it is about that epoch. */
@@ -260,7 +260,7 @@ public final class AgentStates {
 
     /** What that agent said about the end of that epoch, whatever it said since. */
     Optional<GroupReport> burn(String uid, GroupEpoch groupEpoch) {
-        return page(uid).map(p -> p.burns.get(groupEpoch));
+        return agent(uid).map(a -> a.burns.get(groupEpoch));
     }
 
     /** Whether that agent's last word about the group is that this epoch burnt. */
@@ -272,37 +272,37 @@ public final class AgentStates {
 
     /** The epoch of that group that the agent is in; 0 if it knows none. */
     public long epochOf(String uid, String group) {
-        return page(uid).map(p -> p.epochOf(group)).orElse(0L);
+        return agent(uid).map(a -> a.epochOf(group)).orElse(0L);
     }
 
     /** The group is no more: the highest epoch of it that anyone told of, 0 if nobody did. */
     public long forgetGroup(String group) {
         long highest = 0;
-        for (Page page : pages.values()) {
-            highest = Math.max(highest, page.epochOf(group));
-            page.groups.remove(group);
-            page.burns.keySet().removeIf(e -> e.getGroup().equals(group));
-            page.forgetEvidence(group);
+        for (AgentState agent : agents.values()) {
+            highest = Math.max(highest, agent.epochOf(group));
+            agent.groups.remove(group);
+            agent.burns.keySet().removeIf(e -> e.getGroup().equals(group));
+            agent.forgetEvidence(group);
         }
         return highest;
     }
 
     /** The standing vote of that agent against that subject. */
     Optional<Evidence> vote(String uid, GroupEpoch groupEpoch, String subject) {
-        return page(uid)
-                .map(p -> p.votes.get(new SubjectKey(groupEpoch.getGroup(), subject)))
+        return agent(uid)
+                .map(a -> a.votes.get(new SubjectKey(groupEpoch.getGroup(), subject)))
                 .filter(e -> e.getGroupEpoch().equals(groupEpoch));
     }
 
     /** What the agent's own probes of the subject of a case last said. */
-    public Optional<Probed> probed(String uid, String subject) {
-        return page(uid).map(p -> p.probed.get(subject));
+    public Optional<ProbeResult> probed(String uid, String subject) {
+        return agent(uid).map(a -> a.probed.get(subject));
     }
 
     /** What that agent holds about members of that epoch. */
     List<MemberReport> members(String uid, GroupEpoch groupEpoch) {
-        return page(uid).stream()
-                .flatMap(p -> p.members.values().stream())
+        return agent(uid).stream()
+                .flatMap(a -> a.members.values().stream())
                 .filter(report -> report.getGroupEpoch().equals(groupEpoch))
                 .toList();
     }
@@ -311,7 +311,7 @@ public final class AgentStates {
         return report.getGroupEpoch().getEpoch();
     }
 
-    private Optional<Page> page(String uid) {
-        return Optional.ofNullable(pages.get(uid));
+    private Optional<AgentState> agent(String uid) {
+        return Optional.ofNullable(agents.get(uid));
     }
 }

@@ -66,36 +66,36 @@ final class Cases {
             epoch = currentEpoch;
             settled.clear();
         }
-        List<HealthEvent> happenings = new ArrayList<>();
-        Set<String> convicted = new HashSet<>();
-        Set<String> doubted = new HashSet<>();
+        List<HealthEvent> events = new ArrayList<>();
+        Set<String> failed = new HashSet<>();
+        Set<String> nowSuspected = new HashSet<>();
         for (Suspicion suspicion : suspicions) {
             PodFact pod = pods.get(suspicion.uid());
             if (pod == null || !pod.live()) {
                 continue;
             }
-            if (suspicion.convicted()) {
-                convicted.add(suspicion.uid());
-                open(suspicion, pod, suspicions, pods, nowNanos, now).ifPresent(happenings::add);
-            } else if (doubted.add(suspicion.uid()) && !suspected.contains(suspicion.uid())) {
-                happenings.add(new HealthEvent.Suspected(pod.name()));
+            if (suspicion.hasVerdict()) {
+                failed.add(suspicion.uid());
+                open(suspicion, pod, suspicions, pods, nowNanos, now).ifPresent(events::add);
+            } else if (nowSuspected.add(suspicion.uid()) && !suspected.contains(suspicion.uid())) {
+                events.add(new HealthEvent.Suspected(pod.name()));
             }
         }
-        suspected = doubted;
-        for (Case standing : open()) {
-            PodFact pod = pods.get(standing.uid());
+        suspected = nowSuspected;
+        for (Case existing : open()) {
+            PodFact pod = pods.get(existing.uid());
             boolean gone = pod == null || !pod.live();
-            boolean returned = back.contains(standing.uid()) && !convicted.contains(standing.uid());
-            if (gone || returned || nowNanos - standing.openedNanos() >= LONGEST_NANOS) {
-                open.remove(standing.uid());
-                settled.add(standing.uid());
+            boolean returned = back.contains(existing.uid()) && !failed.contains(existing.uid());
+            if (gone || returned || nowNanos - existing.openedNanos() >= LONGEST_NANOS) {
+                open.remove(existing.uid());
+                settled.add(existing.uid());
             }
             if (returned && !gone) {
-                happenings.add(new HealthEvent.Recovered(standing));
-                settled.remove(standing.uid());
+                events.add(new HealthEvent.Recovered(existing));
+                settled.remove(existing.uid());
             }
         }
-        return happenings;
+        return events;
     }
 
     private Optional<HealthEvent> open(
@@ -105,14 +105,14 @@ final class Cases {
             Map<String, PodFact> pods,
             long nowNanos,
             Instant now) {
-        Case standing = open.get(suspicion.uid());
+        Case existing = open.get(suspicion.uid());
         List<Vote> voters = voters(suspicion, pods, suspicions);
-        if (standing != null && standing.epoch() == epoch) {
+        if (existing != null && existing.epoch() == epoch) {
             // Reports of one verdict come one after the other; the case is frozen when its epoch ends.
-            boolean uncorroborated = standing.uncorroborated() && suspicion.uncorroborated();
-            open.put(suspicion.uid(), standing.with(uncorroborated, voters));
+            boolean uncorroborated = existing.uncorroborated() && suspicion.uncorroborated();
+            open.put(suspicion.uid(), existing.with(uncorroborated, voters));
         }
-        if (standing != null || settled.contains(suspicion.uid()) || open.size() >= MAX_OPEN) {
+        if (existing != null || settled.contains(suspicion.uid()) || open.size() >= MAX_OPEN) {
             return Optional.empty();
         }
         Case opened = new Case(
@@ -135,12 +135,12 @@ final class Cases {
     private static List<Vote> voters(Suspicion suspicion, Map<String, PodFact> pods, List<Suspicion> suspicions) {
         Set<String> accused = suspicions.stream().map(Suspicion::uid).collect(Collectors.toSet());
         return suspicion.standing().stream()
-                .flatMap(told -> Optional.ofNullable(pods.get(told.getObserver())).stream()
+                .flatMap(evidence -> Optional.ofNullable(pods.get(evidence.getObserver())).stream()
                         .map(observer -> new Vote(
                                 observer.uid(),
                                 observer.node(),
                                 observer.zone(),
-                                told.getVote().getWeight(),
+                                evidence.getVote().getWeight(),
                                 accused.contains(observer.uid()),
                                 false)))
                 .limit(MAX_VOTERS)

@@ -21,7 +21,7 @@ public final class ClusterFacts {
     private final Map<String, PodFact> pods = new LinkedHashMap<>();
     private final Map<String, NodeFact> nodes = new HashMap<>();
     private final Set<String> gone = new HashSet<>();
-    private final LeaseBook leases = new LeaseBook();
+    private final NodeLeaseTracker leases = new NodeLeaseTracker();
 
     /** A pod is there, or changed; whether that is news. */
     public boolean pod(PodFact pod) {
@@ -98,7 +98,7 @@ public final class ClusterFacts {
     }
 
     /** The node Leases as their watch tells of them. */
-    public LeaseBook leases() {
+    public NodeLeaseTracker leases() {
         return leases;
     }
 

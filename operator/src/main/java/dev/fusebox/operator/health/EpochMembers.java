@@ -107,7 +107,7 @@ final class EpochMembers {
     }
 
     /** Whether that agent is still to be sent the newest revision; it counts as sent from now on. */
-    boolean takeToSend(String uid) {
+    boolean markSent(String uid) {
         Long sent = sentRevision.put(uid, revision);
         return sent == null || sent < revision;
     }

@@ -38,29 +38,29 @@ public final class GroupController {
     /** After a burn whoever failed with it is heard of before the next epoch begins. */
     private static final long REFORM_DELAY_NANOS = 1_000_000_000L;
 
-    private final AgentStates book;
+    private final AgentStates agentStates;
     private final long startNanos;
     private GroupSpec spec;
     private long epoch;
     private Fuse fuse;
-    private final PersistedEpoch written;
+    private final PersistedEpoch persisted;
     private boolean leftTooFewOut;
     private boolean warm;
     private EpochMembers members;
     /** Pods whose agents had not attached when this operator took the epoch over. */
-    private Set<String> unheard = Set.of();
+    private Set<String> absentAtTakeover = Set.of();
 
-    private final ReportedFacts reported = new ReportedFacts();
+    private final PodFactReporter reported = new PodFactReporter();
     private final Incidents incidents;
     private final Cases cases;
-    private final Replacements replacements = new Replacements();
-    private List<HealthEvent> happenings = new ArrayList<>();
+    private final PodReplacements replacements = new PodReplacements();
+    private List<HealthEvent> events = new ArrayList<>();
     private Set<String> lastReady = Set.of();
     private long lastChangeNanos;
     private long burntNanos;
     private String resumeAtBurn = "";
     private final WaitReason waiting;
-    private List<Push> pushes = new ArrayList<>();
+    private List<AgentPush> pushes = new ArrayList<>();
     private RemediationView remediation = RemediationView.EMPTY;
     private Optional<GroupState> state = Optional.empty();
 
@@ -68,15 +68,15 @@ public final class GroupController {
      * A controller that continues where the stored status stands.
      *
      * @param stored what the status says; {@code (0, NONE)} for a new group
-     * @param book of what agents say
+     * @param agentStates of what agents say
      */
-    public GroupController(GroupSpec spec, RestoredStatus stored, AgentStates book, long nowNanos) {
-        this.book = book;
+    public GroupController(GroupSpec spec, RestoredStatus stored, AgentStates agentStates, long nowNanos) {
+        this.agentStates = agentStates;
         this.spec = spec;
         this.epoch = stored.life().epoch();
         this.fuse = stored.life().fuse();
         this.members = new EpochMembers(epoch, spec);
-        this.written = new PersistedEpoch(stored.life(), nowNanos);
+        this.persisted = new PersistedEpoch(stored.life(), nowNanos);
         this.incidents = new Incidents(epoch, stored.incidents());
         this.cases = new Cases(stored.cases());
         this.startNanos = nowNanos;
@@ -102,19 +102,19 @@ public final class GroupController {
 
     /** What was decided and done about its failures, for the next evaluation; whether that is news. */
     public boolean remediation(RemediationView newest) {
-        boolean news = !newest.equals(remediation);
+        boolean changed = !newest.equals(remediation);
         remediation = newest;
-        return news;
+        return changed;
     }
 
     /** That epoch and fuse are on the API server now. */
     public void confirmed(GroupState.Life life) {
-        written.confirmed(life);
+        persisted.confirmed(life);
     }
 
     /** Whether the epoch and its fuse, as they are now, are on the API server. */
     public boolean isConfirmed() {
-        return written.matches(new GroupState.Life(epoch, fuse));
+        return persisted.matches(new GroupState.Life(epoch, fuse));
     }
 
     /** The current epoch, 0 before the first. */
@@ -134,7 +134,7 @@ public final class GroupController {
     }
 
     /** Whom to tell that the group is no more. */
-    public List<Push> removed() {
+    public List<AgentPush> removed() {
         return members.uids().stream().map(this::dismissal).toList();
     }
 
@@ -146,13 +146,13 @@ public final class GroupController {
      * @param wall for people only
      * @return what to send
      */
-    public List<Push> evaluate(Collection<PodFact> pods, Set<String> nodesGone, long nowNanos, Instant wall) {
+    public List<AgentPush> evaluate(Collection<PodFact> pods, Set<String> nodesGone, long nowNanos, Instant wall) {
         pushes = new ArrayList<>();
-        written.update(new GroupState.Life(epoch, fuse), nowNanos);
+        persisted.update(new GroupState.Life(epoch, fuse), nowNanos);
         Map<String, PodFact> byUid = pods.stream().collect(Collectors.toMap(PodFact::uid, p -> p));
         List<PodFact> selected = pods.stream()
                 .filter(this::stays)
-                .map(book::addressed)
+                .map(agentStates::addressed)
                 .sorted(Comparator.comparing(PodFact::name))
                 .toList();
         List<PodFact> candidates = selected.stream()
@@ -162,9 +162,9 @@ public final class GroupController {
         warmUp(candidates, nowNanos);
         noteChanges(ready(candidates, nowNanos), nowNanos);
         if (warm) {
-            tellFacts(byUid, nodesGone, nowNanos);
+            broadcastFacts(byUid, nodesGone, nowNanos);
         }
-        hearBurns(candidates, byUid, nowNanos, wall);
+        recordBurns(candidates, byUid, nowNanos, wall);
         replace(candidates, byUid, nowNanos, wall);
         if (warm && (fuse == Fuse.FORMING || fuse == Fuse.INTACT)) {
             revise(candidates, byUid, nowNanos);
@@ -174,12 +174,13 @@ public final class GroupController {
             form(selected, candidates, nowNanos);
         }
         sendRosters(candidates, nowNanos);
-        Suspicions suspicions = new Suspicions(groupEpoch(), members.uids(), book);
+        Suspicions suspicions = new Suspicions(groupEpoch(), members.uids(), agentStates);
         cases.discredit(epoch, suspicions.discredited());
-        happenings.addAll(cases.update(epoch, suspicions.all(), back(), byUid, nowNanos, wall));
+        events.addAll(cases.update(epoch, suspicions.all(), recovered(), byUid, nowNanos, wall));
         if (warm && fuse == Fuse.FORMING) {
-            Set<String> silent = uids(members.firstMembers(), uid -> told(uid).isEmpty());
-            waiting.onFounders(
+            Set<String> silent =
+                    uids(members.firstMembers(), uid -> currentReport(uid).isEmpty());
+            waiting.onFirstMembers(
                     epoch,
                     selected,
                     silent,
@@ -187,16 +188,16 @@ public final class GroupController {
                     members.uids().size(),
                     nowNanos);
         }
-        waiting.news(spec.detection().getStartupGraceSeconds() * 1_000_000_000L, nowNanos)
-                .ifPresent(happenings::add);
+        waiting.event(spec.detection().getStartupGraceSeconds() * 1_000_000_000L, nowNanos)
+                .ifPresent(events::add);
         state = Optional.of(describe(selected, suspicions));
         return pushes;
     }
 
     /** What happened to members since this was last asked. */
-    public List<HealthEvent> takeHappenings() {
-        List<HealthEvent> taken = happenings;
-        happenings = new ArrayList<>();
+    public List<HealthEvent> drainEvents() {
+        List<HealthEvent> taken = events;
+        events = new ArrayList<>();
         return taken;
     }
 
@@ -209,28 +210,28 @@ public final class GroupController {
     }
 
     /** What that agent said last about the current epoch. */
-    private Optional<GroupReport> told(String uid) {
-        return book.report(uid, spec.key(), epoch);
+    private Optional<GroupReport> currentReport(String uid) {
+        return agentStates.report(uid, spec.key(), epoch);
     }
 
-    private boolean saysIntact(String uid) {
-        return told(uid).filter(r -> r.getFuse() == FuseState.INTACT).isPresent();
+    private boolean reportsIntact(String uid) {
+        return currentReport(uid).filter(r -> r.getFuse() == FuseState.INTACT).isPresent();
     }
 
     /** Whether it takes part in the epoch, by its own word. */
     private boolean isPresent(String uid) {
-        return book.isAttached(uid) && told(uid).isPresent() && !book.applicationFailed(uid);
+        return agentStates.isAttached(uid) && currentReport(uid).isPresent() && !agentStates.applicationFailed(uid);
     }
 
     /** Members that are part of the intact group. */
-    private Set<String> back() {
-        return fuse == Fuse.INTACT ? uids(members.uids(), uid -> isPresent(uid) && saysIntact(uid)) : Set.of();
+    private Set<String> recovered() {
+        return fuse == Fuse.INTACT ? uids(members.uids(), uid -> isPresent(uid) && reportsIntact(uid)) : Set.of();
     }
 
     /** Agents may know of a later epoch than the stored status, if that was restored from a backup: numbers are never used twice. */
     private void followReports(List<PodFact> candidates) {
         long newest = candidates.stream()
-                .mapToLong(p -> book.epochOf(p.uid(), spec.key()))
+                .mapToLong(p -> agentStates.epochOf(p.uid(), spec.key()))
                 .max()
                 .orElse(0);
         if (newest > epoch) {
@@ -251,33 +252,34 @@ public final class GroupController {
         }
         warm = true;
         if (fuse == Fuse.FORMING || fuse == Fuse.INTACT) {
-            List<PodFact> inEpoch =
-                    candidates.stream().filter(p -> told(p.uid()).isPresent()).toList();
+            List<PodFact> inEpoch = candidates.stream()
+                    .filter(p -> currentReport(p.uid()).isPresent())
+                    .toList();
             long revision = inEpoch.stream()
-                    .flatMap(p -> told(p.uid()).stream())
+                    .flatMap(p -> currentReport(p.uid()).stream())
                     .mapToLong(GroupReport::getRevision)
                     .max()
                     .orElse(1);
             members = EpochMembers.restored(epoch, spec, inEpoch, revision);
-            unheard = absent(candidates);
+            absentAtTakeover = absent(candidates);
         }
     }
 
     /** Who may still attach. Where the epoch burnt, its members say who failed: nobody waits for those. */
     private Set<String> absent(List<PodFact> candidates) {
-        Set<String> absent = uids(uids(candidates), uid -> !book.isAttached(uid));
+        Set<String> absent = uids(uids(candidates), uid -> !agentStates.isAttached(uid));
         if (fuse == Fuse.BURNT && !absent.isEmpty()) {
-            new Suspicions(groupEpoch(), uids(candidates), book)
+            new Suspicions(groupEpoch(), uids(candidates), agentStates)
                     .all().stream()
-                            .filter(Suspicion::convicted)
+                            .filter(Suspicion::hasVerdict)
                             .map(Suspicion::uid)
                             .forEach(absent::remove);
         }
         return absent;
     }
 
-    private Readiness readiness(long nowNanos) {
-        return new Readiness(spec.key(), epoch, fuse, burntNanos, cases.open(), book, nowNanos);
+    private MemberEligibility readiness(long nowNanos) {
+        return new MemberEligibility(spec.key(), epoch, fuse, burntNanos, cases.open(), agentStates, nowNanos);
     }
 
     private List<PodFact> ready(List<PodFact> candidates, long nowNanos) {
@@ -292,30 +294,36 @@ public final class GroupController {
     }
 
     /** What only Kubernetes knows. Before a group is whole a restart is no failure: nobody has begun to count on that member. */
-    private void tellFacts(Map<String, PodFact> byUid, Set<String> nodesGone, long nowNanos) {
-        for (ReportedFacts.End end : reported.ends(members.uids(), byUid)) {
-            end.facts().forEach(this::tellAll);
-            end.news().ifPresent(happenings::add);
+    private void broadcastFacts(Map<String, PodFact> byUid, Set<String> nodesGone, long nowNanos) {
+        for (PodFactReporter.PodEnd end : reported.ends(members.uids(), byUid)) {
+            end.facts().forEach(this::broadcast);
+            end.event().ifPresent(events::add);
         }
         if (fuse == Fuse.INTACT) {
-            reported.update(members.uids(), byUid, book::isAttached, nodesGone, written.isLate(nowNanos), nowNanos)
-                    .forEach(this::tellAll);
+            reported.update(
+                            members.uids(),
+                            byUid,
+                            agentStates::isAttached,
+                            nodesGone,
+                            persisted.isLate(nowNanos),
+                            nowNanos)
+                    .forEach(this::broadcast);
         }
     }
 
-    private void tellAll(ReportedFacts.Fact fact) {
+    private void broadcast(PodFactReporter.Fact fact) {
         OperatorMessage message = fact.message(groupEpoch());
-        members.uids().forEach(to -> pushes.add(new Push(to, message)));
+        members.uids().forEach(to -> pushes.add(new AgentPush(to, message)));
     }
 
-    private void hearBurns(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos, Instant wall) {
+    private void recordBurns(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos, Instant wall) {
         if (fuse == Fuse.NONE) {
             return;
         }
         Set<String> reporters = uids(candidates);
         reporters.addAll(members.uids());
-        incidents.hearLate(spec.key(), epoch, reporters, book, byUid.values(), wall);
-        List<GroupReport> burns = Burns.of(spec.key(), epoch, reporters, book);
+        incidents.addLateReports(spec.key(), epoch, reporters, agentStates, byUid.values(), wall);
+        List<GroupReport> burns = BurnReports.of(spec.key(), epoch, reporters, agentStates);
         if (burns.isEmpty()) {
             return;
         }
@@ -334,24 +342,24 @@ public final class GroupController {
     }
 
     private void replace(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos, Instant wall) {
-        boolean nobodyFailed = fuse == Fuse.BURNT && incidents.ofWorkDone(epoch, byUid);
-        if (nobodyFailed) {
+        boolean workCompleted = fuse == Fuse.BURNT && incidents.causedByCompletion(epoch, byUid);
+        if (workCompleted) {
             members.spare();
         }
-        if (fuse != Fuse.BURNT || nobodyFailed) {
+        if (fuse != Fuse.BURNT || workCompleted) {
             replacements.end();
             return;
         }
         Instant since = incidents.of(epoch).map(Incident::at).orElse(wall);
         List<PodFact> survivors =
                 candidates.stream().filter(p -> !cases.isOpen(p.uid())).toList();
-        replacements.update(spec, epoch, survivors, remediation.hopeless(), book, nowNanos, since);
+        replacements.update(spec, epoch, survivors, remediation.abandoned(), agentStates, nowNanos, since);
     }
 
     private void revise(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos) {
         Set<String> leaving = uids(members.uids(), uid -> !stays(byUid.get(uid)));
         leaving.stream().filter(byUid::containsKey).map(this::dismissal).forEach(pushes::add);
-        Readiness readiness = readiness(nowNanos);
+        MemberEligibility readiness = readiness(nowNanos);
         List<PodFact> joining = candidates.stream()
                 .filter(p -> members.contains(p.uid()) || readiness.mayJoin(p))
                 .map(this::asMembersKnowIt)
@@ -360,7 +368,7 @@ public final class GroupController {
             // A new revision without and with them: they are waited for no longer, and join when they are back.
             Set<String> missed = state.stream()
                     .flatMap(before -> before.missing().stream())
-                    .map(Missing::uid)
+                    .map(MissingMember::uid)
                     .collect(Collectors.toSet());
             Set<String> lost = uids(members.uids(), uid -> readiness.isLost(uid, missed.contains(uid)));
             Set<String> there = uids(members.uids(), uid -> !leaving.contains(uid) && !lost.contains(uid));
@@ -379,16 +387,17 @@ public final class GroupController {
      * asked for TLS, it would seem to be out of reach.
      */
     private PodFact asMembersKnowIt(PodFact pod) {
-        boolean heard = !unheard.contains(pod.uid()) || book.line(pod.uid()).isPresent();
-        return heard ? pod : pod.listening(pod.address(), pod.peerPort(), false);
+        boolean known = !absentAtTakeover.contains(pod.uid())
+                || agentStates.connection(pod.uid()).isPresent();
+        return known ? pod : pod.listening(pod.address(), pod.peerPort(), false);
     }
 
     private boolean stays(@Nullable PodFact pod) {
         return pod != null && pod.live() && spec.selects(pod);
     }
 
-    private Push dismissal(String uid) {
-        return new Push(
+    private AgentPush dismissal(String uid) {
+        return new AgentPush(
                 uid,
                 OperatorMessage.newBuilder()
                         .setGroupRemoved(GroupRemoved.newBuilder().setGroup(spec.key()))
@@ -396,7 +405,7 @@ public final class GroupController {
     }
 
     private void becomeIntact() {
-        if (fuse == Fuse.FORMING && members.firstMembers().stream().allMatch(this::saysIntact)) {
+        if (fuse == Fuse.FORMING && members.firstMembers().stream().allMatch(this::reportsIntact)) {
             fuse = Fuse.INTACT;
             waiting.on("");
         }
@@ -411,7 +420,7 @@ public final class GroupController {
         boolean settled = ready.size() == selected.size()
                 || (nowNanos - lastChangeNanos >= SETTLE_NANOS
                         && selected.stream().noneMatch(readiness(nowNanos)::comesBack));
-        boolean mayBegin = isConfirmed() || (written.isAway(nowNanos) && leavesTooFewOut(candidates, ready));
+        boolean mayBegin = isConfirmed() || (persisted.isAway(nowNanos) && leavesTooFewOut(candidates, ready));
         if (waitsForPerson()) {
             waiting.on("a person: set the annotation " + GroupSpec.RESUME + " to a new value");
         } else if (!replacements.due().isEmpty()) {
@@ -453,18 +462,18 @@ public final class GroupController {
                         .toList()));
         // What a burnt epoch does to its members may still be taken back.
         boolean matters = fuse == Fuse.FORMING || fuse == Fuse.INTACT || (fuse == Fuse.BURNT && members.spared());
-        boolean mayBeTold = written.includes(epoch) || (written.isAway(nowNanos) && leftTooFewOut);
-        if (!matters || !mayBeTold || !warm) {
+        boolean maySend = persisted.includes(epoch) || (persisted.isAway(nowNanos) && leftTooFewOut);
+        if (!matters || !maySend || !warm) {
             return;
         }
         List<String> due = members.uids().stream()
-                .filter(book::isAttached)
-                .filter(members::takeToSend)
+                .filter(agentStates::isAttached)
+                .filter(members::markSent)
                 .toList();
         if (!due.isEmpty()) {
             // Built once for all that are sent the same: a roster of 1000 is large.
             OperatorMessage roster = members.roster(false);
-            due.forEach(uid -> pushes.add(new Push(uid, members.mayRestart(uid) ? roster : members.roster(true))));
+            due.forEach(uid -> pushes.add(new AgentPush(uid, members.mayRestart(uid) ? roster : members.roster(true))));
         }
     }
 
@@ -478,7 +487,9 @@ public final class GroupController {
                 selected,
                 List.copyOf(members.uids()),
                 members.uids().stream().filter(this::isPresent).toList(),
-                (int) selected.stream().filter(p -> book.isAttached(p.uid())).count(),
+                (int) selected.stream()
+                        .filter(p -> agentStates.isAttached(p.uid()))
+                        .count(),
                 suspicions.missing(),
                 suspicions.all(),
                 suspicions.blindLinks(),

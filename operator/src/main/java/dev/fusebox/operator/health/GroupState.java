@@ -34,7 +34,7 @@ public record GroupState(
         List<String> roster,
         List<String> present,
         int reporting,
-        List<Missing> missing,
+        List<MissingMember> missing,
         List<Suspicion> suspicions,
         Map<String, List<String>> blindLinks,
         List<Incident> incidents,
@@ -75,13 +75,13 @@ public record GroupState(
 
     /** How many of the roster are there, with nothing known against them. */
     public int healthy() {
-        return wellMembers().size();
+        return healthyMembers().size();
     }
 
     /** Their pod UIDs. */
-    public Set<String> wellMembers() {
+    public Set<String> healthyMembers() {
         Set<String> against = Stream.concat(
-                        cases.stream().map(Case::uid), missing.stream().map(Missing::uid))
+                        cases.stream().map(Case::uid), missing.stream().map(MissingMember::uid))
                 .collect(Collectors.toSet());
         return fuse == Fuse.NONE
                 ? Set.of()

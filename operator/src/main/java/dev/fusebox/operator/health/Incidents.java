@@ -32,25 +32,25 @@ final class Incidents {
      * Those that were cut off tell of their burn when they are back, perhaps in a later epoch. That the last epoch burnt is news to a
      * leader whose predecessor had no API server to write it down.
      */
-    void hearLate(
+    void addLateReports(
             String group,
             long epoch,
             Collection<String> reporters,
-            AgentStates book,
+            AgentStates agentStates,
             Collection<PodFact> pods,
             Instant wall) {
         long last = epoch - 1;
         if (last >= Math.max(1, storedEpoch) && of(last).isEmpty()) {
-            List<GroupReport> burns = Burns.of(group, last, reporters, book);
+            List<GroupReport> burns = BurnReports.of(group, last, reporters, agentStates);
             if (!burns.isEmpty()) {
                 add(last, burns, pods, wall);
             }
         }
-        newest = newest.map(i -> Burns.update(i, Burns.of(group, i.epoch(), reporters, book)));
+        newest = newest.map(i -> BurnReports.update(i, BurnReports.of(group, i.epoch(), reporters, agentStates)));
     }
 
     /** Whether nobody failed: whose work is done closes its lifeline, too. */
-    boolean ofWorkDone(long epoch, Map<String, PodFact> pods) {
+    boolean causedByCompletion(long epoch, Map<String, PodFact> pods) {
         List<String> subjects = of(epoch).map(Incident::subjects).orElse(List.of());
         return !subjects.isEmpty()
                 && subjects.stream().allMatch(uid -> Optional.ofNullable(pods.get(uid))
@@ -61,6 +61,6 @@ final class Incidents {
     /** That epoch burnt just now, as these say. */
     void add(long epoch, List<GroupReport> burns, Collection<PodFact> pods, Instant wall) {
         Map<String, String> names = pods.stream().collect(Collectors.toMap(PodFact::uid, PodFact::name));
-        newest = Optional.of(Burns.incident(epoch, burns, names, wall));
+        newest = Optional.of(BurnReports.incident(epoch, burns, names, wall));
     }
 }

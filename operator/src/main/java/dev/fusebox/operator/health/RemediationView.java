@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  *
  * @param policy what the owner allows
  * @param decisions the newest about each open case
- * @param told pod UIDs of cases whose decisions have stood so long that people are told of them
+ * @param announced pod UIDs of cases whose decisions have stood so long that people are told of them
  * @param stall why the group waits for a person, if it does
  * @param against what forbids every action, whoever fails
  * @param done actions that ended, newest first
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 public record RemediationView(
         RemediationPolicy policy,
         List<Decision> decisions,
-        Set<String> told,
+        Set<String> announced,
         Optional<Stall> stall,
         List<RuleReason> against,
         List<Done> done) {
@@ -34,9 +34,9 @@ public record RemediationView(
      * Pods about which nothing more will be done, though their cases call for it, as people were told: where actions are only tried and this
      * one would have been allowed, and where the budget is spent, which a person must fill up.
      */
-    public Set<String> hopeless() {
+    public Set<String> abandoned() {
         return decisions.stream()
-                .filter(d -> told.contains(d.caseUid()))
+                .filter(d -> announced.contains(d.caseUid()))
                 .filter(d -> (d.dryRun() && d.allowed()) || lacksBudget(d))
                 .map(Decision::caseUid)
                 .collect(Collectors.toSet());
@@ -50,7 +50,7 @@ public record RemediationView(
 
     /** The same under that policy, of a group that may wait for a person anyway. */
     RemediationView under(RemediationPolicy newer, Optional<Stall> waiting) {
-        return new RemediationView(newer, decisions, told, stall.or(() -> waiting), against, done);
+        return new RemediationView(newer, decisions, announced, stall.or(() -> waiting), against, done);
     }
 
     /**

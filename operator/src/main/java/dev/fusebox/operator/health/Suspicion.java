@@ -24,7 +24,7 @@ public record Suspicion(
     public static final String SUSPECTED = "Suspected";
 
     /** Whether there is a verdict. */
-    public boolean convicted() {
+    public boolean hasVerdict() {
         return !verdict.equals(SUSPECTED);
     }
 }

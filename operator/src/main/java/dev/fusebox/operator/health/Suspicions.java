@@ -28,17 +28,17 @@ final class Suspicions {
 
     private final GroupEpoch groupEpoch;
     private final Collection<String> reporters;
-    private final AgentStates book;
+    private final AgentStates agentStates;
     private final List<Suspicion> all = new ArrayList<>();
 
-    Suspicions(GroupEpoch groupEpoch, Collection<String> reporters, AgentStates book) {
+    Suspicions(GroupEpoch groupEpoch, Collection<String> reporters, AgentStates agentStates) {
         this.groupEpoch = groupEpoch;
         this.reporters = reporters;
-        this.book = book;
+        this.agentStates = agentStates;
         for (String reporter : reporters) {
-            book.members(reporter, groupEpoch).stream()
+            agentStates.members(reporter, groupEpoch).stream()
                     .filter(report -> reporters.contains(report.getSubject()))
-                    .forEach(report -> take(reporter, report));
+                    .forEach(report -> add(reporter, report));
         }
         bySubject.forEach((subject, reports) -> {
             Map<String, MemberReport> counted = new HashMap<>(reports);
@@ -49,7 +49,7 @@ final class Suspicions {
         });
     }
 
-    private void take(String reporter, MemberReport report) {
+    private void add(String reporter, MemberReport report) {
         State state = report.getState();
         if (state == State.SUSPECTED || state == State.FAILED) {
             bySubject.computeIfAbsent(report.getSubject(), s -> new HashMap<>()).put(reporter, report);
@@ -75,16 +75,16 @@ final class Suspicions {
         boolean verdict = report.getState() == State.FAILED;
         return reporter.equals(subject)
                 || (verdict
-                        ? convictorsOf(reporter) <= convictorsOf(subject)
-                        : accusersOf(reporter) <= accusersOf(subject));
+                        ? verdictsAgainst(reporter) <= verdictsAgainst(subject)
+                        : reportsAgainst(reporter) <= reportsAgainst(subject));
     }
 
     /** Those whom only members accuse that are themselves accused by more. */
     Set<String> discredited() {
-        Set<String> convicted =
-                all.stream().filter(Suspicion::convicted).map(Suspicion::uid).collect(Collectors.toSet());
+        Set<String> failed =
+                all.stream().filter(Suspicion::hasVerdict).map(Suspicion::uid).collect(Collectors.toSet());
         return bySubject.keySet().stream()
-                .filter(s -> convictorsOf(s) > 0 && !convicted.contains(s))
+                .filter(s -> verdictsAgainst(s) > 0 && !failed.contains(s))
                 .collect(Collectors.toSet());
     }
 
@@ -95,22 +95,22 @@ final class Suspicions {
     }
 
     /** Where one cannot connect to the other, each misses the other: then only the one to whom no connection comes about is missing. */
-    List<Missing> missing() {
+    List<MissingMember> missing() {
         return missedBy.entrySet().stream()
                 .filter(missed -> missed.getValue().stream()
                         .anyMatch(by ->
                                 !unconnectedFrom.getOrDefault(by, Set.of()).contains(missed.getKey())))
-                .map(missed -> new Missing(missed.getKey(), unconnectedFrom.containsKey(missed.getKey())))
+                .map(missed -> new MissingMember(missed.getKey(), unconnectedFrom.containsKey(missed.getKey())))
                 .toList();
     }
 
-    private long convictorsOf(String member) {
+    private long verdictsAgainst(String member) {
         return bySubject.getOrDefault(member, Map.of()).values().stream()
                 .filter(r -> r.getState() == State.FAILED)
                 .count();
     }
 
-    private int accusersOf(String reporter) {
+    private int reportsAgainst(String reporter) {
         return bySubject.getOrDefault(reporter, Map.of()).size();
     }
 
@@ -126,7 +126,7 @@ final class Suspicions {
                 reports.stream().filter(r -> r.getState() == State.FAILED).allMatch(MemberReport::getUncorroborated),
                 reporters.stream()
                         .sorted()
-                        .flatMap(observer -> book.vote(observer, groupEpoch, subject).stream())
+                        .flatMap(observer -> agentStates.vote(observer, groupEpoch, subject).stream())
                         .toList());
     }
 

@@ -21,7 +21,7 @@ final class WaitReason {
 
     private String what = "";
     private boolean named;
-    private boolean told;
+    private boolean announced;
     private Optional<Long> namedSinceNanos = Optional.empty();
     private Optional<RemediationView.Stall> heldUp = Optional.empty();
     private Optional<RemediationView.Stall> stall = Optional.empty();
@@ -57,12 +57,12 @@ final class WaitReason {
                 .filter(pod -> !ready.contains(pod.uid()))
                 .map(PodFact::name)
                 .toList();
-        int unborn = Math.max(0, minMembers - selected.size());
-        String more = unborn == 0 ? "" : unborn + (unborn == 1 ? " more pod" : " more pods");
+        int uncreated = Math.max(0, minMembers - selected.size());
+        String more = uncreated == 0 ? "" : uncreated + (uncreated == 1 ? " more pod" : " more pods");
         String separator = names.isEmpty() || more.isEmpty() ? "" : ", ";
-        on(NameList.of(names) + separator + more, names.size() + unborn, selected.size() + unborn);
+        on(NameList.of(names) + separator + more, names.size() + uncreated, selected.size() + uncreated);
         heldUp = selected.stream()
-                .filter(pod -> unborn > 0 && pod.owner().kind().equals("StatefulSet"))
+                .filter(pod -> uncreated > 0 && pod.owner().kind().equals("StatefulSet"))
                 .filter(pod -> pod.running() && pod.ready() == ConditionStatus.FALSE)
                 .findFirst()
                 .map(WaitReason::oneByOne);
@@ -83,11 +83,11 @@ final class WaitReason {
      * @param missing whom others miss in it
      * @param members how many it has
      */
-    void onFounders(
+    void onFirstMembers(
             long epoch,
             List<PodFact> selected,
             Collection<String> silent,
-            List<Missing> missing,
+            List<MissingMember> missing,
             int members,
             long nowNanos) {
         Set<String> absent = new HashSet<>(silent);
@@ -101,8 +101,8 @@ final class WaitReason {
                 .map(PodFact::name)
                 .toList();
         on(NameList.of(names), names.size(), members);
-        if (missing.stream().anyMatch(Missing::unconnected)) {
-            what += ": " + Missing.text(missing, selected);
+        if (missing.stream().anyMatch(MissingMember::unconnected)) {
+            what += ": " + MissingMember.text(missing, selected);
         }
     }
 
@@ -118,20 +118,20 @@ final class WaitReason {
     }
 
     /** News once it has waited for certain members for so long: once, until it waits for none. */
-    Optional<HealthEvent> news(long graceNanos, long nowNanos) {
+    Optional<HealthEvent> event(long graceNanos, long nowNanos) {
         if (!named) {
             namedSinceNanos = Optional.empty();
             stall = Optional.empty();
-            told = false;
+            announced = false;
             return Optional.empty();
         }
         long since = namedSinceNanos.orElse(nowNanos);
         namedSinceNanos = Optional.of(since);
         stall = heldUp.filter(held -> nowNanos - since >= HELD_UP_NANOS);
-        if (told || nowNanos - since < graceNanos) {
+        if (announced || nowNanos - since < graceNanos) {
             return Optional.empty();
         }
-        told = true;
+        announced = true;
         return Optional.of(new HealthEvent.Waits(what));
     }
 }

@@ -2,8 +2,8 @@ package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.ClusterFacts;
-import dev.fusebox.operator.ingest.Drop;
 import dev.fusebox.operator.ingest.DropListener;
+import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.Optional;
@@ -12,23 +12,29 @@ import java.util.function.BooleanSupplier;
 /**
  * What agents say goes into the book, if they may say it: about their own groups, and epochs that were handed out. Not thread-safe.
  */
-record AgentReports(AgentStates book, ClusterFacts facts, Groups groups, PendingOrders orders, DropListener dropped) {
+record AgentReports(
+        AgentStates agentStates, ClusterFacts facts, Groups groups, PendingOrders orders, DropListener dropped) {
     /** An agent said that. */
     void record(String uid, AgentMessage message, long nowNanos) {
-        book.onContact(uid, nowNanos);
+        agentStates.onContact(uid, nowNanos);
         switch (message.getBodyCase()) {
-            case GROUP -> record(uid, message.getGroup().getGroupEpoch(), () -> book.report(uid, message.getGroup()));
-            case MEMBER -> record(uid, message.getMember().getGroupEpoch(), () -> book.report(uid, message.getMember()));
+            case GROUP ->
+                record(uid, message.getGroup().getGroupEpoch(), () -> agentStates.report(uid, message.getGroup()));
+            case MEMBER ->
+                record(uid, message.getMember().getGroupEpoch(), () -> agentStates.report(uid, message.getMember()));
             case EVIDENCE ->
-                record(uid, message.getEvidence().getGroupEpoch(), () -> book.report(uid, message.getEvidence()));
+                record(
+                        uid,
+                        message.getEvidence().getGroupEpoch(),
+                        () -> agentStates.report(uid, message.getEvidence()));
             case IDLE -> {
-                if (book.application(uid, message.getIdle().getApplication())) {
-                    groups.touch(group -> group.concerns(uid));
+                if (agentStates.application(uid, message.getIdle().getApplication())) {
+                    groups.markDirty(group -> group.concerns(uid));
                 }
             }
             case PROBED -> {
-                book.report(uid, message.getProbed(), nowNanos);
-                groups.touch(group -> group.concerns(uid));
+                agentStates.report(uid, message.getProbed(), nowNanos);
+                groups.markDirty(group -> group.concerns(uid));
             }
             case ORDER_RESULT -> orders.result(uid, message.getOrderResult());
             case HELLO, BODY_NOT_SET -> {}
@@ -40,18 +46,18 @@ record AgentReports(AgentStates book, ClusterFacts facts, Groups groups, Pending
         Optional<Group> group = groups.get(about.getGroup());
         // While the API server is away no group is known; what the hello named may well exist, and its burn must not be
         // lost.
-        long known = group.map(g -> g.controller().epoch()).orElseGet(() -> book.epochOf(uid, about.getGroup()));
+        long known = group.map(g -> g.controller().epoch()).orElseGet(() -> agentStates.epochOf(uid, about.getGroup()));
         boolean foreign = group.flatMap(
                         g -> facts.pod(uid).filter(pod -> !g.spec().selects(pod)))
                 .isPresent();
         if (foreign) {
-            dropped.dropped(uid, Drop.FOREIGN_GROUP);
+            dropped.dropped(uid, DropReason.FOREIGN_GROUP);
         } else if (about.getEpoch() > known) {
-            dropped.dropped(uid, known == 0 && group.isEmpty() ? Drop.UNKNOWN_GROUP : Drop.WRONG_EPOCH);
+            dropped.dropped(uid, known == 0 && group.isEmpty() ? DropReason.UNKNOWN_GROUP : DropReason.WRONG_EPOCH);
         } else if (report.getAsBoolean()) {
-            group.ifPresent(groups::touch);
+            group.ifPresent(groups::markDirty);
         } else {
-            dropped.dropped(uid, Drop.STALE);
+            dropped.dropped(uid, DropReason.STALE);
         }
     }
 }

@@ -24,7 +24,7 @@ import java.util.Set;
 final class Group {
     private final GroupController controller;
     private final CaseFile file = new CaseFile();
-    private final StatusDebounce news = new StatusDebounce();
+    private final StatusDebounce debounce = new StatusDebounce();
     /** UIDs of pods that it selects, or selected once, until their objects are gone. */
     private final Set<String> pods = new LinkedHashSet<>();
 
@@ -32,8 +32,13 @@ final class Group {
     private boolean atRest;
 
     /** A group as its status says; the subjects of its open cases concern it, too. */
-    Group(GroupSpec spec, RestoredStatus stored, Collection<PodFact> inNamespace, AgentStates book, long nowNanos) {
-        controller = new GroupController(spec, stored, book, nowNanos);
+    Group(
+            GroupSpec spec,
+            RestoredStatus stored,
+            Collection<PodFact> inNamespace,
+            AgentStates agentStates,
+            long nowNanos) {
+        controller = new GroupController(spec, stored, agentStates, nowNanos);
         stored.cases().stream().map(Case::uid).forEach(pods::add);
         inNamespace.forEach(this::concerns);
     }
@@ -94,14 +99,14 @@ final class Group {
 
     /** The group as it is to be written. */
     Optional<GroupState> published() {
-        return news.published();
+        return debounce.published();
     }
 
     /** It was looked at; whether it is to be written now. */
-    boolean isNews(GroupState state, long nowNanos) {
-        StatusDebounce.Look look = news.update(state, nowNanos);
-        atRest = look != StatusDebounce.Look.WAITS && state.atRest();
-        return look == StatusDebounce.Look.NEW;
+    boolean publishIfDue(GroupState state, long nowNanos) {
+        StatusDebounce.Outcome outcome = debounce.update(state, nowNanos);
+        atRest = outcome != StatusDebounce.Outcome.DEFERRED && state.atRest();
+        return outcome == StatusDebounce.Outcome.PUBLISHED;
     }
 
     /** What to do about its failures is known; whether that is news. */

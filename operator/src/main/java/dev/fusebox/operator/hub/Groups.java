@@ -1,10 +1,10 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.health.AgentPush;
 import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.Push;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.roster.GroupSpec;
 import java.util.Collection;
@@ -24,15 +24,15 @@ final class Groups {
     /** By {@code namespace/name}, as agents name them. */
     private final Map<String, Group> groups = new ConcurrentHashMap<>();
 
-    private final Set<Group> touched = new LinkedHashSet<>();
+    private final Set<Group> dirty = new LinkedHashSet<>();
     /** Epochs of groups that are gone: their members remember these numbers, and take them for burnt. */
     private final Map<String, Long> floors = new LinkedHashMap<>();
 
-    private final AgentStates book;
+    private final AgentStates agentStates;
     private final ClusterFacts facts;
 
-    Groups(AgentStates book, ClusterFacts facts) {
-        this.book = book;
+    Groups(AgentStates agentStates, ClusterFacts facts) {
+        this.agentStates = agentStates;
         this.facts = facts;
     }
 
@@ -50,29 +50,29 @@ final class Groups {
     }
 
     /** That one is there, or its owner wants something else; whom to tell that another of its name is no more. */
-    List<Push> put(GroupSpec spec, RestoredStatus stored, long nowNanos) {
-        List<Push> dismissals = get(spec.key(), spec.uid()).isPresent() ? List.of() : remove(spec.key());
+    List<AgentPush> put(GroupSpec spec, RestoredStatus stored, long nowNanos) {
+        List<AgentPush> dismissals = get(spec.key(), spec.uid()).isPresent() ? List.of() : remove(spec.key());
         Group group = groups.computeIfAbsent(spec.key(), key -> {
             long floor = floors.getOrDefault(key, 0L);
             RestoredStatus from =
                     floor > stored.life().epoch() ? RestoredStatus.of(new GroupState.Life(floor, Fuse.NONE)) : stored;
-            return new Group(spec, from, facts.podsIn(spec.namespace()), book, nowNanos);
+            return new Group(spec, from, facts.podsIn(spec.namespace()), agentStates, nowNanos);
         });
         if (!group.spec().equals(spec)) {
             group.updateSpec(spec, facts.podsIn(spec.namespace()));
         }
-        touched.add(group);
+        dirty.add(group);
         return dismissals;
     }
 
     /** It is no more; whom to tell. */
-    List<Push> remove(String key) {
+    List<AgentPush> remove(String key) {
         Group group = groups.remove(key);
         if (group == null) {
             return List.of();
         }
-        touched.remove(group);
-        floors.put(key, Math.max(group.controller().epoch(), book.forgetGroup(key)));
+        dirty.remove(group);
+        floors.put(key, Math.max(group.controller().epoch(), agentStates.forgetGroup(key)));
         if (floors.size() > MAX_FLOORS) {
             floors.remove(floors.keySet().iterator().next());
         }
@@ -82,22 +82,22 @@ final class Groups {
     /** Another leader may decide about them from now on. */
     void clear() {
         groups.clear();
-        touched.clear();
+        dirty.clear();
     }
 
     /** These are to be looked at. */
-    void touch(Predicate<Group> which) {
-        groups.values().stream().filter(which).forEach(touched::add);
+    void markDirty(Predicate<Group> which) {
+        groups.values().stream().filter(which).forEach(dirty::add);
     }
 
-    void touch(Group group) {
-        touched.add(group);
+    void markDirty(Group group) {
+        dirty.add(group);
     }
 
     /** Those that are to be looked at now. */
-    List<Group> takeTouched() {
-        List<Group> taken = List.copyOf(touched);
-        touched.clear();
+    List<Group> drainDirty() {
+        List<Group> taken = List.copyOf(dirty);
+        dirty.clear();
         return taken;
     }
 }

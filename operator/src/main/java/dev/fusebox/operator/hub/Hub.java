@@ -1,12 +1,12 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.health.AgentPush;
 import dev.fusebox.operator.health.AgentStates;
-import dev.fusebox.operator.health.CaseWatches;
 import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.HealthEvent;
-import dev.fusebox.operator.health.Push;
+import dev.fusebox.operator.health.ProbeAssignments;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.review.Docket;
 import dev.fusebox.operator.health.review.Restraints;
@@ -56,24 +56,24 @@ public final class Hub implements AgentListener, AutoCloseable {
     private static final long RETURN_NANOS = 35_000_000_000L;
 
     private final Inbox inbox = new Inbox();
-    private final AgentStates book = new AgentStates();
+    private final AgentStates agentStates = new AgentStates();
     private final ClusterFacts facts = new ClusterFacts();
     private final AgentPods agentPods = new AgentPods();
-    private final Groups groups = new Groups(book, facts);
-    private final CaseWatches caseWatches = new CaseWatches();
+    private final Groups groups = new Groups(agentStates, facts);
+    private final ProbeAssignments probeAssignments = new ProbeAssignments();
     private final LongSupplier clock;
     private final Supplier<Instant> wall;
-    private final Consumer<Push> sender;
-    private final Consumer<String> news;
-    private final BiConsumer<GroupSpec, HealthEvent> happened;
-    private final AgentReports words;
+    private final Consumer<AgentPush> sender;
+    private final Consumer<String> statusChanged;
+    private final BiConsumer<GroupSpec, HealthEvent> events;
+    private final AgentReports reports;
     private final Remedies remedies;
-    private final TickSchedule rounds = new TickSchedule();
+    private final TickSchedule schedule = new TickSchedule();
     private final Supplier<Review.Post> post;
     private final PendingOrders orders;
-    private final LoopLag worstLagNanos = new LoopLag();
+    private final LoopLag loopLag = new LoopLag();
     private final Thread thread;
-    private Optional<Hands> hands = Optional.empty();
+    private Optional<Actuator> actuator = Optional.empty();
     private long leadingSinceNanos;
     private volatile boolean leading;
     private volatile boolean closed;
@@ -81,7 +81,7 @@ public final class Hub implements AgentListener, AutoCloseable {
     private volatile int attached;
 
     /** What acts, and gives an id that was never given before. */
-    private record Hands(Remediator remediator, Supplier<String> ids) {}
+    private record Actuator(Remediator remediator, Supplier<String> ids) {}
 
     /**
      * Starts the loop.
@@ -89,28 +89,28 @@ public final class Hub implements AgentListener, AutoCloseable {
      * @param clock monotonic nanoseconds
      * @param wall for people
      * @param sender takes what is to be pushed to agents; does not block
-     * @param news takes the key of a group whose status is to be written; does not block
-     * @param happened takes what people should hear about a member; does not block
+     * @param statusChanged takes the key of a group whose status is to be written; does not block
+     * @param events takes what people should hear about a member; does not block
      * @param dropped counts
      * @param post where this operator stands; its loop's lag is filled in here
      */
     public Hub(
             LongSupplier clock,
             Supplier<Instant> wall,
-            Consumer<Push> sender,
-            Consumer<String> news,
-            BiConsumer<GroupSpec, HealthEvent> happened,
+            Consumer<AgentPush> sender,
+            Consumer<String> statusChanged,
+            BiConsumer<GroupSpec, HealthEvent> events,
             DropListener dropped,
             Supplier<Review.Post> post) {
         this.clock = clock;
         this.wall = wall;
         this.sender = sender;
-        this.news = news;
-        this.happened = happened;
+        this.statusChanged = statusChanged;
+        this.events = events;
         this.post = post;
         this.orders = new PendingOrders(sender);
-        this.words = new AgentReports(book, facts, groups, orders, dropped);
-        this.remedies = new Remedies(facts, book, this::here, clock, happened);
+        this.reports = new AgentReports(agentStates, facts, groups, orders, dropped);
+        this.remedies = new Remedies(facts, agentStates, this::operatorHealth, clock, events);
         this.lastTurnNanos = clock.getAsLong();
         this.thread = Thread.ofPlatform().name("hub").daemon().start(this::run);
     }
@@ -149,8 +149,8 @@ public final class Hub implements AgentListener, AutoCloseable {
     /** The FailureGroup's spec contradicts itself: it goes on as it was wanted last, but nothing is done to its pods or nodes. */
     public void invalid(String key) {
         inbox.submit(() -> groups.get(key).ifPresent(group -> {
-            group.controller().spec(group.spec().untouched());
-            groups.touch(group);
+            group.controller().spec(group.spec().withoutRemediation());
+            groups.markDirty(group);
         }));
     }
 
@@ -166,7 +166,7 @@ public final class Hub implements AgentListener, AutoCloseable {
             boolean lived = facts.pod(pod.uid()).filter(PodFact::live).isPresent();
             if (facts.pod(pod)) {
                 agentPods.put(pod);
-                groups.touch(group -> group.concerns(pod));
+                groups.markDirty(group -> group.concerns(pod));
             }
             if (leading && lived && pod.evicted()) {
                 remedies.evicted(pod);
@@ -180,21 +180,21 @@ public final class Hub implements AgentListener, AutoCloseable {
             Optional<PodFact> was = facts.podGone(uid);
             if (was.isPresent()) {
                 agentPods.remove(was.get());
-                groups.touch(group -> group.podGone(uid));
-                book.forget(uid);
-                caseWatches.forget(uid);
+                groups.markDirty(group -> group.podGone(uid));
+                agentStates.forget(uid);
+                probeAssignments.forget(uid);
             }
         });
     }
 
     /** A node is there, or changed. */
     public void node(NodeFact node) {
-        inbox.submit(() -> touchNamespaces(facts.node(node)));
+        inbox.submit(() -> markNamespacesDirty(facts.node(node)));
     }
 
     /** A node object is gone. */
     public void nodeGone(String name) {
-        inbox.submit(() -> touchNamespaces(facts.nodeGone(name)));
+        inbox.submit(() -> markNamespacesDirty(facts.nodeGone(name)));
     }
 
     /**
@@ -213,9 +213,9 @@ public final class Hub implements AgentListener, AutoCloseable {
     }
 
     /** Whether the watch of the Leases stands; told once per second. */
-    public void leasesWatched(boolean stands) {
+    public void leasesWatched(boolean connected) {
         long now = clock.getAsLong();
-        inbox.submit(() -> facts.leases().watching(stands, now));
+        inbox.submit(() -> facts.leases().watching(connected, now));
     }
 
     /** That agent is sent away because of what it sent: told once for each of its groups. */
@@ -223,14 +223,14 @@ public final class Hub implements AgentListener, AutoCloseable {
         inbox.submit(() -> facts.pod(uid).ifPresent(pod -> groups.all().stream()
                 .map(Group::spec)
                 .filter(spec -> spec.selects(pod))
-                .forEach(spec -> happened.accept(spec, new HealthEvent.ReporterQuarantined(pod.name(), QUARANTINED)))));
+                .forEach(spec -> events.accept(spec, new HealthEvent.ReporterQuarantined(pod.name(), QUARANTINED)))));
     }
 
     /** That epoch and fuse of the group with that UID are on the API server now. */
     public void confirmed(String key, String uid, GroupState.Life life) {
         inbox.submit(() -> groups.get(key, uid).ifPresent(group -> {
             group.controller().confirmed(life);
-            groups.touch(group);
+            groups.markDirty(group);
         }));
     }
 
@@ -277,9 +277,9 @@ public final class Hub implements AgentListener, AutoCloseable {
     public boolean attached(AgentHello hello) {
         return inbox.submitFromAgent(() -> {
             String uid = hello.getMember();
-            book.attached(hello, clock.getAsLong());
-            groups.touch(group -> group.reattached(uid));
-            caseWatches.reattached(uid);
+            agentStates.attached(hello, clock.getAsLong());
+            groups.markDirty(group -> group.reattached(uid));
+            probeAssignments.reattached(uid);
             LOG.debug("agent of {}/{} attached", hello.getNamespace(), hello.getPodName());
         });
     }
@@ -287,14 +287,14 @@ public final class Hub implements AgentListener, AutoCloseable {
     @Override
     public void detached(String uid) {
         inbox.submit(() -> {
-            book.detached(uid, clock.getAsLong());
-            groups.touch(group -> group.concerns(uid));
+            agentStates.detached(uid, clock.getAsLong());
+            groups.markDirty(group -> group.concerns(uid));
         });
     }
 
     @Override
     public boolean onMessage(String uid, AgentMessage message) {
-        return inbox.submitFromAgent(() -> words.record(uid, message, clock.getAsLong()));
+        return inbox.submitFromAgent(() -> reports.record(uid, message, clock.getAsLong()));
     }
 
     /**
@@ -308,7 +308,7 @@ public final class Hub implements AgentListener, AutoCloseable {
         Remediator remediator = new Remediator(api, orders, new HubBench(inbox, remedies), term, clock);
         inbox.submit(() -> {
             remedies.restraints().nodeActionsOnlyFor(nodeActionNamespaces);
-            hands = Optional.of(new Hands(remediator, uniqueIds));
+            actuator = Optional.of(new Actuator(remediator, uniqueIds));
         });
     }
 
@@ -333,26 +333,26 @@ public final class Hub implements AgentListener, AutoCloseable {
         thread.interrupt();
     }
 
-    private void touchNamespaces(Set<String> namespaces) {
-        groups.touch(group -> namespaces.contains(group.spec().namespace()));
+    private void markNamespacesDirty(Set<String> namespaces) {
+        groups.markDirty(group -> namespaces.contains(group.spec().namespace()));
     }
 
     private void run() {
         long tickAtNanos = clock.getAsLong() + TICK_NANOS;
         while (!closed) {
             try {
-                inbox.take(Math.max(0, tickAtNanos - clock.getAsLong())).forEach(Hub::take);
+                inbox.take(Math.max(0, tickAtNanos - clock.getAsLong())).forEach(Hub::runGuarded);
                 boolean ticked = clock.getAsLong() >= tickAtNanos;
                 if (ticked) {
-                    worstLagNanos.turned(clock.getAsLong() - tickAtNanos, clock.getAsLong());
+                    loopLag.turned(clock.getAsLong() - tickAtNanos, clock.getAsLong());
                     tickAtNanos = clock.getAsLong() + TICK_NANOS;
-                    rounds.next();
-                    groups.touch(group ->
-                            !group.atRest() || rounds.isTurnOf(group.spec().key()));
+                    schedule.next();
+                    groups.markDirty(group ->
+                            !group.atRest() || schedule.isTurnOf(group.spec().key()));
                 }
-                lookAtTouched();
+                evaluateDirty();
                 if (ticked) {
-                    attached = book.attachedCount();
+                    attached = agentStates.attachedCount();
                     remedy();
                 }
                 lastTurnNanos = clock.getAsLong();
@@ -366,7 +366,7 @@ public final class Hub implements AgentListener, AutoCloseable {
     }
 
     /** One message that cannot be taken costs that message, and one group that cannot be looked at that look. */
-    private static void take(Runnable step) {
+    private static void runGuarded(Runnable step) {
         try {
             step.run();
         } catch (RuntimeException defect) {
@@ -374,29 +374,29 @@ public final class Hub implements AgentListener, AutoCloseable {
         }
     }
 
-    private void lookAtTouched() {
-        groups.takeTouched().forEach(group -> take(() -> look(group)));
-        caseWatches
+    private void evaluateDirty() {
+        groups.drainDirty().forEach(group -> runGuarded(() -> evaluate(group)));
+        probeAssignments
                 .due(
                         groups.all().stream().flatMap(g -> g.state().stream()).toList(),
-                        uid -> facts.pod(uid).map(book::addressed),
-                        book::isAttached)
+                        uid -> facts.pod(uid).map(agentStates::addressed),
+                        agentStates::isAttached)
                 .forEach(sender);
     }
 
-    private void look(Group group) {
+    private void evaluate(Group group) {
         long now = clock.getAsLong();
         GroupController controller = group.controller();
         controller
                 .evaluate(group.pods(facts), facts.nodesGone(), now, wall.get())
                 .forEach(sender);
-        controller.takeHappenings().forEach(h -> happened.accept(group.spec(), h));
+        controller.drainEvents().forEach(h -> events.accept(group.spec(), h));
         GroupState state = controller.state().orElseThrow();
         boolean returning = controller.isConfirmed() && state.awaitsAgents() && now - leadingSinceNanos < RETURN_NANOS;
         if (returning || !group.isJudged()) {
             group.postpone();
-        } else if (group.isNews(state, now)) {
-            news.accept(group.spec().key());
+        } else if (group.publishIfDue(state, now)) {
+            statusChanged.accept(group.spec().key());
         }
     }
 
@@ -407,27 +407,27 @@ public final class Hub implements AgentListener, AutoCloseable {
         boolean due =
                 dockets.values().stream().anyMatch(docket -> !docket.toJudge().isEmpty())
                         || dockets.keySet().stream().anyMatch(group -> !group.isJudged());
-        if (!rounds.judges(due)) {
+        if (!schedule.judges(due)) {
             return;
         }
         remedies.look(dockets.values());
         dockets.forEach((group, docket) -> {
             if (group.judged(remedies.view(docket, group.pods(facts)))) {
-                groups.touch(group);
+                groups.markDirty(group);
             }
         });
-        hands.ifPresent(h -> remedies.next(h.ids()).ifPresent(job -> begin(job, h.remediator())));
+        actuator.ifPresent(h -> remedies.next(h.ids()).ifPresent(job -> begin(job, h.remediator())));
     }
 
     /** One at a time: the next is asked for when this one has ended. */
     private void begin(Job job, Remediator remediator) {
         Thread.ofVirtual().name("remediation").start(() -> {
-            Result result = done(job, remediator);
+            Result result = runJob(job, remediator);
             inbox.submit(() -> remedies.finished(job, result, wall.get()));
         });
     }
 
-    private static Result done(Job job, Remediator remediator) {
+    private static Result runJob(Job job, Remediator remediator) {
         try {
             return remediator.run(job);
         } catch (RuntimeException defect) {
@@ -436,8 +436,8 @@ public final class Hub implements AgentListener, AutoCloseable {
         }
     }
 
-    private Review.Post here() {
+    private Review.Post operatorHealth() {
         Review.Post outside = post.get();
-        return new Review.Post(outside.leading(), outside.leadingForNanos(), worstLagNanos.worst(clock.getAsLong()));
+        return new Review.Post(outside.leading(), outside.leadingForNanos(), loopLag.worst(clock.getAsLong()));
     }
 }

@@ -29,9 +29,9 @@ final class MissingRights {
     private static final long RARELY_NANOS = 600_000_000_000L;
 
     private Collection<String> ofWatches = List.of();
-    private final Map<Job.Ask, Known> known = new HashMap<>();
+    private final Map<Job.Ask, CachedReview> known = new HashMap<>();
 
-    private record Known(boolean missing, long untilNanos) {}
+    private record CachedReview(boolean missing, long untilNanos) {}
 
     /** These, as verb and resource, are all that watches lack now. */
     void watches(Collection<String> missing) {
@@ -52,9 +52,9 @@ final class MissingRights {
     void ended(Job job, Result.Kind end, long nowNanos) {
         boolean refused = end == Result.Kind.FORBIDDEN;
         if (job instanceof Job.Ask ask) {
-            known.put(ask, new Known(refused, nowNanos + (end == Result.Kind.DONE ? RARELY_NANOS : SOON_NANOS)));
+            known.put(ask, new CachedReview(refused, nowNanos + (end == Result.Kind.DONE ? RARELY_NANOS : SOON_NANOS)));
         } else if (refused) {
-            known.replaceAll((ask, was) -> new Known(was.missing(), nowNanos));
+            known.replaceAll((ask, was) -> new CachedReview(was.missing(), nowNanos));
         }
     }
 

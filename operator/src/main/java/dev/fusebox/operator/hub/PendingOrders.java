@@ -1,6 +1,6 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.health.Push;
+import dev.fusebox.operator.health.AgentPush;
 import dev.fusebox.operator.remediation.Orders;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
@@ -21,9 +21,9 @@ final class PendingOrders implements Orders {
     /** By agent and order. */
     private final Map<String, CompletableFuture<Outcome>> pending = new ConcurrentHashMap<>();
 
-    private final Consumer<Push> sender;
+    private final Consumer<AgentPush> sender;
 
-    PendingOrders(Consumer<Push> sender) {
+    PendingOrders(Consumer<AgentPush> sender) {
         this.sender = sender;
     }
 
@@ -31,7 +31,7 @@ final class PendingOrders implements Orders {
     public Outcome restart(String podUid, String id, long leaderEpoch, String reason) {
         CompletableFuture<Outcome> reply = new CompletableFuture<>();
         pending.put(podUid + "/" + id, reply);
-        sender.accept(new Push(
+        sender.accept(new AgentPush(
                 podUid,
                 OperatorMessage.newBuilder()
                         .setRestart(RestartOrder.newBuilder()

@@ -23,20 +23,20 @@ final class StatusDebounce {
      */
     private static final long MORE_TO_COME_NANOS = 5_000_000_000L;
 
-    private volatile Optional<GroupState> told = Optional.empty();
+    private volatile Optional<GroupState> published = Optional.empty();
     private Optional<Long> changedSinceNanos = Optional.empty();
 
     /** The group as it is to be written: what has changed since waits for its time. */
     Optional<GroupState> published() {
-        return told;
+        return published;
     }
 
     /** The group as it is now; whether that is told, and whether just now. */
-    Look update(GroupState state, long now) {
-        Optional<GroupState> before = told;
+    Outcome update(GroupState state, long now) {
+        Optional<GroupState> before = published;
         if (before.filter(state::equals).isPresent()) {
             changedSinceNanos = Optional.empty();
-            return Look.OLD;
+            return Outcome.UNCHANGED;
         }
         boolean urgent = before.filter(t -> t.life().equals(state.life())).isEmpty();
         long since = changedSinceNanos.orElse(now);
@@ -46,24 +46,24 @@ final class StatusDebounce {
                         .isPresent();
         if (!urgent && now - since < (moreToCome ? MORE_TO_COME_NANOS : QUIET_NANOS)) {
             changedSinceNanos = Optional.of(since);
-            return Look.WAITS;
+            return Outcome.DEFERRED;
         }
         if (urgent) {
             int members = state.roster().size();
             LOG.info("group={} epoch={} fuse={} members={}", state.key(), state.epoch(), state.fuse(), members);
         }
-        told = Optional.of(state);
+        published = Optional.of(state);
         changedSinceNanos = Optional.empty();
-        return Look.NEW;
+        return Outcome.PUBLISHED;
     }
 
     /** What a look came to. */
-    enum Look {
+    enum Outcome {
         /** It is as it was told. */
-        OLD,
+        UNCHANGED,
         /** It is to be written now. */
-        NEW,
+        PUBLISHED,
         /** It is another, and waits for its time. */
-        WAITS
+        DEFERRED
     }
 }

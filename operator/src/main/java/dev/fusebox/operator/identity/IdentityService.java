@@ -42,8 +42,8 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
     private static final int MAX_TOKEN = 8_192;
     private static final int MAX_KEY_BYTES = 512;
     private static final int P256_BITS = 256;
-    private static final int AT_ONCE = 4;
-    private static final int WAITING = 1_000;
+    private static final int THREADS = 4;
+    private static final int QUEUE_CAPACITY = 1_000;
 
     /** A pod needs one in twelve hours; one whose agent restarts again and again gets some more. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -52,17 +52,17 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
 
     private static final Context.Key<String> CALLER = Context.keyWithDefault("caller", "");
 
-    private final Tokens tokens;
-    private final Issuer issuer;
+    private final TokenVerifier tokens;
+    private final CertificateIssuer issuer;
     private final LongSupplier clock;
     private final ThreadPoolExecutor threads;
     private final CallerLimits limits;
     private final Map<String, Long> last = new LinkedHashMap<>();
 
     /** Says whose token that is. */
-    interface Tokens {
+    interface TokenVerifier {
         /** May take its time. */
-        SpiffeId.Pod pod(String token) throws TokenCheck.Unproven;
+        SpiffeId.Pod pod(String token) throws TokenCheck.InvalidTokenException;
     }
 
     /**
@@ -70,31 +70,31 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
      *
      * @param clock monotonic nanoseconds
      */
-    public IdentityService(KubernetesClient client, Issuer issuer, LongSupplier clock) {
+    public IdentityService(KubernetesClient client, CertificateIssuer issuer, LongSupplier clock) {
         this(new TokenCheck(client)::pod, issuer, clock);
     }
 
-    IdentityService(Tokens tokens, Issuer issuer, LongSupplier clock) {
+    IdentityService(TokenVerifier tokens, CertificateIssuer issuer, LongSupplier clock) {
         this.tokens = tokens;
         this.issuer = issuer;
         this.clock = clock;
         this.limits = new CallerLimits(clock);
         this.threads = new ThreadPoolExecutor(
-                AT_ONCE,
-                AT_ONCE,
+                THREADS,
+                THREADS,
                 10,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(WAITING),
+                new ArrayBlockingQueue<>(QUEUE_CAPACITY),
                 Thread.ofPlatform().name("certificates-", 0).daemon().factory());
         threads.allowCoreThreadTimeOut(true);
     }
 
     /** As it is served: each call knows the address that it comes from. */
     public ServerServiceDefinition definition() {
-        return ServerInterceptors.intercept(bindService(), IdentityService::note);
+        return ServerInterceptors.intercept(bindService(), IdentityService::withCallerAddress);
     }
 
-    private static <Q, A> ServerCall.Listener<Q> note(
+    private static <Q, A> ServerCall.Listener<Q> withCallerAddress(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String caller = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress from
                 ? from.getAddress().getHostAddress()
@@ -126,7 +126,7 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
         Status status = Status.OK;
         try {
             reply = reply(request);
-        } catch (TokenCheck.Unproven no) {
+        } catch (TokenCheck.InvalidTokenException no) {
             status = Status.UNAUTHENTICATED.withDescription(no.getMessage());
         } catch (GeneralSecurityException no) {
             status = Status.INVALID_ARGUMENT.withDescription(no.getMessage());
@@ -143,14 +143,15 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
         }
     }
 
-    private CertificateReply reply(CertificateRequest request) throws TokenCheck.Unproven, GeneralSecurityException {
+    private CertificateReply reply(CertificateRequest request)
+            throws TokenCheck.InvalidTokenException, GeneralSecurityException {
         PublicKey key = key(request.getPublicKey());
         if (request.getToken().length() > MAX_TOKEN) {
-            throw new TokenCheck.Unproven("the token is too long");
+            throw new TokenCheck.InvalidTokenException("the token is too long");
         }
         SpiffeId.Pod pod = tokens.pod(request.getToken());
         if (!mayHaveAnother(pod.uid())) {
-            throw new TokenCheck.Unproven("this pod had one a moment ago");
+            throw new TokenCheck.InvalidTokenException("this pod had one a moment ago");
         }
         X509Certificate certificate =
                 issuer.issue(pod, key).orElseThrow(() -> new KubernetesClientException("no authority yet"));

@@ -17,12 +17,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class PlainTextNotice implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PlainTextNotice.class);
-    private static final long LOOK_SECONDS = 2;
+    private static final long SYNC_SECONDS = 2;
 
-    private final NamespaceWriter notices;
+    private final NamespaceWriter writer;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("identity").daemon().factory());
-    private String complaint = "";
+    private String lastError = "";
 
     /**
      * Begins at once.
@@ -31,18 +31,18 @@ public final class PlainTextNotice implements AutoCloseable {
      *     sees to them
      */
     public PlainTextNotice(KubernetesClient client, Supplier<Map<String, Long>> namespaces) {
-        this.notices = new NamespaceWriter(namespaces, namespace -> AuthorityStore.publishPlainText(client, namespace));
-        thread.scheduleWithFixedDelay(this::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+        this.writer = new NamespaceWriter(namespaces, namespace -> AuthorityStore.publishPlainText(client, namespace));
+        thread.scheduleWithFixedDelay(this::sync, 0, SYNC_SECONDS, TimeUnit.SECONDS);
     }
 
-    private void look() {
+    private void sync() {
         try {
-            notices.run();
-            complaint = "";
+            writer.run();
+            lastError = "";
         } catch (KubernetesClientException refused) {
             String line = ErrorText.line(refused);
-            if (!line.equals(complaint)) {
-                complaint = line;
+            if (!line.equals(lastError)) {
+                lastError = line;
                 LOG.warn(
                         "agents with a token wait for certificates, which this operator does not give, for the ConfigMap {}"
                                 + " cannot be written, trying again: {}. Call these agents with --insecure, or let the"

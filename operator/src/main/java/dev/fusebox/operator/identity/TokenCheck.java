@@ -27,10 +27,10 @@ final class TokenCheck {
     }
 
     /** The token proves nothing; the message says why. */
-    static final class Unproven extends Exception {
+    static final class InvalidTokenException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Unproven(String why) {
+        InvalidTokenException(String why) {
             super(why);
         }
     }
@@ -43,7 +43,7 @@ final class TokenCheck {
     record Bearer(SpiffeId.Pod pod, String name, String node) {}
 
     /** Blocks for two requests. */
-    SpiffeId.Pod pod(String token) throws Unproven {
+    SpiffeId.Pod pod(String token) throws InvalidTokenException {
         TokenReview review = client.tokenReviews()
                 .create(new TokenReviewBuilder()
                         .withNewSpec()
@@ -61,16 +61,16 @@ final class TokenCheck {
         return bearer.pod();
     }
 
-    static Bearer bearer(@Nullable TokenReviewStatus status) throws Unproven {
+    static Bearer bearer(@Nullable TokenReviewStatus status) throws InvalidTokenException {
         if (status == null || !Boolean.TRUE.equals(status.getAuthenticated())) {
-            throw new Unproven("the token is not valid");
+            throw new InvalidTokenException("the token is not valid");
         }
         if (status.getError() != null && !status.getError().isEmpty()) {
-            throw new Unproven("the API server could not check the token");
+            throw new InvalidTokenException("the API server could not check the token");
         }
         // One that knows no audiences does not echo ours: the token may be meant for anybody.
         if (status.getAudiences() == null || !status.getAudiences().contains(AUDIENCE)) {
-            throw new Unproven("the token is for another audience than " + AUDIENCE);
+            throw new InvalidTokenException("the token is for another audience than " + AUDIENCE);
         }
         UserInfo user = status.getUser();
         Matcher account = ACCOUNT.matcher(String.valueOf(user.getUsername()));
@@ -78,20 +78,20 @@ final class TokenCheck {
         String uid = only(extra, "pod-uid");
         String name = only(extra, "pod-name");
         if (!account.matches() || uid.isEmpty() || name.isEmpty()) {
-            throw new Unproven("the token is not bound to a pod");
+            throw new InvalidTokenException("the token is not bound to a pod");
         }
         return new Bearer(new SpiffeId.Pod(account.group(1), account.group(2), uid), name, only(extra, "node-name"));
     }
 
-    static void check(Bearer bearer, @Nullable Pod pod) throws Unproven {
+    static void check(Bearer bearer, @Nullable Pod pod) throws InvalidTokenException {
         if (pod == null || !bearer.pod().uid().equals(pod.getMetadata().getUid())) {
-            throw new Unproven("the token's pod is gone");
+            throw new InvalidTokenException("the token's pod is gone");
         }
         if (pod.getMetadata().getDeletionTimestamp() != null) {
-            throw new Unproven("the token's pod is ending");
+            throw new InvalidTokenException("the token's pod is ending");
         }
         if (!bearer.node().isEmpty() && !bearer.node().equals(pod.getSpec().getNodeName())) {
-            throw new Unproven("the token's pod is on another node");
+            throw new InvalidTokenException("the token's pod is on another node");
         }
     }
 

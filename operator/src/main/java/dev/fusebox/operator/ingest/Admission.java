@@ -15,7 +15,7 @@ public interface Admission {
      * Whether the agent of the pod with this UID may attach without a certificate. Asked once for each stream. False for a pod whose agent can
      * get a certificate, and for a pod that is not known yet: its agent is told to come back after a few seconds.
      */
-    default boolean takesPlainText(String uid) {
+    default boolean acceptsPlainText(String uid) {
         return true;
     }
 }

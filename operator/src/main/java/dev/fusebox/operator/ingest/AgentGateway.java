@@ -54,7 +54,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     private final Map<String, AgentSession> sessions = new ConcurrentHashMap<>();
     private final AgentListener listener;
     private final DropListener dropped;
-    private final Admission door;
+    private final Admission admission;
     private final Consumer<String> quarantined;
     private final Quarantine quarantine = new Quarantine();
     private final LongSupplier clock;
@@ -69,7 +69,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
      * Listens at once.
      *
      * @param port 0 for any
-     * @param door whether agents are taken in
+     * @param admission whether agents are taken in
      * @param dropped counts what was not taken
      * @param quarantined takes the UID of an agent that is sent away because of what it sent; must not block
      * @param others what else is served there
@@ -79,14 +79,14 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
             int port,
             ServerCredentials credentials,
             AgentListener listener,
-            Admission door,
+            Admission admission,
             DropListener dropped,
             Consumer<String> quarantined,
             List<ServerServiceDefinition> others,
             LongSupplier clock)
             throws IOException {
         this.listener = listener;
-        this.door = door;
+        this.admission = admission;
         this.dropped = dropped;
         this.quarantined = quarantined;
         this.clock = clock;
@@ -138,9 +138,9 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
 
     private StreamObserver<AgentMethods.Incoming> attach(
             Caller caller, ServerCallStreamObserver<OperatorMessage> stream) {
-        AgentSendQueue outgoing = new AgentSendQueue(stream);
-        stream.setOnReadyHandler(outgoing::drain);
-        return new AgentSession(this, outgoing, caller, clock);
+        AgentSendQueue sendQueue = new AgentSendQueue(stream);
+        stream.setOnReadyHandler(sendQueue::drain);
+        return new AgentSession(this, sendQueue, caller, clock);
     }
 
     /**
@@ -157,7 +157,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     }
 
     /** Something of that agent was refused by whoever looks at what it means; too often, and the agent is sent away. */
-    public void refused(String uid, Drop reason) {
+    public void refused(String uid, DropReason reason) {
         if (!quarantine.strike(uid, reason.weight(), clock.getAsLong())) {
             return;
         }
@@ -174,21 +174,21 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
 
     @Override
     public Optional<Refusal> admit(String uid, AgentSession session) {
-        Optional<Refusal> closed = door.refusal();
+        Optional<Refusal> closed = admission.refusal();
         if (closed.isPresent()) {
             return closed;
         }
         // Before the quarantine and the standing stream: they belong to the agent with the certificate.
-        if (!session.isCertified() && !door.takesPlainText(uid)) {
-            dropped.dropped(uid, Drop.STRANGER);
+        if (!session.isCertified() && !admission.acceptsPlainText(uid)) {
+            dropped.dropped(uid, DropReason.STRANGER);
             return Optional.of(certificateNeeded());
         }
         if (quarantine.remainingNanos(uid, clock.getAsLong()) > 0) {
-            dropped.dropped(uid, Drop.QUARANTINED);
+            dropped.dropped(uid, DropReason.QUARANTINED);
             return Optional.of(inQuarantine(uid));
         }
         if (sessions.size() >= MAX_AGENTS && !sessions.containsKey(uid)) {
-            dropped.dropped(uid, Drop.NO_ROOM);
+            dropped.dropped(uid, DropReason.NO_ROOM);
             return Optional.of(noRoom());
         }
         AgentSession older = sessions.put(uid, session);
@@ -235,7 +235,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     }
 
     @Override
-    public void dropped(String uid, Drop reason) {
+    public void dropped(String uid, DropReason reason) {
         dropped.dropped(uid, reason);
         refused(uid, reason);
     }

@@ -20,7 +20,7 @@ final class AgentMethods {
         record Read(AgentMessage message) implements Incoming {}
 
         /** Something else. */
-        record Unreadable(Drop why) implements Incoming {}
+        record Unreadable(DropReason why) implements Incoming {}
     }
 
     static final MethodDescriptor<Incoming, OperatorMessage> ATTACH = OperatorIngestGrpc.getAttachMethod().toBuilder(
@@ -40,10 +40,10 @@ final class AgentMethods {
             try {
                 byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
                 return bytes.length > MAX_BYTES
-                        ? new Incoming.Unreadable(Drop.OVERSIZED)
+                        ? new Incoming.Unreadable(DropReason.OVERSIZED)
                         : new Incoming.Read(AgentMessage.parseFrom(bytes));
             } catch (InvalidProtocolBufferException malformed) {
-                return new Incoming.Unreadable(Drop.MALFORMED);
+                return new Incoming.Unreadable(DropReason.MALFORMED);
             } catch (IOException impossible) {
                 throw new UncheckedIOException("reading a buffer in memory", impossible);
             }

@@ -13,10 +13,10 @@ import java.util.function.LongSupplier;
 /** One agent's stream: the first message must say who it is; the rest is checked, counted and passed on. */
 final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
     private final Sessions sessions;
-    private final AgentSendQueue outgoing;
+    private final AgentSendQueue sendQueue;
     private final LongSupplier clock;
     private final Caller caller;
-    private final MessageRateLimit allowance;
+    private final MessageRateLimit rateLimit;
     private volatile Optional<String> uid = Optional.empty();
     private volatile boolean over;
 
@@ -30,19 +30,19 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
         AgentListener listener();
 
         /** Counts; {@link #dismissed} comes of it if it was too often. */
-        void dropped(String uid, Drop reason);
+        void dropped(String uid, DropReason reason);
 
         /** What to tell an agent for which there was no room. */
         Refusal noRoom();
     }
 
     /** A stream that has said nothing yet. */
-    AgentSession(Sessions sessions, AgentSendQueue outgoing, Caller caller, LongSupplier clock) {
+    AgentSession(Sessions sessions, AgentSendQueue sendQueue, Caller caller, LongSupplier clock) {
         this.sessions = sessions;
-        this.outgoing = outgoing;
+        this.sendQueue = sendQueue;
         this.caller = caller;
         this.clock = clock;
-        this.allowance = new MessageRateLimit(clock.getAsLong());
+        this.rateLimit = new MessageRateLimit(clock.getAsLong());
     }
 
     /** Whether a certificate says who this is. */
@@ -51,7 +51,7 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
     }
 
     void push(OperatorMessage message) {
-        outgoing.offer(message);
+        sendQueue.offer(message);
     }
 
     /** A newer stream of the same agent takes over. */
@@ -59,12 +59,12 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
         over = true;
         uid = Optional.empty();
         caller.connection().ended(this);
-        outgoing.close(Status.ABORTED.withDescription("a newer stream of this agent took over"));
+        sendQueue.close(Status.ABORTED.withDescription("a newer stream of this agent took over"));
     }
 
     /** Sends the agent away, and says for how long and where to. */
     void dismissed(Refusal refusal, Status status) {
-        outgoing.refuse(OperatorMessage.newBuilder().setRefusal(refusal).build(), status);
+        sendQueue.refuse(OperatorMessage.newBuilder().setRefusal(refusal).build(), status);
         gone();
     }
 
@@ -75,53 +75,53 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
         }
         switch (incoming) {
             case AgentMethods.Incoming.Unreadable unreadable -> drop(unreadable.why());
-            case AgentMethods.Incoming.Read read -> take(MessageCheck.printable(read.message()));
+            case AgentMethods.Incoming.Read read -> handle(MessageCheck.printable(read.message()));
         }
     }
 
-    private void take(AgentMessage message) {
+    private void handle(AgentMessage message) {
         Optional<String> fault = MessageCheck.fault(message);
         if (fault.isPresent()) {
-            drop(Drop.MALFORMED);
+            drop(DropReason.MALFORMED);
             if (uid.isEmpty()) {
                 over = true;
-                outgoing.close(Status.INVALID_ARGUMENT.withDescription(fault.get()));
+                sendQueue.close(Status.INVALID_ARGUMENT.withDescription(fault.get()));
             }
             return;
         }
-        if (!allowance.tryAcquire(clock.getAsLong())) {
-            drop(Drop.TOO_FAST);
+        if (!rateLimit.tryAcquire(clock.getAsLong())) {
+            drop(DropReason.TOO_FAST);
             return;
         }
-        Optional<String> who = uid;
-        if (who.isEmpty()) {
-            greet(message);
+        Optional<String> sender = uid;
+        if (sender.isEmpty()) {
+            handleHello(message);
         } else if (message.hasHello()) {
-            drop(Drop.MALFORMED);
-        } else if (!sessions.listener().onMessage(who.get(), message)) {
+            drop(DropReason.MALFORMED);
+        } else if (!sessions.listener().onMessage(sender.get(), message)) {
             // A state that is lost here would never be told again: all of it is, when the agent is back.
-            drop(Drop.NO_ROOM);
+            drop(DropReason.NO_ROOM);
             dismissed(sessions.noRoom(), Status.RESOURCE_EXHAUSTED.withDescription("the operator is overloaded"));
         }
     }
 
     @Override
     public void onError(Throwable broken) {
-        outgoing.ended();
+        sendQueue.ended();
         gone();
     }
 
     @Override
     public void onCompleted() {
-        outgoing.close(Status.CANCELLED.withDescription("the agent ended the stream"));
+        sendQueue.close(Status.CANCELLED.withDescription("the agent ended the stream"));
         gone();
     }
 
-    private void greet(AgentMessage message) {
+    private void handleHello(AgentMessage message) {
         if (!message.hasHello()) {
-            drop(Drop.STRANGER);
+            drop(DropReason.STRANGER);
             over = true;
-            outgoing.close(Status.INVALID_ARGUMENT.withDescription("the first message must be a hello"));
+            sendQueue.close(Status.INVALID_ARGUMENT.withDescription("the first message must be a hello"));
             return;
         }
         // What it says of itself counts for nothing beside its certificate and where it comes from.
@@ -135,9 +135,9 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
                 .flatMap(SpiffeId::pod)
                 .filter(pod -> !pod.uid().equals(claimed) || !pod.namespace().equals(hello.getNamespace()))
                 .isPresent()) {
-            drop(Drop.STRANGER);
+            drop(DropReason.STRANGER);
             over = true;
-            outgoing.close(Status.PERMISSION_DENIED.withDescription("its certificate is another pod's"));
+            sendQueue.close(Status.PERMISSION_DENIED.withDescription("its certificate is another pod's"));
             return;
         }
         caller.connection().accepted(this);
@@ -150,12 +150,12 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
         }
         uid = Optional.of(claimed);
         if (!sessions.listener().attached(hello)) {
-            drop(Drop.NO_ROOM);
+            drop(DropReason.NO_ROOM);
             dismissed(sessions.noRoom(), Status.RESOURCE_EXHAUSTED.withDescription("the operator is overloaded"));
         }
     }
 
-    private void drop(Drop reason) {
+    private void drop(DropReason reason) {
         sessions.dropped(uid.orElse(""), reason);
     }
 

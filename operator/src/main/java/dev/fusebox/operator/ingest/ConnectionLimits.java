@@ -37,12 +37,12 @@ final class ConnectionLimits {
     /** An agent waits as long for its stream to stand: after a change of the leader many handshakes wait for their turn. */
     static final long MAX_SECONDS = 5;
 
-    private static final long COMPLAINT_SECONDS = 60;
+    private static final long WARNING_INTERVAL_SECONDS = 60;
 
     private final Map<String, Integer> perAddress = new HashMap<>();
     private final Set<Connection> limited = new HashSet<>();
     private long bytes;
-    private boolean complained;
+    private boolean warned;
 
     /** Counts a new connection, or closes it if there are too many from its address. The result comes first in the channel's pipeline. */
     synchronized Connection accept(Channel channel) {
@@ -50,7 +50,7 @@ final class ConnectionLimits {
         if (perAddress.getOrDefault(connection.address, 0) < MAX_PER_ADDRESS) {
             connection.limit();
         } else {
-            complain(connection);
+            warn(connection);
             channel.close();
         }
         return connection;
@@ -81,10 +81,10 @@ final class ConnectionLimits {
         };
     }
 
-    private void complain(Connection connection) {
-        if (!complained) {
-            complained = true;
-            connection.channel.eventLoop().schedule(this::complainAgain, COMPLAINT_SECONDS, TimeUnit.SECONDS);
+    private void warn(Connection connection) {
+        if (!warned) {
+            warned = true;
+            connection.channel.eventLoop().schedule(this::resetWarning, WARNING_INTERVAL_SECONDS, TimeUnit.SECONDS);
             LOG.warn(
                     "address={} opens too many connections or sends too much before an agent attaches: the operator closes connections from"
                             + " there, so agents at that address attach later; look at the pods that have it",
@@ -92,8 +92,8 @@ final class ConnectionLimits {
         }
     }
 
-    private synchronized void complainAgain() {
-        complained = false;
+    private synchronized void resetWarning() {
+        warned = false;
     }
 
     /** One connection. */
@@ -176,7 +176,7 @@ final class ConnectionLimits {
                     Connection greediest = limited.stream()
                             .max(Comparator.comparingInt(connection -> connection.received))
                             .orElseThrow();
-                    complain(greediest);
+                    warn(greediest);
                     greediest.lift();
                     greediest.close();
                 }

@@ -7,5 +7,5 @@ public interface DropListener {
      *
      * @param uid who sent it; empty if that is not known
      */
-    void dropped(String uid, Drop reason);
+    void dropped(String uid, DropReason reason);
 }

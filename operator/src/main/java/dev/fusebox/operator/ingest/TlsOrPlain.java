@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  *
  * @param tls asked for each connection; empty while there is no certificate
  */
-record TlsOrPlain(Supplier<Optional<SslContext>> tls, boolean takesPlain, ConnectionLimits limits)
+record TlsOrPlain(Supplier<Optional<SslContext>> tls, boolean acceptsPlain, ConnectionLimits limits)
         implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final int RECORD_HEADER_BYTES = 5;
 
@@ -69,7 +69,7 @@ record TlsOrPlain(Supplier<Optional<SslContext>> tls, boolean takesPlain, Connec
             }
             boolean isTls = SslHandler.isEncrypted(in, false);
             Optional<SslContext> secured = tls.get();
-            if (isTls ? secured.isEmpty() : !takesPlain) {
+            if (isTls ? secured.isEmpty() : !acceptsPlain) {
                 in.skipBytes(in.readableBytes());
                 context.close();
                 return;

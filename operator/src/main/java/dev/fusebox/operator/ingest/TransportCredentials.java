@@ -43,16 +43,16 @@ public final class TransportCredentials {
      * TLS. Agents that have no certificate yet may come in to get one.
      *
      * @param own what the operator shows; asked for each connection
-     * @param takesPlain whether plain text is taken as well
+     * @param acceptsPlain whether plain text is taken as well
      * @param refused counts certificates of agents
      */
     public static ServerCredentials tls(
-            Supplier<Optional<Credential>> own, boolean takesPlain, InstantSource clock, Consumer<Refusal> refused) {
-        return credentials(new TransportCredentials(own, clock, refused)::context, takesPlain);
+            Supplier<Optional<Credential>> own, boolean acceptsPlain, InstantSource clock, Consumer<Refusal> refused) {
+        return credentials(new TransportCredentials(own, clock, refused)::context, acceptsPlain);
     }
 
-    private static ServerCredentials credentials(Supplier<Optional<SslContext>> tls, boolean takesPlain) {
-        return InternalNettyServerCredentials.create(new TlsOrPlain(tls, takesPlain, new ConnectionLimits()));
+    private static ServerCredentials credentials(Supplier<Optional<SslContext>> tls, boolean acceptsPlain) {
+        return InternalNettyServerCredentials.create(new TlsOrPlain(tls, acceptsPlain, new ConnectionLimits()));
     }
 
     private synchronized Optional<SslContext> context() {

@@ -39,14 +39,14 @@ final class EventDocuments {
                 .withName(name)
                 .withUid(uid)
                 .build();
-        Stream<ObjectReference> touched = event.touched().stream().map(object -> new ObjectReferenceBuilder()
+        Stream<ObjectReference> target = event.target().stream().map(object -> new ObjectReferenceBuilder()
                 .withApiVersion("v1")
                 .withKind(object.kind())
                 .withNamespace(object.kind().equals("Node") ? null : namespace)
                 .withName(object.name())
                 .withUid(object.uid())
                 .build());
-        return Stream.concat(Stream.of(group), touched)
+        return Stream.concat(Stream.of(group), target)
                 .map(regarding -> document(regarding, event, instance, now))
                 .toList();
     }

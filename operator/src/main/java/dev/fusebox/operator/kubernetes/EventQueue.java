@@ -30,15 +30,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class EventQueue implements AutoCloseable {
     static final int CAPACITY = 1_000;
-    static final int MOST_OF_A_GROUP = 100;
-    private static final Duration WHILE = Duration.ofMinutes(10);
+    static final int MAX_PER_GROUP = 100;
+    private static final Duration WINDOW = Duration.ofMinutes(10);
     private static final long FIRST_WAIT_MILLISECONDS = 200;
     private static final long LONGEST_WAIT_MILLISECONDS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(EventQueue.class);
 
     private final BlockingQueue<Event> waiting = new ArrayBlockingQueue<>(CAPACITY);
-    private final Map<String, Integer> lately = new HashMap<>();
-    private Instant latelySince = Instant.MIN;
+    private final Map<String, Integer> countsInWindow = new HashMap<>();
+    private Instant windowStart = Instant.MIN;
     private final Requests requests;
     private final BooleanSupplier leads;
     private final String instance;
@@ -62,7 +62,7 @@ public final class EventQueue implements AutoCloseable {
     public void offer(String namespace, String name, String uid, GroupEvent event) {
         Instant now = wall.instant();
         List<Event> events = EventDocuments.of(namespace, name, uid, event, instance, now);
-        if (isTooMuch(uid, now) || !events.stream().allMatch(waiting::offer)) {
+        if (exceedsLimit(uid, now) || !events.stream().allMatch(waiting::offer)) {
             LOG.warn(
                     "group={}/{} too many events, not written: {} {}",
                     namespace,
@@ -72,12 +72,12 @@ public final class EventQueue implements AutoCloseable {
         }
     }
 
-    private synchronized boolean isTooMuch(String group, Instant now) {
-        if (now.isAfter(latelySince.plus(WHILE))) {
-            latelySince = now;
-            lately.clear();
+    private synchronized boolean exceedsLimit(String group, Instant now) {
+        if (now.isAfter(windowStart.plus(WINDOW))) {
+            windowStart = now;
+            countsInWindow.clear();
         }
-        return lately.merge(group, 1, Integer::sum) > MOST_OF_A_GROUP;
+        return countsInWindow.merge(group, 1, Integer::sum) > MAX_PER_GROUP;
     }
 
     /** Forgets what waits: another replica leads, and tells of what it sees itself. */
@@ -102,23 +102,23 @@ public final class EventQueue implements AutoCloseable {
 
     private void write(Event event) throws InterruptedException {
         long bound = FIRST_WAIT_MILLISECONDS;
-        while (!leads.getAsBoolean() || !written(event)) {
+        while (!leads.getAsBoolean() || !tryWrite(event)) {
             TimeUnit.MILLISECONDS.sleep(1 + ThreadLocalRandom.current().nextLong(bound));
             bound = Math.min(LONGEST_WAIT_MILLISECONDS, 2 * bound);
         }
     }
 
     /** Whether it is done with: written, or refused for good. */
-    private boolean written(Event event) {
+    private boolean tryWrite(Event event) {
         String all = "/apis/events.k8s.io/v1/namespaces/" + event.getMetadata().getNamespace() + "/events";
         Reply created = requests.post(all, event);
         return created.code() == HttpURLConnection.HTTP_CONFLICT
-                ? counted(event, all + "/" + event.getMetadata().getName())
+                ? tryIncrement(event, all + "/" + event.getMetadata().getName())
                 : isDone(event, created);
     }
 
     /** Once more in the object that is there, unless that has this very time: then an answer was lost. */
-    private boolean counted(Event event, String there) {
+    private boolean tryIncrement(Event event, String there) {
         // The right to patch is enough to read.
         Reply reply = requests.patch(there, Requests.MERGE_PATCH, Map.of());
         JsonNode known = reply.body();

@@ -45,7 +45,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     private final BooleanSupplier leads;
     private final Hub hub;
     private final Rights rights;
-    private final StatusTrigger news;
+    private final StatusTrigger trigger;
     private final Clock wall;
     private volatile Optional<EventSourceContext<FailureGroup>> watched = Optional.empty();
 
@@ -58,25 +58,25 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         this.leads = leads;
         this.hub = hub;
         this.rights = rights;
-        this.news = new StatusTrigger(hub, leads, events);
+        this.trigger = new StatusTrigger(hub, leads, events);
         this.wall = wall;
     }
 
     /** A term begins: every group is looked at, and rid of what the first release left on it. */
     public void termBegins() {
         reconcileAll();
-        watched.map(w -> new FirstRelease(w.getClient(), w.getPrimaryCache(), leads))
+        watched.map(w -> new LegacyCleanup(w.getClient(), w.getPrimaryCache(), leads))
                 .ifPresent(Thread.ofVirtual().name("first-release")::start);
     }
 
     /** Every group is looked at again: for a while nothing could be written. */
     public void reconcileAll() {
-        watched.stream().flatMap(w -> w.getPrimaryCache().keys()).forEach(news::propagateEvent);
+        watched.stream().flatMap(w -> w.getPrimaryCache().keys()).forEach(trigger::propagateEvent);
     }
 
     /** The hub has news of that group, {@code namespace/name}. */
-    public void news(String key) {
-        news.of(key);
+    public void enqueue(String key) {
+        trigger.enqueue(key);
     }
 
     /** Statuses that were to be written since the start. */
@@ -88,7 +88,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     public List<EventSource<?, FailureGroup>> prepareEventSources(EventSourceContext<FailureGroup> context) {
         watched = Optional.of(context);
         return Stream.concat(
-                        Stream.of(news),
+                        Stream.of(trigger),
                         new Watches(context.getClient(), rights, hub)
                                 .sources(context.getControllerConfiguration().getEffectiveNamespaces()).stream())
                 .toList();
@@ -99,7 +99,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         if (!leads.getAsBoolean()) {
             return UpdateControl.noUpdate();
         }
-        return anew(copy, context)
+        return refreshIfStale(copy, context)
                 .flatMap(group -> next(group, context).flatMap(status -> patch(group, status)))
                 .orElseGet(UpdateControl::noUpdate);
     }
@@ -108,15 +108,16 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
      * The API server itself is asked unless the SDK's copy says all that the hub says. The copy may lack what the last leader wrote, or this
      * one a moment ago.
      */
-    private Optional<FailureGroup> anew(FailureGroup copy, Context<FailureGroup> context) {
-        boolean stands =
-                told(copy).filter(state -> says(copy, composed(copy, state))).isPresent();
-        return stands
+    private Optional<FailureGroup> refreshIfStale(FailureGroup copy, Context<FailureGroup> context) {
+        boolean upToDate = published(copy)
+                .filter(state -> hasStatus(copy, composed(copy, state)))
+                .isPresent();
+        return upToDate
                 ? Optional.of(copy)
                 : Optional.ofNullable(context.getClient().resource(copy).get());
     }
 
-    private Optional<GroupState> told(FailureGroup group) {
+    private Optional<GroupState> published(FailureGroup group) {
         return hub.published(StatusTrigger.key(group), group.getMetadata().getUid());
     }
 
@@ -139,22 +140,22 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
                     stored,
                     wall.instant()));
         }
-        if (!isThere(group, context)) {
+        if (!exists(group, context)) {
             // It was deleted meanwhile, and the hub may have heard of that first. Another may be there by now.
             hub.remove(key, uid);
-            news.of(key);
+            trigger.enqueue(key);
             return Optional.empty();
         }
-        Optional<GroupState> told = told(group);
-        told.map(GroupState::life).filter(life(group)::equals).ifPresent(life -> hub.confirmed(key, uid, life));
-        return told.map(state -> composed(group, state));
+        Optional<GroupState> published = published(group);
+        published.map(GroupState::life).filter(life(group)::equals).ifPresent(life -> hub.confirmed(key, uid, life));
+        return published.map(state -> composed(group, state));
     }
 
     private FailureGroupStatus composed(FailureGroup group, GroupState state) {
         return StatusComposer.compose(state, Optional.ofNullable(group.getStatus()), wall.instant());
     }
 
-    private static boolean says(FailureGroup group, FailureGroupStatus status) {
+    private static boolean hasStatus(FailureGroup group, FailureGroupStatus status) {
         return Optional.ofNullable(group.getStatus())
                 .map(StatusComposer::summary)
                 .map(Serialization::asJson)
@@ -162,7 +163,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
                 .isPresent();
     }
 
-    private static boolean isThere(FailureGroup group, Context<FailureGroup> context) {
+    private static boolean exists(FailureGroup group, Context<FailureGroup> context) {
         return context.getPrimaryCache()
                 .get(ResourceID.fromResource(group))
                 .filter(now -> !now.isMarkedForDeletion())
@@ -173,7 +174,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
 
     /** Empty if the group's status is that already. */
     private Optional<UpdateControl<FailureGroup>> patch(FailureGroup group, FailureGroupStatus status) {
-        if (says(group, status) || !leads.getAsBoolean()) {
+        if (hasStatus(group, status) || !leads.getAsBoolean()) {
             return Optional.empty();
         }
         writes.incrementAndGet();

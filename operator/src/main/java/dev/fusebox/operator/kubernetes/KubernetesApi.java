@@ -38,7 +38,7 @@ public final class KubernetesApi implements ClusterApi {
     private static final String LEDGER_KEY = "ledger.json";
 
     private final Requests requests;
-    private final NodeHold nodeHold;
+    private final NodeRepairLock nodeLock;
     private final Supplier<Instant> wall;
     private final String namespace;
     private final Supplier<Read<Boolean>> leading;
@@ -63,7 +63,7 @@ public final class KubernetesApi implements ClusterApi {
             Supplier<Read<Boolean>> leading,
             Supplier<Instant> wall) {
         this.requests = requests;
-        this.nodeHold = new NodeHold(requests, instance, wall);
+        this.nodeLock = new NodeRepairLock(requests, instance, wall);
         this.wall = wall;
         this.namespace = namespace;
         this.leading = leading;
@@ -238,12 +238,12 @@ public final class KubernetesApi implements ClusterApi {
 
     @Override
     public NodeLease holdNode(String node) {
-        return nodeHold.take(node);
+        return nodeLock.acquire(node);
     }
 
     @Override
     public void releaseNode(String node) {
-        nodeHold.giveBack(node);
+        nodeLock.release(node);
     }
 
     private Reply evict(String ns, String pod, String query, Map<String, Object> options) {

@@ -21,14 +21,14 @@ final class MetadataStore<T extends HasMetadata> extends BasicItemStore<T> {
 
     @Override
     public @Nullable T put(String key, T object) {
-        T print = blank.get();
-        print.setMetadata(new ObjectMetaBuilder()
+        T stub = blank.get();
+        stub.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(object.getMetadata().getNamespace())
                 .withName(object.getMetadata().getName())
                 .withUid(object.getMetadata().getUid())
                 .withResourceVersion(object.getMetadata().getResourceVersion())
                 .build());
-        return super.put(key, print);
+        return super.put(key, stub);
     }
 
     @Override

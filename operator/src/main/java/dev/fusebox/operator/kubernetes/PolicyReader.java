@@ -61,18 +61,18 @@ final class PolicyReader {
         return reference.apiVersion + "/" + reference.kind + "/" + reference.name;
     }
 
-    private static RemediationPolicy.Share share(@Nullable IntOrString written) {
+    private static RemediationPolicy.CountOrPercent share(@Nullable IntOrString written) {
         if (written == null) {
             return RemediationPolicy.DEFAULT.maxUnhealthy();
         }
         if (written.getIntVal() != null && written.getIntVal() >= 1 && written.getIntVal() <= MAX_UNHEALTHY) {
-            return new RemediationPolicy.Share(written.getIntVal(), false);
+            return new RemediationPolicy.CountOrPercent(written.getIntVal(), false);
         }
         Matcher percent = PERCENT.matcher(given(written.getStrVal(), ""));
         if (!percent.matches()) {
             throw new IllegalArgumentException(
                     "spec.remediation.maxUnhealthy must be a number from 1 to 1000, or a text from 1% to 100%");
         }
-        return new RemediationPolicy.Share(Integer.parseInt(percent.group(1)), true);
+        return new RemediationPolicy.CountOrPercent(Integer.parseInt(percent.group(1)), true);
     }
 }

@@ -37,10 +37,10 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
     private final SharedIndexInformer<T> informer;
     private final List<Right> needs;
     private final Rights rights;
-    private final Consumer<Boolean> stands;
+    private final Consumer<Boolean> connected;
     private final CountDownLatch answered = new CountDownLatch(1);
     private final Thread checks;
-    private volatile boolean complained;
+    private volatile boolean warned;
 
     /**
      * Not started yet.
@@ -49,7 +49,7 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
      * @param blank makes an empty one
      * @param namespace empty for the whole cluster
      * @param without what does not work while the right is missing, for people
-     * @param stands takes once per second whether changes are heard of
+     * @param connected takes once per second whether changes are heard of
      */
     ResilientEventSource(
             Class<T> type,
@@ -58,41 +58,42 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
             String namespace,
             String without,
             Rights rights,
-            Consumer<T> there,
-            Consumer<T> gone,
-            Consumer<Boolean> stands) {
+            Consumer<T> onChange,
+            Consumer<T> onRemove,
+            Consumer<Boolean> connected) {
         super(type, (HasMetadata.getFullResourceName(type) + " " + namespace).strip());
         String resource = HasMetadata.getFullResourceName(type);
         this.rights = rights;
-        this.stands = stands;
+        this.connected = connected;
         this.needs = List.of(new Right("list", resource, namespace), new Right("watch", resource, namespace));
         this.informer = what.withLimit(PAGE)
                 .runnableInformer(0)
                 .removeNamespaceIndex()
                 .itemStore(new MetadataStore<>(blank))
-                .addEventHandler(new Told<>(there, gone))
-                .exceptionHandler((started, fault) -> again(fault, without));
+                .addEventHandler(new Handler<>(onChange, onRemove))
+                .exceptionHandler((started, fault) -> onWatchError(fault, without));
         this.checks = Thread.ofVirtual().name("watch of " + name()).unstarted(this::check);
     }
 
-    private record Told<T extends HasMetadata>(Consumer<T> there, Consumer<T> gone) implements ResourceEventHandler<T> {
+    private record Handler<T extends HasMetadata>(Consumer<T> onChange, Consumer<T> onRemove)
+            implements ResourceEventHandler<T> {
         @Override
         public void onAdd(T object) {
-            there.accept(object);
+            onChange.accept(object);
         }
 
         /** What was deleted and made again under its name while nobody watched comes as one update. */
         @Override
         public void onUpdate(T before, T object) {
             if (!before.getMetadata().getUid().equals(object.getMetadata().getUid())) {
-                gone.accept(before);
+                onRemove.accept(before);
             }
-            there.accept(object);
+            onChange.accept(object);
         }
 
         @Override
         public void onDelete(T object, boolean finalStateUnknown) {
-            gone.accept(object);
+            onRemove.accept(object);
         }
     }
 
@@ -129,15 +130,15 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
         return Set.of();
     }
 
-    private boolean again(Throwable fault, String without) {
+    private boolean onWatchError(Throwable fault, String without) {
         if (denied(fault)) {
             // The answer to a watch that is refused does not say so; but it comes after a list that was not.
             boolean watch = !Objects.requireNonNullElse(informer.lastSyncResourceVersion(), "")
                     .isEmpty();
             rights.denied(needs.get(watch ? 1 : 0), without);
             answered.countDown();
-        } else if (!complained) {
-            complained = true;
+        } else if (!warned) {
+            warned = true;
             LOG.warn("watch of {}: {}; trying again", name(), ErrorText.line(fault));
         }
         return true;
@@ -153,9 +154,9 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
         try {
             while (true) {
                 boolean now = informer.isWatching();
-                stands.accept(now);
+                connected.accept(now);
                 if (now) {
-                    complained = false;
+                    warned = false;
                     needs.forEach(rights::granted);
                 }
                 TimeUnit.MILLISECONDS.sleep(CHECK_MILLISECONDS);

@@ -41,12 +41,12 @@ final class StatusReader {
 
     private static List<Case> cases(Optional<FailureGroupStatus> status, long nowNanos) {
         return status.map(s -> s.suspects).orElse(List.of()).stream()
-                .map(s -> standing(s, epoch(status), nowNanos))
+                .map(s -> openCase(s, epoch(status), nowNanos))
                 .toList();
     }
 
     /** Without voters it is no ground for an action until the agents vote again. */
-    private static Case standing(SuspectStatus suspect, long currentEpoch, long nowNanos) {
+    private static Case openCase(SuspectStatus suspect, long currentEpoch, long nowNanos) {
         List<Vote> voters = suspect.voters == null
                 ? List.of()
                 : suspect.voters.stream().map(StatusReader::vote).toList();

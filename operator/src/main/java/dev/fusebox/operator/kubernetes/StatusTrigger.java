@@ -3,7 +3,7 @@ package dev.fusebox.operator.kubernetes;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.hub.Hub;
-import dev.fusebox.operator.status.Transitions;
+import dev.fusebox.operator.status.EventComposer;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
@@ -32,7 +32,7 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
         return group.getMetadata().getNamespace() + "/" + group.getMetadata().getName();
     }
 
-    void of(String key) {
+    void enqueue(String key) {
         int slash = key.indexOf('/');
         propagateEvent(new ResourceID(key.substring(slash + 1), key.substring(0, slash)));
     }
@@ -49,7 +49,7 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
             Optional.ofNullable(now.getStatus()).stream()
                     // A status without counts is by somebody else's hand.
                     .filter(status -> status.members != null)
-                    .flatMap(status -> Transitions.between(old, status).stream())
+                    .flatMap(status -> EventComposer.between(old, status).stream())
                     .forEach(event ->
                             events.offer(metadata.getNamespace(), metadata.getName(), metadata.getUid(), event));
         }

@@ -53,7 +53,7 @@ record Watches(KubernetesClient client, Rights rights, Hub hub) {
                 rights,
                 pod -> hub.pod(PodReader.fact(pod)),
                 pod -> hub.podGone(pod.getMetadata().getUid()),
-                stands -> {});
+                connected -> {});
     }
 
     private ResilientEventSource<Node> nodes() {
@@ -66,7 +66,7 @@ record Watches(KubernetesClient client, Rights rights, Hub hub) {
                 rights,
                 node -> hub.node(NodeReader.fact(node)),
                 node -> hub.nodeGone(node.getMetadata().getName()),
-                stands -> {});
+                connected -> {});
     }
 
     /** The second heartbeat, which does not run over the pods' network. */

@@ -26,7 +26,7 @@ final class Election {
     private long changedNanos;
     private Optional<LeaseRecord> own = Optional.empty();
     private long validUntilNanos;
-    private boolean looked;
+    private boolean observed;
     private long highestTerm;
 
     /**
@@ -47,7 +47,7 @@ final class Election {
             changedNanos = nowNanos;
         }
         seen = claim;
-        looked = true;
+        observed = true;
         highestTerm = Math.max(highestTerm, claim.map(LeaseRecord::term).orElse(0L));
         // A claim that was replaced is over, also if nobody holds the Lease now. One that is newer and still its own is
         // a write whose
@@ -68,8 +68,8 @@ final class Election {
     }
 
     /** Whether the Lease was ever read. */
-    boolean looked() {
-        return looked;
+    boolean observed() {
+        return observed;
     }
 
     /** The version that a write must replace. */

@@ -31,14 +31,14 @@ public record Replica(String identity, String namespace, String address) {
     }
 
     /** A candidate with that name; it does not stand yet. */
-    public Candidate candidate(
+    public LeaderCandidate candidate(
             KubernetesClient client,
             Rights rights,
             Leadership leadership,
             LeadershipListener listener,
             LongSupplier clock,
             Clock wall) {
-        return new Candidate(
+        return new LeaderCandidate(
                 new KubernetesLease(client, namespace, rights, wall), identity, address, leadership, listener, clock);
     }
 

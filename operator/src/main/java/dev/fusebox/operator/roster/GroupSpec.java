@@ -75,7 +75,7 @@ public record GroupSpec(
     }
 
     /** The same group, as long as nobody knows what may be done to it: nothing. */
-    public GroupSpec untouched() {
+    public GroupSpec withoutRemediation() {
         return new GroupSpec(
                 namespace,
                 name,

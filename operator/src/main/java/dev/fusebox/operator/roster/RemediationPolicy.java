@@ -26,7 +26,7 @@ public record RemediationPolicy(
         int patienceSeconds,
         NodeAction nodeAction,
         String template,
-        Share maxUnhealthy,
+        CountOrPercent maxUnhealthy,
         int restartDelayMilliseconds,
         boolean actOnPeersOnly,
         int maxActions,
@@ -42,7 +42,7 @@ public record RemediationPolicy(
             30,
             NodeAction.NONE,
             "",
-            new Share(25, true),
+            new CountOrPercent(25, true),
             0,
             false,
             5,
@@ -80,7 +80,7 @@ public record RemediationPolicy(
     }
 
     /** A number, or a percentage. */
-    public record Share(int value, boolean percent) {
+    public record CountOrPercent(int value, boolean percent) {
         /** Of that many, rounded down, at least 1. */
         public int of(int total) {
             return Math.max(1, percent ? (int) ((long) total * value / 100) : value);

@@ -36,11 +36,11 @@ record ConditionDraft(String type, String status, String reason, String message,
      * Whether the standing condition may keep its message. What a rule says about a member carries figures that move with every look;
      * those of the first time stay while reason and member do, for a status is written for what happened and not for the passing of time.
      */
-    boolean repeats(Condition standing) {
+    boolean repeats(Condition existing) {
         return !about.isEmpty()
-                && reason.equals(standing.getReason())
-                && status.equals(standing.getStatus())
-                && standing.getMessage() != null
-                && standing.getMessage().startsWith(about + ": ");
+                && reason.equals(existing.getReason())
+                && status.equals(existing.getStatus())
+                && existing.getMessage() != null
+                && existing.getMessage().startsWith(about + ": ");
     }
 }

@@ -4,7 +4,7 @@ import dev.fusebox.api.v1alpha1.FailureGroupSpec;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.Missing;
+import dev.fusebox.operator.health.MissingMember;
 import dev.fusebox.operator.health.NameList;
 import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.roster.PodFact;
@@ -60,16 +60,16 @@ final class Conditions {
 
     private static List<Condition> conditions(
             List<ConditionDraft> drafts, long generation, List<Condition> before, Instant now) {
-        Map<String, Condition> standing =
+        Map<String, Condition> existing =
                 before.stream().collect(Collectors.toMap(Condition::getType, Function.identity()));
         return drafts.stream()
-                .map(draft -> condition(draft, standing, generation, now))
+                .map(draft -> condition(draft, existing, generation, now))
                 .toList();
     }
 
     private static Condition condition(
-            ConditionDraft draft, Map<String, Condition> standing, long generation, Instant now) {
-        Optional<Condition> same = Optional.ofNullable(standing.get(draft.type()))
+            ConditionDraft draft, Map<String, Condition> existing, long generation, Instant now) {
+        Optional<Condition> same = Optional.ofNullable(existing.get(draft.type()))
                 .filter(c -> draft.status().equals(c.getStatus()));
         return new ConditionBuilder()
                 .withType(draft.type())
@@ -118,20 +118,20 @@ final class Conditions {
 
     /** Why the others do not, with their names. */
     private static String absent(GroupState state) {
-        Set<String> well = state.wellMembers();
+        Set<String> healthy = state.healthyMembers();
         Map<String, String> failed =
                 state.cases().stream().collect(Collectors.toMap(Case::uid, c -> c.verdict() + " on " + c.node()));
         Map<String, List<String>> names = state.selected().stream()
-                .filter(pod -> !well.contains(pod.uid()))
+                .filter(pod -> !healthy.contains(pod.uid()))
                 .collect(Collectors.groupingBy(
                         pod -> failed.getOrDefault(pod.uid(), pod.injected() ? "not there yet" : "without an agent"),
                         TreeMap::new,
                         Collectors.mapping(PodFact::name, Collectors.toList())));
-        int unborn = state.minMembers() - state.selected().size();
+        int uncreated = state.minMembers() - state.selected().size();
         return names.entrySet().stream()
                         .map(why -> "; " + why.getKey() + ": " + NameList.of(why.getValue()))
                         .collect(Collectors.joining())
-                + (unborn > 0 ? "; pods still to come: " + unborn : "");
+                + (uncreated > 0 ? "; pods still to come: " + uncreated : "");
     }
 
     private static ConditionDraft reconciling(GroupState state) {
@@ -157,7 +157,9 @@ final class Conditions {
         }
         if (!state.missing().isEmpty()) {
             return ConditionDraft.no(
-                    Reason.MEMBERS_INJECTED, Reason.MEMBERS_MISSING, Missing.text(state.missing(), state.selected()));
+                    Reason.MEMBERS_INJECTED,
+                    Reason.MEMBERS_MISSING,
+                    MissingMember.text(state.missing(), state.selected()));
         }
         return state.selected().isEmpty()
                 ? ConditionDraft.unknown(Reason.MEMBERS_INJECTED, Reason.NO_PODS_SELECTED, "no pod to look at")

@@ -7,11 +7,11 @@ import java.util.Optional;
  *
  * @param warning whether it is a Warning, or Normal
  * @param reason stable, CamelCase
- * @param touched whose description shows it too, if something was done to one
+ * @param target whose description shows it too, if something was done to one
  */
-public record GroupEvent(boolean warning, String reason, String message, Optional<Touched> touched) {
+public record GroupEvent(boolean warning, String reason, String message, Optional<Target> target) {
     /** A Pod of the group's namespace, or a Node; exactly that one. */
-    public record Touched(String kind, String name, String uid) {}
+    public record Target(String kind, String name, String uid) {}
 
     /** One that is about the group alone. */
     public GroupEvent(boolean warning, String reason, String message) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * them; what the others say stands.
  */
 final class IncidentComposer {
-    private static final int MOST = 5;
+    private static final int MAX_INCIDENTS = 5;
     private static final int MAX_PODS = 32;
     private static final String NO_ACTION = "None";
 
@@ -31,17 +31,17 @@ final class IncidentComposer {
         }
         Incident burn = state.incidents().get(0);
         String id = burn.epoch() + "-1";
-        Optional<IncidentStatus> standing =
+        Optional<IncidentStatus> existing =
                 known.stream().filter(i -> i.id.equals(id)).findFirst();
         return Stream.concat(
-                        Stream.of(newest(id, burn, state, standing)),
+                        Stream.of(newest(id, burn, state, existing)),
                         known.stream().filter(i -> !i.id.equals(id)).map(IncidentComposer::earlier))
-                .limit(MOST)
+                .limit(MAX_INCIDENTS)
                 .toList();
     }
 
     private static IncidentStatus newest(
-            String id, Incident burn, GroupState state, Optional<IncidentStatus> standing) {
+            String id, Incident burn, GroupState state, Optional<IncidentStatus> existing) {
         IncidentStatus incident = new IncidentStatus();
         incident.id = id;
         incident.epoch = burn.epoch();
@@ -54,13 +54,13 @@ final class IncidentComposer {
                 .filter(d -> d.epoch() == burn.epoch())
                 .findFirst();
         incident.action = done.map(RemediationView.Done::action)
-                .or(() -> standing.map(s -> s.action))
+                .or(() -> existing.map(s -> s.action))
                 .orElse(NO_ACTION);
         // What was done is never taken back by a rule that forbids more.
         incident.result = done.map(RemediationView.Done::result)
-                .or(() -> standing.filter(s -> !NO_ACTION.equals(s.action)).map(s -> s.result))
+                .or(() -> existing.filter(s -> !NO_ACTION.equals(s.action)).map(s -> s.result))
                 .or(() -> forbidden(burn, state))
-                .or(() -> standing.map(s -> s.result))
+                .or(() -> existing.map(s -> s.result))
                 .orElse(null);
         incident.message = sentence(incident);
         return incident;
@@ -93,12 +93,12 @@ final class IncidentComposer {
     }
 
     private static String sentence(IncidentStatus burn) {
-        String told = burn.notifiedMembers == null
+        String notified = burn.notifiedMembers == null
                 ? ""
                 : "; " + burn.notifiedMembers + (burn.notifiedMembers == 1 ? " member told" : " members told");
         String soon =
                 burn.detectionMilliseconds == null ? "" : ", half of them within " + burn.detectionMilliseconds + " ms";
         String done = NO_ACTION.equals(burn.action) ? "nothing done" : burn.action;
-        return burn.cause + told + soon + "; " + done + (burn.result == null ? "" : ": " + burn.result);
+        return burn.cause + notified + soon + "; " + done + (burn.result == null ? "" : ": " + burn.result);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class AgentStatesTest {
     private static final String GROUP = "shop/cart";
 
-    private final AgentStates book = new AgentStates();
+    private final AgentStates agentStates = new AgentStates();
 
     private static GroupReport report(String group, long epoch, FuseState fuse) {
         return GroupReport.newBuilder()
@@ -29,7 +29,7 @@ class AgentStatesTest {
         for (GroupReport group : groups) {
             hello.addGroups(group);
         }
-        book.attached(hello.build(), 1);
+        agentStates.attached(hello.build(), 1);
     }
 
     @Test
@@ -38,38 +38,39 @@ class AgentStatesTest {
                 report(GROUP, 3, FuseState.INTACT),
                 report(GROUP, 1, FuseState.BURNT),
                 report(GROUP, 2, FuseState.BURNT));
-        assertThat(book.epochOf("a", GROUP)).isEqualTo(3);
-        assertThat(book.report("a", GROUP).orElseThrow().getFuse()).isEqualTo(FuseState.INTACT);
-        assertThat(book.burn("a", epoch(1))).isPresent();
-        assertThat(book.burn("a", epoch(2))).isPresent();
-        assertThat(book.burn("a", epoch(3))).isEmpty();
+        assertThat(agentStates.epochOf("a", GROUP)).isEqualTo(3);
+        assertThat(agentStates.report("a", GROUP).orElseThrow().getFuse()).isEqualTo(FuseState.INTACT);
+        assertThat(agentStates.burn("a", epoch(1))).isPresent();
+        assertThat(agentStates.burn("a", epoch(2))).isPresent();
+        assertThat(agentStates.burn("a", epoch(3))).isEmpty();
     }
 
     @Test
     void theEndOfAnEpochIsKeptWhenTheAgentIsInTheNextOne() {
         attach(report(GROUP, 1, FuseState.INTACT));
-        assertThat(book.report("a", report(GROUP, 1, FuseState.BURNT))).isTrue();
-        assertThat(book.report("a", report(GROUP, 2, FuseState.FORMING))).isTrue();
-        assertThat(book.epochOf("a", GROUP)).isEqualTo(2);
-        assertThat(book.burn("a", epoch(1))).isPresent();
+        assertThat(agentStates.report("a", report(GROUP, 1, FuseState.BURNT))).isTrue();
+        assertThat(agentStates.report("a", report(GROUP, 2, FuseState.FORMING))).isTrue();
+        assertThat(agentStates.epochOf("a", GROUP)).isEqualTo(2);
+        assertThat(agentStates.burn("a", epoch(1))).isPresent();
     }
 
     @Test
     void groupsOfAnotherNamespaceAreNoneOfTheAgentsBusiness() {
         attach(report("bank/vault", 9, FuseState.BURNT));
-        assertThat(book.epochOf("a", "bank/vault")).isZero();
+        assertThat(agentStates.epochOf("a", "bank/vault")).isZero();
     }
 
     @Test
     void anOlderEpochThanTheAgentsOwnIsRefused() {
         attach(report(GROUP, 2, FuseState.INTACT));
-        assertThat(book.report("a", report(GROUP, 1, FuseState.INTACT))).isFalse();
-        assertThat(book.epochOf("a", GROUP)).isEqualTo(2);
+        assertThat(agentStates.report("a", report(GROUP, 1, FuseState.INTACT))).isFalse();
+        assertThat(agentStates.epochOf("a", GROUP)).isEqualTo(2);
     }
 
     @Test
     void whatNobodyAttachedSaysIsRefused() {
-        assertThat(book.report("stranger", report(GROUP, 1, FuseState.BURNT))).isFalse();
+        assertThat(agentStates.report("stranger", report(GROUP, 1, FuseState.BURNT)))
+                .isFalse();
     }
 
     @Test
@@ -78,10 +79,10 @@ class AgentStatesTest {
                 report(GROUP, 4, FuseState.INTACT),
                 report(GROUP, 3, FuseState.BURNT),
                 report("shop/till", 1, FuseState.INTACT));
-        assertThat(book.forgetGroup(GROUP)).isEqualTo(4);
-        assertThat(book.epochOf("a", GROUP)).isZero();
-        assertThat(book.burn("a", epoch(3))).isEmpty();
-        assertThat(book.epochOf("a", "shop/till")).isEqualTo(1);
+        assertThat(agentStates.forgetGroup(GROUP)).isEqualTo(4);
+        assertThat(agentStates.epochOf("a", GROUP)).isZero();
+        assertThat(agentStates.burn("a", epoch(3))).isEmpty();
+        assertThat(agentStates.epochOf("a", "shop/till")).isEqualTo(1);
     }
 
     private static Evidence.Builder statement(String observer, long epoch) {
@@ -100,31 +101,32 @@ class AgentStatesTest {
     @Test
     void aVoteStandsUntilTheObserverTakesItBack() {
         attach(report(GROUP, 1, FuseState.INTACT));
-        assertThat(book.report("a", vote("a", 1))).isTrue();
-        assertThat(book.vote("a", epoch(1), "b")).isPresent();
-        book.report(
+        assertThat(agentStates.report("a", vote("a", 1))).isTrue();
+        assertThat(agentStates.vote("a", epoch(1), "b")).isPresent();
+        agentStates.report(
                 "a",
                 statement("a", 1).setWithdrawal(Withdrawal.getDefaultInstance()).build());
-        assertThat(book.vote("a", epoch(1), "b")).isEmpty();
+        assertThat(agentStates.vote("a", epoch(1), "b")).isEmpty();
     }
 
     @Test
     void nobodyVotesForAnotherNorAboutItselfNorInAnotherEpoch() {
         attach(report(GROUP, 2, FuseState.INTACT));
-        assertThat(book.report("a", vote("c", 2))).isFalse();
-        assertThat(book.report("a", vote("a", 2).toBuilder().setSubject("a").build()))
+        assertThat(agentStates.report("a", vote("c", 2))).isFalse();
+        assertThat(agentStates.report(
+                        "a", vote("a", 2).toBuilder().setSubject("a").build()))
                 .isFalse();
-        assertThat(book.report("a", vote("a", 1))).isFalse();
-        assertThat(book.report("a", vote("a", 3))).isFalse();
+        assertThat(agentStates.report("a", vote("a", 1))).isFalse();
+        assertThat(agentStates.report("a", vote("a", 3))).isFalse();
     }
 
     @Test
     void votesAreVoidInTheNextEpoch() {
         attach(report(GROUP, 1, FuseState.INTACT));
-        book.report("a", vote("a", 1));
-        book.report("a", report(GROUP, 2, FuseState.FORMING));
-        assertThat(book.vote("a", epoch(1), "b")).isEmpty();
-        assertThat(book.vote("a", epoch(2), "b")).isEmpty();
+        agentStates.report("a", vote("a", 1));
+        agentStates.report("a", report(GROUP, 2, FuseState.FORMING));
+        assertThat(agentStates.vote("a", epoch(1), "b")).isEmpty();
+        assertThat(agentStates.vote("a", epoch(2), "b")).isEmpty();
     }
 
     @Test
@@ -134,8 +136,9 @@ class AgentStatesTest {
                 .setSubject("b")
                 .setForMilliseconds(3_000)
                 .build();
-        book.report("a", lost, 10_000_000_000L);
-        assertThat(book.probed("a", "b")).contains(new AgentStates.Probed(false, 7_000_000_000L, 10_000_000_000L));
+        agentStates.report("a", lost, 10_000_000_000L);
+        assertThat(agentStates.probed("a", "b"))
+                .contains(new AgentStates.ProbeResult(false, 7_000_000_000L, 10_000_000_000L));
     }
 
     private static GroupEpoch epoch(long number) {

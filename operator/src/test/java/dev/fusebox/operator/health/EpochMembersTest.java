@@ -52,7 +52,7 @@ class EpochMembersTest {
     }
 
     private static Roster sent(EpochMembers members, String receiver) {
-        members.takeToSend(receiver);
+        members.markSent(receiver);
         return members.roster(!members.mayRestart(receiver)).getRoster();
     }
 
@@ -67,7 +67,7 @@ class EpochMembersTest {
                         .toList(),
                 Set.of());
 
-        assertThat(members.takeToSend(FIRST)).isTrue();
+        assertThat(members.markSent(FIRST)).isTrue();
         Roster now = members.roster(false).getRoster();
         assertThat(now.getRevision()).isEqualTo(before.getRevision() + 1);
         assertThat(now.getMembersList()).allSatisfy(member -> assertThat(member.getTls())
@@ -118,11 +118,11 @@ class EpochMembersTest {
     void aPauseReachesMembersThatHaveTheirRosterAlready() {
         EpochMembers members = members(policy(Mode.ENFORCE, 4));
         long before = sent(members, FIRST).getRevision();
-        assertThat(members.takeToSend(FIRST)).isFalse();
+        assertThat(members.markSent(FIRST)).isFalse();
 
         assertThat(members.allow(notify(policy(Mode.ENFORCE, 4, "upgrade")), Set.of()))
                 .isTrue();
-        assertThat(members.takeToSend(FIRST)).isTrue();
+        assertThat(members.markSent(FIRST)).isTrue();
         Roster paused = members.roster(false).getRoster();
         assertThat(paused.getRevision()).as("agents take newer revisions only").isGreaterThan(before);
         assertThat(paused.getRestartRule().getAllowed()).isFalse();
@@ -134,7 +134,7 @@ class EpochMembersTest {
         sent(members, FIRST);
         assertThat(members.allow(notify(policy(Mode.DRY_RUN, 4, "a reason more")), Set.of()))
                 .isFalse();
-        assertThat(members.takeToSend(FIRST)).isFalse();
+        assertThat(members.markSent(FIRST)).isFalse();
     }
 
     @Test

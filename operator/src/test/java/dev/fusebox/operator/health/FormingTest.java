@@ -101,7 +101,7 @@ class FormingTest {
         cluster.misses(1, 0, false);
         cluster.run(30_000);
 
-        assertThat(cluster.state().missing()).containsExactly(new Missing(uid(1), true));
+        assertThat(cluster.state().missing()).containsExactly(new MissingMember(uid(1), true));
         assertThat(cluster.state().waitingFor()).isEqualTo("cart-1 (1 of 3): no connection to cart-1, TCP 7946");
     }
 
@@ -136,11 +136,11 @@ class FormingTest {
         cluster.attach(1);
         cluster.run(100);
         cluster.run(29_900);
-        assertThat(cluster.controller.takeHappenings()).isEmpty();
+        assertThat(cluster.controller.drainEvents()).isEmpty();
         cluster.run(100);
         cluster.run(FIVE_MINUTES);
 
-        assertThat(cluster.controller.takeHappenings()).containsExactly(new HealthEvent.Waits("cart-2 (1 of 3)"));
+        assertThat(cluster.controller.drainEvents()).containsExactly(new HealthEvent.Waits("cart-2 (1 of 3)"));
     }
 
     @Test
@@ -162,7 +162,7 @@ class FormingTest {
     void whoseAgentBrokeAwayBeforeItHeardOfTheEpochJoinsWhenItIsBack() {
         VirtualCluster cluster = forming(3, 2);
         report(cluster, FuseState.FORMING, 0, 1);
-        cluster.book.detached(uid(2), cluster.nowNanos);
+        cluster.agentStates.detached(uid(2), cluster.nowNanos);
         cluster.run(9_900);
         assertThat(newestRoster(cluster).getRevision()).isEqualTo(1);
         cluster.run(200);
@@ -180,7 +180,7 @@ class FormingTest {
     void whoDiedBeforeTheOthersHeardItIsWaitedForUntilTheyMissIt() {
         VirtualCluster cluster = forming(3, 2);
         report(cluster, FuseState.FORMING, 0, 1, 2);
-        cluster.book.detached(uid(2), cluster.nowNanos);
+        cluster.agentStates.detached(uid(2), cluster.nowNanos);
         cluster.run(29_000);
         assertThat(newestRoster(cluster).getRevision()).isEqualTo(1);
         cluster.misses(0, 2, true);
@@ -207,7 +207,7 @@ class FormingTest {
     void withoutItThereMustBeEnough() {
         VirtualCluster cluster = forming(3, 3);
         report(cluster, FuseState.FORMING, 0, 1);
-        cluster.book.detached(uid(2), cluster.nowNanos);
+        cluster.agentStates.detached(uid(2), cluster.nowNanos);
         cluster.run(FIVE_MINUTES);
 
         assertThat(newestRoster(cluster).getRevision()).isEqualTo(1);
@@ -219,7 +219,7 @@ class FormingTest {
     void whoJoinsMeanwhileCountsAmongThoseWhoAreEnough() {
         VirtualCluster cluster = forming(2, 2);
         report(cluster, FuseState.FORMING, 0);
-        cluster.book.detached(uid(1), cluster.nowNanos);
+        cluster.agentStates.detached(uid(1), cluster.nowNanos);
         cluster.run(FIVE_MINUTES);
         assertThat(newestRoster(cluster).getRevision()).isEqualTo(1);
         cluster.pod(2, true, false);

@@ -269,7 +269,7 @@ class GroupControllerTest {
     void aPodThatEndedInFailureIsNoPlannedLeave() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.pushes.clear();
-        cluster.controller.takeHappenings();
+        cluster.controller.drainEvents();
         cluster.pods.computeIfPresent(uid(1), (uid, pod) -> TestingPod.like(pod)
                 .failed("app OOMKilled, exit code 137")
                 .fact());
@@ -277,7 +277,7 @@ class GroupControllerTest {
         assertThat(facts(cluster).stream().map(ReportedFact::getKind).distinct())
                 .as("agents of the first release know only of the first")
                 .containsExactly(ReportedFact.Kind.POD_GONE, ReportedFact.Kind.POD_FAILED);
-        assertThat(cluster.controller.takeHappenings())
+        assertThat(cluster.controller.drainEvents())
                 .containsExactly(new HealthEvent.Ended("cart-1", "app OOMKilled, exit code 137"));
     }
 
@@ -390,7 +390,7 @@ class GroupControllerTest {
 
     private static List<ReportedFact> facts(VirtualCluster cluster) {
         return cluster.pushes.stream()
-                .map(Push::message)
+                .map(AgentPush::message)
                 .filter(OperatorMessage::hasFact)
                 .map(OperatorMessage::getFact)
                 .toList();
@@ -437,7 +437,7 @@ class GroupControllerTest {
         cluster.run(100);
         assertThat(cluster.state().incidents().get(0).notifiedMembers()).isEqualTo(3);
         cluster.pods.remove(VirtualCluster.uid(2));
-        cluster.book.forget(VirtualCluster.uid(2));
+        cluster.agentStates.forget(VirtualCluster.uid(2));
         cluster.run(100);
         assertThat(cluster.state().incidents().get(0).notifiedMembers()).isEqualTo(3);
     }

@@ -34,7 +34,7 @@ class GroupStateTest {
     @Test
     void aGroupInWhichSomebodyIsInDoubtIsNot() {
         List<String> both = List.of("a", "b");
-        assertThat(state(Fuse.INTACT, both, List.of(new Missing("a", false)), List.of(), List.of())
+        assertThat(state(Fuse.INTACT, both, List.of(new MissingMember("a", false)), List.of(), List.of())
                         .atRest())
                 .isFalse();
         assertThat(state(Fuse.INTACT, both, List.of(), List.of(SUSPICION), List.of())
@@ -71,7 +71,7 @@ class GroupStateTest {
                 .isFalse();
         assertThat(state(Fuse.FORMING, one, List.of(), List.of(), List.of()).awaitsAgents())
                 .isFalse();
-        assertThat(state(Fuse.INTACT, one, List.of(new Missing("b", false)), List.of(), List.of())
+        assertThat(state(Fuse.INTACT, one, List.of(new MissingMember("b", false)), List.of(), List.of())
                         .awaitsAgents())
                 .isFalse();
         assertThat(state(Fuse.INTACT, one, List.of(), List.of(SUSPICION), List.of())
@@ -82,7 +82,11 @@ class GroupStateTest {
     }
 
     private static GroupState state(
-            Fuse fuse, List<String> present, List<Missing> missing, List<Suspicion> suspicions, List<Case> cases) {
+            Fuse fuse,
+            List<String> present,
+            List<MissingMember> missing,
+            List<Suspicion> suspicions,
+            List<Case> cases) {
         return of(fuse, List.of("a", "b"), present, missing, suspicions, cases);
     }
 
@@ -90,7 +94,7 @@ class GroupStateTest {
             Fuse fuse,
             List<String> roster,
             List<String> present,
-            List<Missing> missing,
+            List<MissingMember> missing,
             List<Suspicion> suspicions,
             List<Case> cases) {
         return new GroupState(

@@ -90,7 +90,7 @@ class ReformTest {
     /** The second of three, and the others have told of the burn. */
     private static VirtualCluster killed() {
         VirtualCluster cluster = VirtualCluster.intact(3);
-        cluster.book.detached(VirtualCluster.uid(1), cluster.nowNanos);
+        cluster.agentStates.detached(VirtualCluster.uid(1), cluster.nowNanos);
         cluster.report(0, 1, FuseState.BURNT);
         cluster.report(2, 1, FuseState.BURNT);
         cluster.run(0);

@@ -30,8 +30,8 @@ final class VirtualCluster {
     static final GroupSpec SPEC = new TestingSpec().spec();
 
     final Map<String, PodFact> pods = new TreeMap<>();
-    final AgentStates book = new AgentStates();
-    final List<Push> pushes = new ArrayList<>();
+    final AgentStates agentStates = new AgentStates();
+    final List<AgentPush> pushes = new ArrayList<>();
     Set<String> nodesGone = Set.of();
     GroupController controller;
     boolean apiServer = true;
@@ -42,7 +42,7 @@ final class VirtualCluster {
     }
 
     VirtualCluster(GroupState.Life stored) {
-        controller = new GroupController(SPEC, RestoredStatus.of(stored), book, nowNanos);
+        controller = new GroupController(SPEC, RestoredStatus.of(stored), agentStates, nowNanos);
     }
 
     static String uid(int number) {
@@ -84,7 +84,7 @@ final class VirtualCluster {
         for (GroupReport report : known) {
             hello.addGroups(report);
         }
-        book.attached(hello.build(), nowNanos);
+        agentStates.attached(hello.build(), nowNanos);
         controller.reattached(uid(number));
     }
 
@@ -94,7 +94,7 @@ final class VirtualCluster {
     }
 
     void attachAt(int number, String peerAddress, int peerPort) {
-        book.attached(
+        agentStates.attached(
                 AgentHello.newBuilder()
                         .setMember(uid(number))
                         .setNamespace("shop")
@@ -130,7 +130,7 @@ final class VirtualCluster {
     }
 
     void report(int number, long epoch, FuseState fuse) {
-        book.report(uid(number), groupReport(epoch, 1, fuse));
+        agentStates.report(uid(number), groupReport(epoch, 1, fuse));
     }
 
     static GroupReport groupReport(long epoch, long revision, FuseState fuse) {
@@ -154,7 +154,7 @@ final class VirtualCluster {
     }
 
     void accuse(int reporter, int subject, long epoch, VerdictKind verdict) {
-        book.report(
+        agentStates.report(
                 uid(reporter),
                 MemberReport.newBuilder()
                         .setGroupEpoch(GroupEpoch.newBuilder().setGroup(KEY).setEpoch(epoch))
@@ -167,7 +167,7 @@ final class VirtualCluster {
     }
 
     void misses(int reporter, int subject, boolean unconnected) {
-        book.report(
+        agentStates.report(
                 uid(reporter),
                 MemberReport.newBuilder()
                         .setGroupEpoch(GroupEpoch.newBuilder().setGroup(KEY).setEpoch(1))
@@ -178,7 +178,7 @@ final class VirtualCluster {
     }
 
     void suspects(int reporter, int subject, long epoch) {
-        book.report(
+        agentStates.report(
                 uid(reporter),
                 MemberReport.newBuilder()
                         .setGroupEpoch(GroupEpoch.newBuilder().setGroup(KEY).setEpoch(epoch))
@@ -190,7 +190,7 @@ final class VirtualCluster {
     }
 
     void vote(int observer, int subject, long epoch) {
-        book.report(
+        agentStates.report(
                 uid(observer),
                 Evidence.newBuilder()
                         .setGroupEpoch(GroupEpoch.newBuilder().setGroup(KEY).setEpoch(epoch))
@@ -201,7 +201,7 @@ final class VirtualCluster {
     }
 
     void probes(int observer, int subject, boolean reachable) {
-        book.report(
+        agentStates.report(
                 uid(observer),
                 CaseReport.newBuilder()
                         .setSubject(uid(subject))
@@ -211,7 +211,7 @@ final class VirtualCluster {
     }
 
     void applicationFailed(int number) {
-        book.application(uid(number), ApplicationState.APPLICATION_FAILED_STATE);
+        agentStates.application(uid(number), ApplicationState.APPLICATION_FAILED_STATE);
     }
 
     /** Time passes, the controller looks once, and what it wants written is written. */
@@ -231,7 +231,7 @@ final class VirtualCluster {
     List<Roster> rosters(int number) {
         return pushes.stream()
                 .filter(p -> p.uid().equals(uid(number)) && p.message().hasRoster())
-                .map(Push::message)
+                .map(AgentPush::message)
                 .map(OperatorMessage::getRoster)
                 .toList();
     }

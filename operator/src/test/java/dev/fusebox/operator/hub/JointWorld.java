@@ -293,7 +293,7 @@ final class JointWorld {
             boolean attached = replica.attached.contains(uid);
             if (speaks && !attached) {
                 replica.attached.add(uid);
-                replica.book.attached(
+                replica.agentStates.attached(
                         AgentHello.newBuilder()
                                 .setMember(uid)
                                 .setNamespace("shop")
@@ -302,11 +302,11 @@ final class JointWorld {
                         now);
             } else if (!speaks && attached) {
                 replica.attached.remove(uid);
-                replica.book.detached(uid, now);
+                replica.agentStates.detached(uid, now);
             }
             if (speaks) {
-                replica.book.onContact(uid, now);
-                replica.book.application(uid, application(node));
+                replica.agentStates.onContact(uid, now);
+                replica.agentStates.application(uid, application(node));
             }
         }
         cases.keySet().retainAll(accused.keySet());
@@ -314,7 +314,7 @@ final class JointWorld {
             Case open = cases.computeIfAbsent(node, n -> verdict(n, by));
             by.stream()
                     .filter(n -> replica.attached.contains(uid(n)))
-                    .forEach(n -> replica.book.report(
+                    .forEach(n -> replica.agentStates.report(
                             uid(n),
                             CaseReport.newBuilder()
                                     .setSubject(uid(node))

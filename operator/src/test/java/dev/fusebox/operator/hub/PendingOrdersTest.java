@@ -2,7 +2,7 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.Push;
+import dev.fusebox.operator.health.AgentPush;
 import dev.fusebox.proto.v1.OrderResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** An order is answered by the agent that it was for, and by no other. */
 class PendingOrdersTest {
-    private final List<Push> sent = new ArrayList<>();
+    private final List<AgentPush> sent = new ArrayList<>();
 
     private static OrderResult result(String id, OrderResult.Outcome outcome) {
         return OrderResult.newBuilder().setId(id).setOutcome(outcome).build();

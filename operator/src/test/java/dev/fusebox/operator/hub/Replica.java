@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /** One operator without its threads: what it knows, what it decides, and the real remediation, all on one virtual clock. */
 final class Replica {
     final ClusterFacts facts = new ClusterFacts();
-    final AgentStates book = new AgentStates();
+    final AgentStates agentStates = new AgentStates();
     /** Whose streams it has. */
     final Set<String> attached = new HashSet<>();
 
@@ -35,7 +35,7 @@ final class Replica {
     private long term;
 
     Replica(ClusterApi api, Orders orders, Supplier<String> ids, LongSupplier clock, Supplier<Instant> wall) {
-        this.remedies = new Remedies(facts, book, this::post, clock, (group, happening) -> {});
+        this.remedies = new Remedies(facts, agentStates, this::post, clock, (group, event) -> {});
         this.remediator = new Remediator(api, orders, remedies, () -> term, clock);
         this.ids = ids;
         this.clock = clock;

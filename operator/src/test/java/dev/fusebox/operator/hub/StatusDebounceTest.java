@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class StatusDebounceTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final StatusDebounce news = new StatusDebounce();
+    private final StatusDebounce debounce = new StatusDebounce();
 
     private static GroupState state(long epoch, Fuse fuse, int present) {
         return state(epoch, fuse, present, present);
@@ -86,43 +86,46 @@ class StatusDebounceTest {
 
     @Test
     void theLifeOfTheFuseIsToldAtOnce() {
-        assertThat(news.published()).isEmpty();
-        assertThat(news.update(state(1, Fuse.INTACT, 3), 0)).isEqualTo(StatusDebounce.Look.NEW);
-        assertThat(news.update(state(1, Fuse.BURNT, 3), 1)).isEqualTo(StatusDebounce.Look.NEW);
-        assertThat(news.published()).contains(state(1, Fuse.BURNT, 3));
+        assertThat(debounce.published()).isEmpty();
+        assertThat(debounce.update(state(1, Fuse.INTACT, 3), 0)).isEqualTo(StatusDebounce.Outcome.PUBLISHED);
+        assertThat(debounce.update(state(1, Fuse.BURNT, 3), 1)).isEqualTo(StatusDebounce.Outcome.PUBLISHED);
+        assertThat(debounce.published()).contains(state(1, Fuse.BURNT, 3));
     }
 
     @Test
     void whatElseChangesWaitsForASecondAndAfterABurnForFive() {
-        news.update(state(1, Fuse.INTACT, 3), 0);
-        assertThat(news.update(state(1, Fuse.INTACT, 2), SECOND)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(state(1, Fuse.INTACT, 2), 2 * SECOND - 1)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(state(1, Fuse.INTACT, 2), 2 * SECOND)).isEqualTo(StatusDebounce.Look.NEW);
-        news.update(state(1, Fuse.BURNT, 2), 3 * SECOND);
-        assertThat(news.update(state(1, Fuse.BURNT, 1), 4 * SECOND)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(state(1, Fuse.BURNT, 1), 9 * SECOND - 1)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(state(1, Fuse.BURNT, 1), 9 * SECOND)).isEqualTo(StatusDebounce.Look.NEW);
+        debounce.update(state(1, Fuse.INTACT, 3), 0);
+        assertThat(debounce.update(state(1, Fuse.INTACT, 2), SECOND)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(state(1, Fuse.INTACT, 2), 2 * SECOND - 1))
+                .isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(state(1, Fuse.INTACT, 2), 2 * SECOND)).isEqualTo(StatusDebounce.Outcome.PUBLISHED);
+        debounce.update(state(1, Fuse.BURNT, 2), 3 * SECOND);
+        assertThat(debounce.update(state(1, Fuse.BURNT, 1), 4 * SECOND)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(state(1, Fuse.BURNT, 1), 9 * SECOND - 1)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(state(1, Fuse.BURNT, 1), 9 * SECOND)).isEqualTo(StatusDebounce.Outcome.PUBLISHED);
     }
 
     /** In a watch the line of the connection alone says what the one before it says. */
     @Test
     void anAgentThatConnectsIsShownTogetherWithItsMember() {
-        news.update(state(1, Fuse.INTACT, 2, 2), 0);
-        assertThat(news.update(state(1, Fuse.INTACT, 2, 3), SECOND)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(state(1, Fuse.INTACT, 2, 3), 3 * SECOND)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(state(1, Fuse.INTACT, 3, 3), 4 * SECOND)).isEqualTo(StatusDebounce.Look.NEW);
+        debounce.update(state(1, Fuse.INTACT, 2, 2), 0);
+        assertThat(debounce.update(state(1, Fuse.INTACT, 2, 3), SECOND)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(state(1, Fuse.INTACT, 2, 3), 3 * SECOND)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(state(1, Fuse.INTACT, 3, 3), 4 * SECOND))
+                .isEqualTo(StatusDebounce.Outcome.PUBLISHED);
     }
 
     /** What was known of a closed case is forgotten a moment after it: no news, and no reason to tell of a connection before its time. */
     @Test
     void whatIsForgottenWithACaseMakesNoLineOfItsOwn() {
         RemediationView stale = view(Set.of("gone"), Optional.empty());
-        news.update(replaced(2, 2, 2, stale), 0);
-        assertThat(news.update(replaced(2, 3, 2, RemediationView.EMPTY), SECOND)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(replaced(2, 3, 2, RemediationView.EMPTY), 3 * SECOND))
-                .isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(replaced(3, 3, 2, RemediationView.EMPTY), 4 * SECOND))
-                .isEqualTo(StatusDebounce.Look.NEW);
+        debounce.update(replaced(2, 2, 2, stale), 0);
+        assertThat(debounce.update(replaced(2, 3, 2, RemediationView.EMPTY), SECOND))
+                .isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(replaced(2, 3, 2, RemediationView.EMPTY), 3 * SECOND))
+                .isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(replaced(3, 3, 2, RemediationView.EMPTY), 4 * SECOND))
+                .isEqualTo(StatusDebounce.Outcome.PUBLISHED);
     }
 
     /** A failed member is back, and not yet in the new epoch: the columns say what they said, only the reason is another. */
@@ -132,20 +135,21 @@ class StatusDebounceTest {
         PodFact away = new TestingPod("pod-1").fact();
         Case open = new Case("pod-1", "pod-1", "n1", "Unreachable", 2, 2, 9_000, 1, 0, Instant.EPOCH, false, List.of());
         GroupState waits = state(1, Fuse.INTACT, 1, 1, List.of(well, away));
-        news.update(state(1, Fuse.INTACT, 1, 1, List.of(well, away), List.of(), List.of(open), RemediationView.EMPTY), 0);
-        assertThat(news.update(waits, SECOND)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(waits, 6 * SECOND - 1)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(waits, 6 * SECOND)).isEqualTo(StatusDebounce.Look.NEW);
+        debounce.update(
+                state(1, Fuse.INTACT, 1, 1, List.of(well, away), List.of(), List.of(open), RemediationView.EMPTY), 0);
+        assertThat(debounce.update(waits, SECOND)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(waits, 6 * SECOND - 1)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(waits, 6 * SECOND)).isEqualTo(StatusDebounce.Outcome.PUBLISHED);
     }
 
     @Test
     void aBurnThatOneMoreTellsOfIsADetail() {
-        news.update(replaced(3, 3, 2, RemediationView.EMPTY), 0);
-        news.update(replaced(3, 3, 3, RemediationView.EMPTY), SECOND);
-        assertThat(news.update(replaced(3, 3, 3, RemediationView.EMPTY), 6 * SECOND - 1))
-                .isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(replaced(3, 3, 3, RemediationView.EMPTY), 6 * SECOND))
-                .isEqualTo(StatusDebounce.Look.NEW);
+        debounce.update(replaced(3, 3, 2, RemediationView.EMPTY), 0);
+        debounce.update(replaced(3, 3, 3, RemediationView.EMPTY), SECOND);
+        assertThat(debounce.update(replaced(3, 3, 3, RemediationView.EMPTY), 6 * SECOND - 1))
+                .isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(replaced(3, 3, 3, RemediationView.EMPTY), 6 * SECOND))
+                .isEqualTo(StatusDebounce.Outcome.PUBLISHED);
     }
 
     @Test
@@ -153,47 +157,49 @@ class StatusDebounceTest {
         RemediationView stalled = view(
                 Set.of(),
                 Optional.of(new RemediationView.Stall(RemediationView.Stall.Kind.RIGHTS_MISSING, "list pods")));
-        news.update(replaced(3, 3, 3, RemediationView.EMPTY), 0);
-        news.update(replaced(3, 3, 3, stalled), SECOND);
-        assertThat(news.update(replaced(3, 3, 3, stalled), 2 * SECOND)).isEqualTo(StatusDebounce.Look.NEW);
+        debounce.update(replaced(3, 3, 3, RemediationView.EMPTY), 0);
+        debounce.update(replaced(3, 3, 3, stalled), SECOND);
+        assertThat(debounce.update(replaced(3, 3, 3, stalled), 2 * SECOND)).isEqualTo(StatusDebounce.Outcome.PUBLISHED);
     }
 
     @Test
     void anAgentThatConnectsAndDoesNotJoinIsShownAfterFiveSeconds() {
-        news.update(state(1, Fuse.INTACT, 2, 2), 0);
-        news.update(state(1, Fuse.INTACT, 2, 3), SECOND);
-        assertThat(news.update(state(1, Fuse.INTACT, 2, 3), 6 * SECOND - 1)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(state(1, Fuse.INTACT, 2, 3), 6 * SECOND)).isEqualTo(StatusDebounce.Look.NEW);
+        debounce.update(state(1, Fuse.INTACT, 2, 2), 0);
+        debounce.update(state(1, Fuse.INTACT, 2, 3), SECOND);
+        assertThat(debounce.update(state(1, Fuse.INTACT, 2, 3), 6 * SECOND - 1))
+                .isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(state(1, Fuse.INTACT, 2, 3), 6 * SECOND))
+                .isEqualTo(StatusDebounce.Outcome.PUBLISHED);
     }
 
     @Test
     void aPodMoreIsShownAfterASecondAndWhatChangesAboutTheSamePodsAfterFive() {
         PodFact pod = new TestingPod("a").fact();
-        news.update(selecting(pod), 0);
-        assertThat(news.update(selecting(pod, new TestingPod("b").fact()), SECOND))
-                .isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(selecting(pod, new TestingPod("b").fact()), 2 * SECOND))
-                .isEqualTo(StatusDebounce.Look.NEW);
+        debounce.update(selecting(pod), 0);
+        assertThat(debounce.update(selecting(pod, new TestingPod("b").fact()), SECOND))
+                .isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(selecting(pod, new TestingPod("b").fact()), 2 * SECOND))
+                .isEqualTo(StatusDebounce.Outcome.PUBLISHED);
         GroupState moved = selecting(new TestingPod("a").on("n9").fact(), new TestingPod("b").fact());
-        assertThat(news.update(moved, 3 * SECOND)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(moved, 8 * SECOND - 1)).isEqualTo(StatusDebounce.Look.WAITS);
-        assertThat(news.update(moved, 8 * SECOND)).isEqualTo(StatusDebounce.Look.NEW);
+        assertThat(debounce.update(moved, 3 * SECOND)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(moved, 8 * SECOND - 1)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
+        assertThat(debounce.update(moved, 8 * SECOND)).isEqualTo(StatusDebounce.Outcome.PUBLISHED);
     }
 
     /** A status that was written makes its group be looked at: what waits is not written then. */
     @Test
     void whatWaitsIsNotYetWhatIsToBeWritten() {
-        news.update(state(1, Fuse.BURNT, 3), 0);
-        news.update(state(1, Fuse.BURNT, 2), SECOND);
-        assertThat(news.published()).contains(state(1, Fuse.BURNT, 3));
-        news.update(state(1, Fuse.BURNT, 2), 6 * SECOND);
-        assertThat(news.published()).contains(state(1, Fuse.BURNT, 2));
+        debounce.update(state(1, Fuse.BURNT, 3), 0);
+        debounce.update(state(1, Fuse.BURNT, 2), SECOND);
+        assertThat(debounce.published()).contains(state(1, Fuse.BURNT, 3));
+        debounce.update(state(1, Fuse.BURNT, 2), 6 * SECOND);
+        assertThat(debounce.published()).contains(state(1, Fuse.BURNT, 2));
     }
 
     @Test
     void whatComesAndGoesWithinItsTimeIsNotTold() {
-        news.update(state(1, Fuse.INTACT, 3), 0);
-        news.update(state(1, Fuse.INTACT, 2), SECOND);
-        assertThat(news.update(state(1, Fuse.INTACT, 3), 3 * SECOND)).isEqualTo(StatusDebounce.Look.OLD);
+        debounce.update(state(1, Fuse.INTACT, 3), 0);
+        debounce.update(state(1, Fuse.INTACT, 2), SECOND);
+        assertThat(debounce.update(state(1, Fuse.INTACT, 3), 3 * SECOND)).isEqualTo(StatusDebounce.Outcome.UNCHANGED);
     }
 }

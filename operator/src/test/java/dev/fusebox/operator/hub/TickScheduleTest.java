@@ -6,15 +6,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TickScheduleTest {
-    private final TickSchedule rounds = new TickSchedule();
+    private final TickSchedule schedule = new TickSchedule();
 
     @Test
     void eachGroupHasItsTurnOnceInARound() {
         int turns = 0;
         for (int tick = 0; tick < TickSchedule.TICKS; tick++) {
-            rounds.next();
+            schedule.next();
             turns += (int) IntStream.range(0, 100)
-                    .filter(n -> rounds.isTurnOf("shop/g" + n))
+                    .filter(n -> schedule.isTurnOf("shop/g" + n))
                     .count();
         }
         assertThat(turns).isEqualTo(100);
@@ -25,9 +25,9 @@ class TickScheduleTest {
         int withCase = 0;
         int without = 0;
         for (int tick = 0; tick < TickSchedule.TICKS; tick++) {
-            rounds.next();
-            withCase += rounds.judges(true) ? 1 : 0;
-            without += rounds.judges(false) ? 1 : 0;
+            schedule.next();
+            withCase += schedule.judges(true) ? 1 : 0;
+            without += schedule.judges(false) ? 1 : 0;
         }
 
         assertThat(withCase).isEqualTo(TickSchedule.TICKS);

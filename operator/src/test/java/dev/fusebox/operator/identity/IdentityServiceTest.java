@@ -51,13 +51,14 @@ class IdentityServiceTest {
     private final AtomicLong clock = new AtomicLong();
     private final AtomicInteger reviews = new AtomicInteger();
     private final CountDownLatch answered = new CountDownLatch(1);
-    private final Issuer issuer = new Issuer(client, "system", "one", "cluster.local", Map::of, Clock.systemUTC());
+    private final CertificateIssuer issuer =
+            new CertificateIssuer(client, "system", "one", "cluster.local", Map::of, Clock.systemUTC());
     private final IdentityService service = new IdentityService(this::pod, issuer, clock::get);
     private final Server server =
             NettyServerBuilder.forPort(0).addService(service.definition()).build();
 
     /** The API server takes its time for some tokens. */
-    private SpiffeId.Pod pod(String token) throws TokenCheck.Unproven {
+    private SpiffeId.Pod pod(String token) throws TokenCheck.InvalidTokenException {
         if (token.equals(SLOW)) {
             try {
                 answered.await();
@@ -66,7 +67,7 @@ class IdentityServiceTest {
             }
         }
         reviews.incrementAndGet();
-        throw new TokenCheck.Unproven("asked about " + token);
+        throw new TokenCheck.InvalidTokenException("asked about " + token);
     }
 
     @AfterEach

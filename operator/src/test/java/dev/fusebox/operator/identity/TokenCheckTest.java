@@ -46,18 +46,18 @@ class TokenCheckTest {
 
     private static void refuses(TokenReviewStatus status, String why) {
         assertThatThrownBy(() -> TokenCheck.bearer(status))
-                .isInstanceOf(TokenCheck.Unproven.class)
+                .isInstanceOf(TokenCheck.InvalidTokenException.class)
                 .hasMessageContaining(why);
     }
 
     private static void refuses(@Nullable Pod pod, String why) {
         assertThatThrownBy(() -> TokenCheck.check(BEARER, pod))
-                .isInstanceOf(TokenCheck.Unproven.class)
+                .isInstanceOf(TokenCheck.InvalidTokenException.class)
                 .hasMessageContaining(why);
     }
 
     @Test
-    void aTokenOfAPodSaysWhichPod() throws TokenCheck.Unproven {
+    void aTokenOfAPodSaysWhichPod() throws TokenCheck.InvalidTokenException {
         assertThat(TokenCheck.bearer(good().build())).isEqualTo(BEARER);
         TokenCheck.check(BEARER, pod("uid-1", "n1"));
     }

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Timeout;
 class AgentGatewayTest {
     private static final String GROUP = "shop/cart";
 
-    private final Heard heard = new Heard();
+    private final RecordingListener listener = new RecordingListener();
     private final AtomicLong clock = new AtomicLong();
-    private volatile Optional<Refusal> door = Optional.empty();
+    private volatile Optional<Refusal> admission = Optional.empty();
     private AgentGateway gateway;
 
     @BeforeEach
@@ -37,10 +37,10 @@ class AgentGatewayTest {
         gateway = new AgentGateway(
                 0,
                 TransportCredentials.insecure(),
-                heard,
-                () -> door,
-                heard::drops,
-                heard::quarantined,
+                listener,
+                () -> admission,
+                listener::drops,
+                listener::quarantined,
                 List.of(),
                 clock::get);
     }
@@ -57,11 +57,11 @@ class AgentGatewayTest {
     @Test
     void whatAnAgentSaysIsPassedOnInOrder() throws InterruptedException {
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello("a")).says(FakeAgent.report(GROUP, 1, FuseState.INTACT));
-            assertThat(heard.next()).isEqualTo("attached a");
-            assertThat(heard.next()).isEqualTo("a GROUP");
+            agent.send(FakeAgent.hello("a")).send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
+            assertThat(listener.next()).isEqualTo("attached a");
+            assertThat(listener.next()).isEqualTo("a GROUP");
         }
-        assertThat(heard.next()).isEqualTo("detached a");
+        assertThat(listener.next()).isEqualTo("detached a");
     }
 
     @Test
@@ -69,30 +69,30 @@ class AgentGatewayTest {
         for (String address : List.of("127.0.0.1", "127.0.0.9")) {
             try (FakeAgent agent = agent()) {
                 AgentHello hello = FakeAgent.hello("a").getHello();
-                agent.says(AgentMessage.newBuilder()
+                agent.send(AgentMessage.newBuilder()
                         .setHello(hello.toBuilder().setPeerAddress(address))
                         .build());
-                assertThat(heard.next()).isEqualTo(address.endsWith("1") ? "attached a at 127.0.0.1" : "attached a");
+                assertThat(listener.next()).isEqualTo(address.endsWith("1") ? "attached a at 127.0.0.1" : "attached a");
             }
-            assertThat(heard.next()).isEqualTo("detached a");
+            assertThat(listener.next()).isEqualTo("detached a");
         }
     }
 
     @Test
     void whoDoesNotSayWhoItIsIsSentAway() throws Exception {
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.report(GROUP, 1, FuseState.INTACT));
-            assertThat(heard.next()).isEqualTo("dropped STRANGER");
+            agent.send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
+            assertThat(listener.next()).isEqualTo("dropped STRANGER");
             assertThat(agent.isClosed().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         }
-        assertThat(heard.waiting()).isZero();
+        assertThat(listener.waiting()).isZero();
     }
 
     @Test
     void aHelloWithoutAMemberIsSentAway() throws Exception {
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello(""));
-            assertThat(heard.next()).isEqualTo("dropped MALFORMED");
+            agent.send(FakeAgent.hello(""));
+            assertThat(listener.next()).isEqualTo("dropped MALFORMED");
             assertThat(agent.isClosed().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         }
     }
@@ -100,12 +100,12 @@ class AgentGatewayTest {
     @Test
     void bytesThatAreNoMessageAreCountedAndTheStreamGoesOn() throws InterruptedException {
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello("a"))
-                    .says(new byte[] {1, 2, 3})
-                    .says(FakeAgent.report(GROUP, 1, FuseState.INTACT));
-            assertThat(heard.next()).isEqualTo("attached a");
-            assertThat(heard.next()).isEqualTo("dropped MALFORMED");
-            assertThat(heard.next()).isEqualTo("a GROUP");
+            agent.send(FakeAgent.hello("a"))
+                    .send(new byte[] {1, 2, 3})
+                    .send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
+            assertThat(listener.next()).isEqualTo("attached a");
+            assertThat(listener.next()).isEqualTo("dropped MALFORMED");
+            assertThat(listener.next()).isEqualTo("a GROUP");
             assertThat(agent.isOpen()).isTrue();
         }
     }
@@ -117,38 +117,38 @@ class AgentGatewayTest {
                         .setPodNameBytes(ByteString.copyFrom(new byte[AgentMethods.MAX_BYTES])))
                 .build();
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello("a")).says(oversized).says(FakeAgent.report(GROUP, 1, FuseState.INTACT));
-            assertThat(heard.next()).isEqualTo("attached a");
-            assertThat(heard.next()).isEqualTo("dropped OVERSIZED");
-            assertThat(heard.next()).isEqualTo("a GROUP");
+            agent.send(FakeAgent.hello("a")).send(oversized).send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
+            assertThat(listener.next()).isEqualTo("attached a");
+            assertThat(listener.next()).isEqualTo("dropped OVERSIZED");
+            assertThat(listener.next()).isEqualTo("a GROUP");
         }
     }
 
     @Test
     void fieldsOutOfTheirRangeAreCountedAndNothingIsPassedOn() throws InterruptedException {
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello("a"))
-                    .says(FakeAgent.report("", 1, FuseState.INTACT))
-                    .says(FakeAgent.report("g".repeat(318), 1, FuseState.INTACT))
-                    .says(FakeAgent.report(GROUP, 0, FuseState.INTACT))
-                    .says(FakeAgent.report(GROUP, -1, FuseState.INTACT))
-                    .says(FakeAgent.report(GROUP, 1, FuseState.FUSE_UNSPECIFIED))
-                    .says(AgentMessage.getDefaultInstance())
-                    .says(FakeAgent.report(GROUP, 1, FuseState.INTACT));
-            assertThat(heard.next()).isEqualTo("attached a");
+            agent.send(FakeAgent.hello("a"))
+                    .send(FakeAgent.report("", 1, FuseState.INTACT))
+                    .send(FakeAgent.report("g".repeat(318), 1, FuseState.INTACT))
+                    .send(FakeAgent.report(GROUP, 0, FuseState.INTACT))
+                    .send(FakeAgent.report(GROUP, -1, FuseState.INTACT))
+                    .send(FakeAgent.report(GROUP, 1, FuseState.FUSE_UNSPECIFIED))
+                    .send(AgentMessage.getDefaultInstance())
+                    .send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
+            assertThat(listener.next()).isEqualTo("attached a");
             for (int i = 0; i < 6; i++) {
-                assertThat(heard.next()).isEqualTo("dropped MALFORMED");
+                assertThat(listener.next()).isEqualTo("dropped MALFORMED");
             }
-            assertThat(heard.next()).isEqualTo("a GROUP");
+            assertThat(listener.next()).isEqualTo("a GROUP");
         }
     }
 
     @Test
     void aSecondHelloIsCountedAndChangesNothing() throws InterruptedException {
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello("a")).says(FakeAgent.hello("b"));
-            assertThat(heard.next()).isEqualTo("attached a");
-            assertThat(heard.next()).isEqualTo("dropped MALFORMED");
+            agent.send(FakeAgent.hello("a")).send(FakeAgent.hello("b"));
+            assertThat(listener.next()).isEqualTo("attached a");
+            assertThat(listener.next()).isEqualTo("dropped MALFORMED");
             assertThat(agent.isOpen()).isTrue();
         }
     }
@@ -157,16 +157,16 @@ class AgentGatewayTest {
     void aNewStreamOfTheSameAgentTakesOverWithoutADetachment() throws Exception {
         try (FakeAgent first = agent();
                 FakeAgent second = agent()) {
-            first.says(FakeAgent.hello("a"));
-            assertThat(heard.next()).isEqualTo("attached a");
-            second.says(FakeAgent.hello("a"));
-            assertThat(heard.next()).isEqualTo("attached a");
+            first.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
+            second.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
             assertThat(first.isClosed().getCode()).isEqualTo(Status.Code.ABORTED);
             gateway.push("a", roster(1, 1));
             assertThat(second.hears().getRoster().getRevision()).isEqualTo(1);
-            assertThat(heard.waiting()).isZero();
+            assertThat(listener.waiting()).isZero();
         }
-        assertThat(heard.next()).isEqualTo("detached a");
+        assertThat(listener.next()).isEqualTo("detached a");
     }
 
     @Test
@@ -174,20 +174,20 @@ class AgentGatewayTest {
         int burst = MessageRateLimit.BURST - 1;
         try (FakeAgent loud = agent();
                 FakeAgent calm = agent()) {
-            loud.says(FakeAgent.hello("loud"));
-            assertThat(heard.next()).isEqualTo("attached loud");
+            loud.send(FakeAgent.hello("loud"));
+            assertThat(listener.next()).isEqualTo("attached loud");
             for (int i = 0; i < burst + 1; i++) {
-                loud.says(FakeAgent.report(GROUP, 1, FuseState.INTACT));
+                loud.send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
             }
             for (int i = 0; i < burst; i++) {
-                assertThat(heard.next()).isEqualTo("loud GROUP");
+                assertThat(listener.next()).isEqualTo("loud GROUP");
             }
-            assertThat(heard.next()).isEqualTo("dropped TOO_FAST");
-            calm.says(FakeAgent.hello("calm"));
-            assertThat(heard.next()).isEqualTo("attached calm");
+            assertThat(listener.next()).isEqualTo("dropped TOO_FAST");
+            calm.send(FakeAgent.hello("calm"));
+            assertThat(listener.next()).isEqualTo("attached calm");
             clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
-            loud.says(FakeAgent.report(GROUP, 1, FuseState.INTACT));
-            assertThat(heard.next()).isEqualTo("loud GROUP");
+            loud.send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
+            assertThat(listener.next()).isEqualTo("loud GROUP");
         }
     }
 
@@ -195,8 +195,8 @@ class AgentGatewayTest {
     void anAgentThatDoesNotReadGetsTheLatestRosterOnceItReads() throws InterruptedException {
         int revisions = 20_000;
         try (FakeAgent agent = new FakeAgent(gateway.port(), false)) {
-            agent.says(FakeAgent.hello("a"));
-            assertThat(heard.next()).isEqualTo("attached a");
+            agent.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
             for (int revision = 1; revision <= revisions; revision++) {
                 gateway.push("a", roster(revision, 20));
             }
@@ -217,8 +217,8 @@ class AgentGatewayTest {
     @Test
     void aFactArrivesBeforeTheRosterThatCameAfterIt() throws InterruptedException {
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello("a"));
-            assertThat(heard.next()).isEqualTo("attached a");
+            agent.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
             gateway.push("a", fact("b"));
             gateway.push("a", roster(2, 1));
             assertThat(agent.hears().getFact().getMember()).isEqualTo("b");
@@ -230,33 +230,33 @@ class AgentGatewayTest {
     void whatIsPushedToAnAgentThatIsNotThereIsNoFault() throws InterruptedException {
         gateway.push("nobody", roster(1, 1));
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello("a"));
-            assertThat(heard.next()).isEqualTo("attached a");
+            agent.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
         }
     }
 
     @Test
     void anAgentThatBreaksOffIsDetached() throws InterruptedException {
         FakeAgent agent = agent();
-        agent.says(FakeAgent.hello("a"));
-        assertThat(heard.next()).isEqualTo("attached a");
+        agent.send(FakeAgent.hello("a"));
+        assertThat(listener.next()).isEqualTo("attached a");
         agent.breaks();
-        assertThat(heard.next()).isEqualTo("detached a");
+        assertThat(listener.next()).isEqualTo("detached a");
     }
 
     @Test
     void whoComesToAReplicaThatDoesNotLeadIsToldWhereToGo() throws Exception {
-        door = Optional.of(Refusal.newBuilder()
+        admission = Optional.of(Refusal.newBuilder()
                 .setReason("another replica leads")
                 .setLeaderAddress("198.19.1.9:7443")
                 .setRetryAfterMilliseconds(120)
                 .build());
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello("a"));
-            assertThat(agent.hears().getRefusal()).isEqualTo(door.orElseThrow());
+            agent.send(FakeAgent.hello("a"));
+            assertThat(agent.hears().getRefusal()).isEqualTo(admission.orElseThrow());
             assertThat(agent.isClosed().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         }
-        assertThat(heard.waiting()).isZero();
+        assertThat(listener.waiting()).isZero();
     }
 
     @Test
@@ -265,29 +265,29 @@ class AgentGatewayTest {
                 Refusal.newBuilder().setLeaderAddress("198.19.1.9:7443").build();
         try (FakeAgent first = agent();
                 FakeAgent second = agent()) {
-            first.says(FakeAgent.hello("a"));
-            assertThat(heard.next()).isEqualTo("attached a");
-            second.says(FakeAgent.hello("b"));
-            assertThat(heard.next()).isEqualTo("attached b");
+            first.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
+            second.send(FakeAgent.hello("b"));
+            assertThat(listener.next()).isEqualTo("attached b");
             gateway.dismissAll(all -> elsewhere);
             assertThat(first.hears().getRefusal()).isEqualTo(elsewhere);
             assertThat(second.hears().getRefusal()).isEqualTo(elsewhere);
-            assertThat(heard.next()).startsWith("detached");
-            assertThat(heard.next()).startsWith("detached");
+            assertThat(listener.next()).startsWith("detached");
+            assertThat(listener.next()).startsWith("detached");
         }
     }
 
     @Test
     void whenThereIsNoRoomTheAgentIsSentAwayAndSaysAllAgainLater() throws Exception {
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello("a"));
-            assertThat(heard.next()).isEqualTo("attached a");
-            heard.full = true;
-            agent.says(FakeAgent.report(GROUP, 1, FuseState.BURNT));
+            agent.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
+            listener.full = true;
+            agent.send(FakeAgent.report(GROUP, 1, FuseState.BURNT));
             assertThat(agent.hears().getRefusal().getReason()).isEqualTo("no room");
             assertThat(agent.isClosed().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-            assertThat(heard.next()).isEqualTo("dropped NO_ROOM");
-            assertThat(heard.next()).isEqualTo("detached a");
+            assertThat(listener.next()).isEqualTo("dropped NO_ROOM");
+            assertThat(listener.next()).isEqualTo("detached a");
         }
     }
 
@@ -295,36 +295,36 @@ class AgentGatewayTest {
     void whoSendsNonsenseAgainAndAgainIsSentAwayForAMinuteAndTheOthersDoNotNotice() throws Exception {
         try (FakeAgent liar = agent();
                 FakeAgent calm = agent()) {
-            liar.says(FakeAgent.hello("liar"));
-            assertThat(heard.next()).isEqualTo("attached liar");
-            calm.says(FakeAgent.hello("calm"));
-            assertThat(heard.next()).isEqualTo("attached calm");
+            liar.send(FakeAgent.hello("liar"));
+            assertThat(listener.next()).isEqualTo("attached liar");
+            calm.send(FakeAgent.hello("calm"));
+            assertThat(listener.next()).isEqualTo("attached calm");
             for (int i = 0; i < Quarantine.LIMIT; i++) {
-                liar.says(new byte[] {1, 2, 3});
-                assertThat(heard.next()).isEqualTo("dropped MALFORMED");
+                liar.send(new byte[] {1, 2, 3});
+                assertThat(listener.next()).isEqualTo("dropped MALFORMED");
             }
-            assertThat(heard.next()).isEqualTo("quarantined liar");
+            assertThat(listener.next()).isEqualTo("quarantined liar");
             assertThat(liar.hears().getRefusal().getRetryAfterMilliseconds()).isEqualTo(60_000);
             Status why = liar.isClosed();
             assertThat(why.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
             assertThat(why.getDescription()).contains("quarantined", "malformed");
-            assertThat(heard.next()).isEqualTo("detached liar");
+            assertThat(listener.next()).isEqualTo("detached liar");
 
             try (FakeAgent again = agent()) {
                 clock.addAndGet(TimeUnit.SECONDS.toNanos(20));
-                again.says(FakeAgent.hello("liar"));
+                again.send(FakeAgent.hello("liar"));
                 assertThat(again.hears().getRefusal().getRetryAfterMilliseconds())
                         .isEqualTo(40_000);
-                assertThat(heard.next()).isEqualTo("dropped QUARANTINED");
+                assertThat(listener.next()).isEqualTo("dropped QUARANTINED");
             }
-            calm.says(FakeAgent.report(GROUP, 1, FuseState.INTACT));
-            assertThat(heard.next()).isEqualTo("calm GROUP");
+            calm.send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
+            assertThat(listener.next()).isEqualTo("calm GROUP");
             assertThat(calm.isOpen()).isTrue();
 
             try (FakeAgent later = agent()) {
                 clock.addAndGet(TimeUnit.SECONDS.toNanos(40));
-                later.says(FakeAgent.hello("liar"));
-                assertThat(heard.next()).isEqualTo("attached liar");
+                later.send(FakeAgent.hello("liar"));
+                assertThat(listener.next()).isEqualTo("attached liar");
             }
         }
     }
@@ -332,10 +332,10 @@ class AgentGatewayTest {
     @Test
     void whatTheHubRefusesCountsToo() throws Exception {
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello("a"));
-            assertThat(heard.next()).isEqualTo("attached a");
+            agent.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
             for (int i = 0; i < Quarantine.LIMIT; i++) {
-                gateway.refused("a", Drop.FOREIGN_GROUP);
+                gateway.refused("a", DropReason.FOREIGN_GROUP);
             }
             assertThat(agent.hears().getRefusal().getReason()).startsWith("quarantined");
             assertThat(agent.isClosed().getDescription()).contains("foreign_group");
@@ -345,13 +345,13 @@ class AgentGatewayTest {
     @Test
     void whatCanHappenToAnHonestAgentCostsItNothing() throws InterruptedException {
         try (FakeAgent agent = agent()) {
-            agent.says(FakeAgent.hello("a"));
-            assertThat(heard.next()).isEqualTo("attached a");
+            agent.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
             for (int i = 0; i < 10 * Quarantine.LIMIT; i++) {
-                gateway.refused("a", Drop.STALE);
+                gateway.refused("a", DropReason.STALE);
             }
-            agent.says(FakeAgent.report(GROUP, 1, FuseState.INTACT));
-            assertThat(heard.next()).isEqualTo("a GROUP");
+            agent.send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
+            assertThat(listener.next()).isEqualTo("a GROUP");
         }
     }
 

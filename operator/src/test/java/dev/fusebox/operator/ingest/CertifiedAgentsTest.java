@@ -34,7 +34,7 @@ class CertifiedAgentsTest {
     private static final String DOMAIN = "cluster.local";
 
     private final Authority authority = Authority.create(DOMAIN, CLOCK.instant(), DAY);
-    private final Heard heard = new Heard();
+    private final RecordingListener listener = new RecordingListener();
     private final BlockingQueue<Refusal> refused = new LinkedBlockingQueue<>();
 
     /** Pod "old" has no token for a certificate; all others have one. */
@@ -45,20 +45,20 @@ class CertifiedAgentsTest {
         }
 
         @Override
-        public boolean takesPlainText(String uid) {
+        public boolean acceptsPlainText(String uid) {
             return uid.equals("old");
         }
     };
 
-    private AgentGateway gateway(boolean takesPlain) throws IOException {
+    private AgentGateway gateway(boolean acceptsPlain) throws IOException {
         Credential own = certificate(authority, SpiffeId.ofOperator(DOMAIN));
         return new AgentGateway(
                 0,
-                TransportCredentials.tls(() -> Optional.of(own), takesPlain, CLOCK, refused::add),
-                heard,
+                TransportCredentials.tls(() -> Optional.of(own), acceptsPlain, CLOCK, refused::add),
+                listener,
                 DOOR,
-                heard::drops,
-                heard::quarantined,
+                listener::drops,
+                listener::quarantined,
                 List.of(),
                 System::nanoTime);
     }
@@ -89,9 +89,9 @@ class CertifiedAgentsTest {
     void anAgentIsWhoItsCertificateSays() throws Exception {
         try (AgentGateway gateway = gateway(true);
                 FakeAgent agent = new FakeAgent(gateway.port(), true, pod(authority, "a"))) {
-            agent.says(helloWithTls("a"));
+            agent.send(helloWithTls("a"));
 
-            assertThat(heard.next()).isEqualTo("attached a with TLS");
+            assertThat(listener.next()).isEqualTo("attached a with TLS");
         }
     }
 
@@ -99,10 +99,10 @@ class CertifiedAgentsTest {
     void nobodyAttachesAsAnother() throws Exception {
         try (AgentGateway gateway = gateway(true);
                 FakeAgent agent = new FakeAgent(gateway.port(), true, pod(authority, "mallory"))) {
-            agent.says(FakeAgent.hello("a"));
+            agent.send(FakeAgent.hello("a"));
 
             assertThat(agent.isClosed().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
-            assertThat(heard.next()).isEqualTo("dropped STRANGER");
+            assertThat(listener.next()).isEqualTo("dropped STRANGER");
         }
     }
 
@@ -110,9 +110,9 @@ class CertifiedAgentsTest {
     void inPlainTextNobodyHasACertificate() throws Exception {
         try (AgentGateway gateway = gateway(true);
                 FakeAgent agent = new FakeAgent(gateway.port(), true)) {
-            agent.says(helloWithTls("old"));
+            agent.send(helloWithTls("old"));
 
-            assertThat(heard.next()).isEqualTo("attached old");
+            assertThat(listener.next()).isEqualTo("attached old");
         }
     }
 
@@ -120,21 +120,21 @@ class CertifiedAgentsTest {
     void plainTextNeverTakesThePlaceOfAnAgentWithACertificate() throws Exception {
         try (AgentGateway gateway = gateway(true)) {
             try (FakeAgent agent = new FakeAgent(gateway.port(), true, pod(authority, "a"))) {
-                agent.says(helloWithTls("a"));
-                assertThat(heard.next()).isEqualTo("attached a with TLS");
+                agent.send(helloWithTls("a"));
+                assertThat(listener.next()).isEqualTo("attached a with TLS");
                 isSentAway(gateway);
-                agent.says(FakeAgent.report("shop/cart", 1, FuseState.INTACT));
-                assertThat(heard.next()).isEqualTo("a GROUP");
+                agent.send(FakeAgent.report("shop/cart", 1, FuseState.INTACT));
+                assertThat(listener.next()).isEqualTo("a GROUP");
             }
-            assertThat(heard.next()).isEqualTo("detached a");
+            assertThat(listener.next()).isEqualTo("detached a");
 
             for (int i = 0; i < 2; i++) {
                 isSentAway(gateway);
             }
 
             try (FakeAgent back = new FakeAgent(gateway.port(), true, pod(authority, "a"))) {
-                back.says(helloWithTls("a"));
-                assertThat(heard.next()).isEqualTo("attached a with TLS");
+                back.send(helloWithTls("a"));
+                assertThat(listener.next()).isEqualTo("attached a with TLS");
             }
         }
     }
@@ -142,12 +142,12 @@ class CertifiedAgentsTest {
     /** A caller in plain text says that it is agent "a", and then enough rubbish for a quarantine. */
     private void isSentAway(AgentGateway gateway) throws Exception {
         try (FakeAgent pretender = new FakeAgent(gateway.port(), true)) {
-            pretender.says(FakeAgent.hello("a"));
+            pretender.send(FakeAgent.hello("a"));
             for (int i = 0; i < Quarantine.LIMIT; i++) {
-                pretender.says(new byte[] {1, 2, 3});
+                pretender.send(new byte[] {1, 2, 3});
             }
 
-            assertThat(heard.next()).isEqualTo("dropped STRANGER");
+            assertThat(listener.next()).isEqualTo("dropped STRANGER");
             dev.fusebox.proto.v1.Refusal refusal = pretender.hears().getRefusal();
             assertThat(refusal.getReason()).contains("certificate");
             assertThat(refusal.getRetryAfterMilliseconds()).isBetween(1_000, 10_000);
@@ -159,7 +159,7 @@ class CertifiedAgentsTest {
     void withoutPlainTextItIsNotHeardAtAll() throws Exception {
         try (AgentGateway gateway = gateway(false);
                 FakeAgent agent = new FakeAgent(gateway.port(), true)) {
-            agent.says(FakeAgent.hello("a"));
+            agent.send(FakeAgent.hello("a"));
 
             assertThat(agent.isClosed().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         }

@@ -32,7 +32,7 @@ final class FakeAgent implements AutoCloseable {
 
     private final ManagedChannel channel;
     private final ClientCall<byte[], OperatorMessage> call;
-    private final BlockingQueue<OperatorMessage> heard = new ArrayBlockingQueue<>(10_000);
+    private final BlockingQueue<OperatorMessage> received = new ArrayBlockingQueue<>(10_000);
     private final CompletableFuture<Status> closed = new CompletableFuture<>();
 
     FakeAgent(int port, boolean reading) {
@@ -51,7 +51,7 @@ final class FakeAgent implements AutoCloseable {
                 new ClientCall.Listener<>() {
                     @Override
                     public void onMessage(OperatorMessage message) {
-                        heard.add(message);
+                        received.add(message);
                         if (reading) {
                             call.request(1);
                         }
@@ -89,11 +89,11 @@ final class FakeAgent implements AutoCloseable {
                 .build();
     }
 
-    FakeAgent says(AgentMessage message) {
-        return says(message.toByteArray());
+    FakeAgent send(AgentMessage message) {
+        return send(message.toByteArray());
     }
 
-    FakeAgent says(byte[] bytes) {
+    FakeAgent send(byte[] bytes) {
         call.sendMessage(bytes);
         return this;
     }
@@ -104,7 +104,7 @@ final class FakeAgent implements AutoCloseable {
     }
 
     OperatorMessage hears() throws InterruptedException {
-        OperatorMessage message = heard.poll(HANG_SECONDS, TimeUnit.SECONDS);
+        OperatorMessage message = received.poll(HANG_SECONDS, TimeUnit.SECONDS);
         if (message == null) {
             throw new AssertionError("nothing was heard");
         }

@@ -33,16 +33,16 @@ class FloodTest {
     /** The operator may use 64 MiB; with what the flood of 120 MB may take there must be room for agents. */
     private static final long MAX_GROWTH = 40 * 1024 * 1024;
 
-    private final Heard heard = new Heard();
+    private final RecordingListener listener = new RecordingListener();
     private final Semaphore requests = new Semaphore(0);
     private final List<RawCall> calls = new ArrayList<>();
     private final AgentGateway gateway = new AgentGateway(
             0,
             TransportCredentials.insecure(),
-            heard,
+            listener,
             Admission.OPEN,
-            heard::drops,
-            heard::quarantined,
+            listener::drops,
+            listener::quarantined,
             List.of(new WaitingIdentity().bindService()),
             System::nanoTime);
     private int agents;
@@ -68,13 +68,13 @@ class FloodTest {
     private void agentIsServed() throws InterruptedException {
         String uid = "agent-" + ++agents;
         try (FakeAgent agent = new FakeAgent(gateway.port(), true)) {
-            agent.says(FakeAgent.hello(uid)).says(FakeAgent.report("shop/cart", 1, FuseState.INTACT));
-            assertThat(heard.next()).isEqualTo("attached " + uid);
-            assertThat(heard.next()).isEqualTo(uid + " GROUP");
+            agent.send(FakeAgent.hello(uid)).send(FakeAgent.report("shop/cart", 1, FuseState.INTACT));
+            assertThat(listener.next()).isEqualTo("attached " + uid);
+            assertThat(listener.next()).isEqualTo(uid + " GROUP");
             gateway.push(uid, OperatorMessage.getDefaultInstance());
             agent.hears();
         }
-        assertThat(heard.next()).isEqualTo("detached " + uid);
+        assertThat(listener.next()).isEqualTo("detached " + uid);
     }
 
     /** Buffers that the JDK counts, and those that the transport counts itself. */

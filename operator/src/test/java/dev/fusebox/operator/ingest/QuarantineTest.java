@@ -43,7 +43,7 @@ class QuarantineTest {
     @Test
     void tenThousandMessagesTooManyAreTooMany() {
         int taken = 0;
-        while (!quarantine.strike("a", Drop.TOO_FAST.weight(), nowNanos)) {
+        while (!quarantine.strike("a", DropReason.TOO_FAST.weight(), nowNanos)) {
             taken++;
         }
         assertThat(taken).isEqualTo(9_999);

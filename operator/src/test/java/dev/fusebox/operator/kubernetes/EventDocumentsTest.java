@@ -18,8 +18,8 @@ class EventDocumentsTest {
     }
 
     private static Event touching(String kind, String name) {
-        GroupEvent.Touched touched = new GroupEvent.Touched(kind, name, "uid-of-" + name);
-        List<Event> events = of(new GroupEvent(true, "Reason", "why", Optional.of(touched)), NOW);
+        GroupEvent.Target target = new GroupEvent.Target(kind, name, "uid-of-" + name);
+        List<Event> events = of(new GroupEvent(true, "Reason", "why", Optional.of(target)), NOW);
         assertThat(events).hasSize(2);
         assertThat(events.get(1).getRegarding().getKind()).isEqualTo(kind);
         assertThat(events.get(1).getRegarding().getName()).isEqualTo(name);

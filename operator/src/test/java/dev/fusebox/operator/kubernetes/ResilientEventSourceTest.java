@@ -26,7 +26,7 @@ class ResilientEventSourceTest {
 
     private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(1_000);
     private final Rights rights = new Rights(missing -> lines.add("rights changed"));
-    private final AtomicBoolean stands = new AtomicBoolean();
+    private final AtomicBoolean connected = new AtomicBoolean();
     private TestingApi api;
     private KubernetesClient client;
     private ResilientEventSource<Node> watch;
@@ -46,7 +46,7 @@ class ResilientEventSourceTest {
                         + node.getMetadata().getLabels().get("zone")),
                 node -> lines.add("gone " + node.getMetadata().getName() + " "
                         + node.getMetadata().getUid()),
-                stands::set);
+                connected::set);
     }
 
     @AfterEach
@@ -125,7 +125,7 @@ class ResilientEventSourceTest {
         assertThat(rights.missing()).containsExactly(new Right("list", "nodes", ""));
         assertThat(rights.missing().get(0).text()).isEqualTo("list nodes");
         assertThat(watch.getStatus()).as("nobody waits for it").isEqualTo(Status.UNKNOWN);
-        assertThat(stands).isFalse();
+        assertThat(connected).isFalse();
         api.forbidden.clear();
         assertThat(next()).isEqualTo("there n1 z1");
         node("n2", "z2");
@@ -133,7 +133,7 @@ class ResilientEventSourceTest {
                 .as("it is watched again")
                 .containsExactlyInAnyOrder("there n2 z2", "rights changed");
         assertThat(rights.missing()).isEmpty();
-        assertThat(stands).isTrue();
+        assertThat(connected).isTrue();
     }
 
     @Test
@@ -142,6 +142,6 @@ class ResilientEventSourceTest {
         watch.start();
         assertThat(next()).isEqualTo("rights changed");
         assertThat(rights.missing()).containsExactly(new Right("watch", "nodes", ""));
-        assertThat(stands).isFalse();
+        assertThat(connected).isFalse();
     }
 }

@@ -13,7 +13,7 @@ import dev.fusebox.api.v1alpha1.RemediationSpec;
 import dev.fusebox.api.v1alpha1.TemplateReference;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
-import dev.fusebox.operator.roster.RemediationPolicy.Share;
+import dev.fusebox.operator.roster.RemediationPolicy.CountOrPercent;
 import dev.fusebox.proto.v1.ApplicationCheck;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.Fate;
@@ -142,9 +142,9 @@ class SpecReaderTest {
 
     @Test
     void maxUnhealthyIsANumberOrAPercentage() {
-        assertThat(maxUnhealthy(new IntOrString(3))).isEqualTo(new Share(3, false));
-        assertThat(maxUnhealthy(new IntOrString("40%"))).isEqualTo(new Share(40, true));
-        assertThat(maxUnhealthy(new IntOrString("100%"))).isEqualTo(new Share(100, true));
+        assertThat(maxUnhealthy(new IntOrString(3))).isEqualTo(new CountOrPercent(3, false));
+        assertThat(maxUnhealthy(new IntOrString("40%"))).isEqualTo(new CountOrPercent(40, true));
+        assertThat(maxUnhealthy(new IntOrString("100%"))).isEqualTo(new CountOrPercent(100, true));
     }
 
     @ParameterizedTest
@@ -157,7 +157,7 @@ class SpecReaderTest {
         assertThatIllegalArgumentException().isThrownBy(() -> maxUnhealthy(new IntOrString(1_001)));
     }
 
-    private static Share maxUnhealthy(IntOrString written) {
+    private static CountOrPercent maxUnhealthy(IntOrString written) {
         return read(spec -> spec.remediation.maxUnhealthy = written)
                 .remediation()
                 .maxUnhealthy();

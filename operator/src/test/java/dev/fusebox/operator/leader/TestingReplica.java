@@ -7,13 +7,13 @@ import java.util.List;
 final class TestingReplica implements LeadershipListener {
     final List<String> told = new ArrayList<>();
     final Leadership leadership;
-    final Candidate candidate;
+    final LeaderCandidate candidate;
     long nowNanos;
 
     TestingReplica(String name, LeaseStore store, long startNanos) {
         nowNanos = startNanos;
         leadership = new Leadership(() -> nowNanos);
-        candidate = new Candidate(store, name, name + ":7443", leadership, this, () -> nowNanos);
+        candidate = new LeaderCandidate(store, name, name + ":7443", leadership, this, () -> nowNanos);
     }
 
     void passes(double seconds) {

@@ -92,8 +92,8 @@ class DocumentedTest {
                 new HealthEvent.ReporterQuarantined("p", ""));
         assertThat(all).hasSize(HealthEvent.class.getPermittedSubclasses().length);
         String table = section("Events");
-        assertThat(all).allSatisfy(happening -> {
-            GroupEvent event = Transitions.of(happening);
+        assertThat(all).allSatisfy(healthEvent -> {
+            GroupEvent event = EventComposer.of(healthEvent);
             assertThat(table).contains("| " + event.reason() + " | " + (event.warning() ? "Warning" : "Normal") + " |");
         });
     }

@@ -32,7 +32,7 @@ class EventsTest {
     private static final FailureGroupStatus CALM =
             first(state(1, Fuse.INTACT, List.of(A, B), List.of(), view(Mode.ENFORCE)));
 
-    private static final GroupEvent.Touched POD = new GroupEvent.Touched("Pod", "pod-a", "a");
+    private static final GroupEvent.Target POD = new GroupEvent.Target("Pod", "pod-a", "a");
 
     private static FailureGroupStatus with(RemediationView view) {
         return next(state(1, Fuse.INTACT, List.of(A, B), List.of(), view), CALM);
@@ -49,7 +49,7 @@ class EventsTest {
     }
 
     private static List<String> between(FailureGroupStatus before, FailureGroupStatus after) {
-        return Transitions.between(Optional.of(before), after).stream()
+        return EventComposer.between(Optional.of(before), after).stream()
                 .map(GroupEvent::reason)
                 .toList();
     }
@@ -87,15 +87,15 @@ class EventsTest {
 
     @Test
     void whatIsDoneToAPodNamesThePodAndItsNodeAndIsSeenAtThePodToo() {
-        assertThat(Transitions.of(new HealthEvent.ActionPlanned(restart("a"), "Unreachable by 3 of 4")))
+        assertThat(EventComposer.of(new HealthEvent.ActionPlanned(restart("a"), "Unreachable by 3 of 4")))
                 .isEqualTo(new GroupEvent(
                         false, "ActionPlanned", "Restart of pod-a on n1: Unreachable by 3 of 4", Optional.of(POD)));
-        assertThat(Transitions.of(new HealthEvent.ActionTaken(restart("a"), "Obeyed", "")))
+        assertThat(EventComposer.of(new HealthEvent.ActionTaken(restart("a"), "Obeyed", "")))
                 .isEqualTo(new GroupEvent(false, "ActionTaken", "Restart of pod-a on n1: Obeyed", Optional.of(POD)));
-        assertThat(Transitions.of(new HealthEvent.ActionSkipped(restart("a"), "NoQuorum", "2 of 3 nodes")))
+        assertThat(EventComposer.of(new HealthEvent.ActionSkipped(restart("a"), "NoQuorum", "2 of 3 nodes")))
                 .isEqualTo(new GroupEvent(
                         false, "ActionSkipped", "Restart of pod-a on n1 not done: NoQuorum, 2 of 3 nodes"));
-        assertThat(Transitions.of(new HealthEvent.DryRun(restart("a"))))
+        assertThat(EventComposer.of(new HealthEvent.DryRun(restart("a"))))
                 .isEqualTo(
                         new GroupEvent(false, "DryRunAction", "Restart of pod-a on n1 would be done in mode Enforce"));
     }
@@ -103,25 +103,25 @@ class EventsTest {
     @Test
     void whatIsDoneToANodeIsSeenAtTheNodeToo() {
         Action cordon = new Action.OnNode(NodeAction.CORDON, "n1", "node-uid", "");
-        assertThat(Transitions.of(new HealthEvent.ActionTaken(cordon, "Done", ""))
+        assertThat(EventComposer.of(new HealthEvent.ActionTaken(cordon, "Done", ""))
                         .message())
                 .isEqualTo("Cordon of node n1: Done");
-        GroupEvent cordoned = Transitions.of(new HealthEvent.NodeCordoned("n1", "node-uid", "Lease stale"));
+        GroupEvent cordoned = EventComposer.of(new HealthEvent.NodeCordoned("n1", "node-uid", "Lease stale"));
         assertThat(cordoned)
                 .isEqualTo(new GroupEvent(
                         true,
                         "NodeCordoned",
                         "node n1: Lease stale",
-                        Optional.of(new GroupEvent.Touched("Node", "n1", "node-uid"))));
-        GroupEvent undone = Transitions.of(new HealthEvent.NodeUncordoned("n1", "node-uid", "well for 30 s"));
+                        Optional.of(new GroupEvent.Target("Node", "n1", "node-uid"))));
+        GroupEvent undone = EventComposer.of(new HealthEvent.NodeUncordoned("n1", "node-uid", "well for 30 s"));
         assertThat(undone.reason()).isEqualTo("NodeUncordoned");
         assertThat(undone.warning()).isFalse();
-        assertThat(undone.touched()).contains(new GroupEvent.Touched("Node", "n1", "node-uid"));
+        assertThat(undone.target()).contains(new GroupEvent.Target("Node", "n1", "node-uid"));
     }
 
     @Test
     void aReporterThatIsNotBelievedIsNamed() {
-        assertThat(Transitions.of(new HealthEvent.ReporterQuarantined("pod-a", "contradicted 3 times in an hour")))
+        assertThat(EventComposer.of(new HealthEvent.ReporterQuarantined("pod-a", "contradicted 3 times in an hour")))
                 .isEqualTo(new GroupEvent(true, "ReporterQuarantined", "pod-a: contradicted 3 times in an hour"));
     }
 

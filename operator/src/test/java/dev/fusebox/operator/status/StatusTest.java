@@ -104,7 +104,7 @@ class StatusTest {
         assertThat(StatusComposer.compose(state, Optional.of(before), LATE))
                 .usingRecursiveComparison()
                 .isEqualTo(before);
-        assertThat(Transitions.between(Optional.of(before), before)).isEmpty();
+        assertThat(EventComposer.between(Optional.of(before), before)).isEmpty();
     }
 
     @Test
@@ -185,11 +185,11 @@ class StatusTest {
 
     @Test
     void whatHappensToAMemberHasItsReason() {
-        assertThat(Transitions.of(new HealthEvent.Suspected("p")).reason()).isEqualTo("MemberSuspected");
-        assertThat(Transitions.of(new HealthEvent.Failed(CASE)))
+        assertThat(EventComposer.of(new HealthEvent.Suspected("p")).reason()).isEqualTo("MemberSuspected");
+        assertThat(EventComposer.of(new HealthEvent.Failed(CASE)))
                 .isEqualTo(new GroupEvent(true, "MemberUnreachable", "pod-a on n1: Unreachable, 3 of 4 votes"));
-        assertThat(Transitions.of(new HealthEvent.Recovered(CASE)).warning()).isFalse();
-        assertThat(Transitions.of(new HealthEvent.Left("p")).reason()).isEqualTo("MemberLeft");
+        assertThat(EventComposer.of(new HealthEvent.Recovered(CASE)).warning()).isFalse();
+        assertThat(EventComposer.of(new HealthEvent.Left("p")).reason()).isEqualTo("MemberLeft");
     }
 
     @Test
@@ -205,7 +205,7 @@ class StatusTest {
     }
 
     private static List<String> reasons(FailureGroupStatus before, FailureGroupStatus after) {
-        return Transitions.between(Optional.of(before), after).stream()
+        return EventComposer.between(Optional.of(before), after).stream()
                 .map(GroupEvent::reason)
                 .toList();
     }

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.judgement;
 
-import dev.fusebox.operator.roster.RemediationPolicy.Share;
+import dev.fusebox.operator.roster.RemediationPolicy.CountOrPercent;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -18,7 +18,7 @@ public final class Overload {
      * @param nodeOf the node of each member, by pod UID
      * @param suspects members with a quorum by node against them
      */
-    public static boolean ofGroup(Map<String, String> nodeOf, Set<String> suspects, Share maxUnhealthy) {
+    public static boolean ofGroup(Map<String, String> nodeOf, Set<String> suspects, CountOrPercent maxUnhealthy) {
         return units(nodeOf, suspects) > maxUnhealthy.of(nodeOf.size());
     }
 

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.review;
 
-import dev.fusebox.operator.health.Announcements;
+import dev.fusebox.operator.health.DecisionEvents;
 import dev.fusebox.operator.health.HealthEvent;
 import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.health.judgement.Breaker;
@@ -28,7 +28,7 @@ public final class CaseFile {
     final Storm storm = new Storm();
     private List<Decision> newest = List.of();
     private final SettledDecisions settled = new SettledDecisions();
-    private final Announcements announcements = new Announcements();
+    private final DecisionEvents announcements = new DecisionEvents();
     private final Map<Subject, Attempt> attempts = new HashMap<>();
     private final Map<String, Long> refusedNanos = new HashMap<>();
     private final Deque<RemediationView.Done> done = new ArrayDeque<>();

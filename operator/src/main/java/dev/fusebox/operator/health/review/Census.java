@@ -39,8 +39,8 @@ final class Census {
                 continue;
             }
             expected++;
-            Optional<AgentStates.Line> line = book.line(pod.uid());
-            attached += line.filter(AgentStates.Line::attached).isPresent() ? 1 : 0;
+            Optional<AgentStates.Connection> line = book.connection(pod.uid());
+            attached += line.filter(AgentStates.Connection::attached).isPresent() ? 1 : 0;
             known += line.isPresent() ? 1 : 0;
             silent += line.filter(l -> !l.attached() && nowNanos - l.sinceNanos() >= SILENT_NANOS)
                             .isPresent()

@@ -100,7 +100,7 @@ record Questions(ClusterFacts facts, AgentStates book, Collection<PodFact> membe
                 .toList();
     }
 
-    private Probe probe(Vote voter, AgentStates.Probed said, Set<String> doubted) {
+    private Probe probe(Vote voter, AgentStates.ProbeResult said, Set<String> doubted) {
         return new Probe(
                 voter.observer(),
                 voter.node(),
@@ -111,17 +111,17 @@ record Questions(ClusterFacts facts, AgentStates book, Collection<PodFact> membe
     }
 
     private Optional<Testimony> testimony(Docket docket, Case open) {
-        return book.line(open.uid())
-                .filter(AgentStates.Line::attached)
+        return book.connection(open.uid())
+                .filter(AgentStates.Connection::attached)
                 .map(line -> new Testimony(
                         open.isOfFate()
                                 ? book.burnt(open.uid(), docket.spec().key(), open.epoch())
                                 : line.applicationFailed(),
-                        nowNanos - line.heardNanos()));
+                        nowNanos - line.lastMessageNanos()));
     }
 
     private Channels channels(Case open) {
-        Optional<AgentStates.Line> line = book.line(open.uid());
+        Optional<AgentStates.Connection> line = book.connection(open.uid());
         Channels.Stream stream = line.map(l -> l.attached() ? Channels.Stream.ALIVE : Channels.Stream.LOST)
                 .orElse(Channels.Stream.UNKNOWN);
         return new Channels(

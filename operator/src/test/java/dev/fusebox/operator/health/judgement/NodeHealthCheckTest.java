@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.operator.health.judgement.Channels.Lease;
 import dev.fusebox.operator.health.judgement.Coordination.NodeLease;
 import dev.fusebox.operator.roster.ConditionStatus;
-import dev.fusebox.operator.roster.RemediationPolicy.Share;
+import dev.fusebox.operator.roster.RemediationPolicy.CountOrPercent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,23 +26,26 @@ class NodeHealthCheckTest {
         "10, 6, false"
     })
     void minHealthy(int nodes, int failed, boolean repaired) {
-        assertThat(failed(nodes, failed, new Share(49, true)).judge().allowed()).isEqualTo(repaired);
+        assertThat(failed(nodes, failed, new CountOrPercent(49, true)).judge().allowed())
+                .isEqualTo(repaired);
     }
 
     @Test
     void maxUnhealthyIsANumberOrAShareAndAboveItNothingIsRepaired() {
-        assertThat(failed(20, 2, new Share(2, false)).judge().allowed()).isTrue();
-        assertThat(blockedFor(failed(20, 2, new Share(1, false)), RuleReason.BREAKER_OPEN))
+        assertThat(failed(20, 2, new CountOrPercent(2, false)).judge().allowed())
                 .isTrue();
-        assertThat(failed(20, 2, new Share(10, true)).judge().allowed()).isTrue();
-        assertThat(blockedFor(failed(20, 2, new Share(9, true)), RuleReason.BREAKER_OPEN))
+        assertThat(blockedFor(failed(20, 2, new CountOrPercent(1, false)), RuleReason.BREAKER_OPEN))
+                .isTrue();
+        assertThat(failed(20, 2, new CountOrPercent(10, true)).judge().allowed())
+                .isTrue();
+        assertThat(blockedFor(failed(20, 2, new CountOrPercent(9, true)), RuleReason.BREAKER_OPEN))
                 .isTrue();
     }
 
     @Test
     void maxUnhealthyOfASmallPoolLetsOneBeRepaired() {
-        assertThat(failed(3, 1, new Share(25, true)).judge().allowed()).isTrue();
-        assertThat(blockedFor(failed(3, 2, new Share(25, true)), RuleReason.BREAKER_OPEN))
+        assertThat(failed(3, 1, new CountOrPercent(25, true)).judge().allowed()).isTrue();
+        assertThat(blockedFor(failed(3, 2, new CountOrPercent(25, true)), RuleReason.BREAKER_OPEN))
                 .isTrue();
     }
 

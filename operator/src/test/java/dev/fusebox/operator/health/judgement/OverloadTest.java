@@ -2,7 +2,7 @@ package dev.fusebox.operator.health.judgement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.roster.RemediationPolicy.Share;
+import dev.fusebox.operator.roster.RemediationPolicy.CountOrPercent;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OverloadTest {
-    private static final Share QUARTER = new Share(25, true);
+    private static final CountOrPercent QUARTER = new CountOrPercent(25, true);
 
     /** Members m0, m1, ... dealt out over nodes. */
     private static Map<String, String> group(int members, int nodes) {
@@ -63,9 +63,9 @@ class OverloadTest {
 
     @Test
     void aNumberMayStandForTheShare() {
-        assertThat(Overload.ofGroup(group(8, 8), suspects(3), new Share(3, false)))
+        assertThat(Overload.ofGroup(group(8, 8), suspects(3), new CountOrPercent(3, false)))
                 .isFalse();
-        assertThat(Overload.ofGroup(group(8, 8), suspects(4), new Share(3, false)))
+        assertThat(Overload.ofGroup(group(8, 8), suspects(4), new CountOrPercent(3, false)))
                 .isTrue();
     }
 

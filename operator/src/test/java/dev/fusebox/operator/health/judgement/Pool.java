@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health.judgement;
 
-import dev.fusebox.operator.roster.RemediationPolicy.Share;
+import dev.fusebox.operator.roster.RemediationPolicy.CountOrPercent;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -12,7 +12,7 @@ final class Pool {
     private Pool() {}
 
     /** A group with one member on each node, of which so many have failed, in a cluster of just these nodes. */
-    static Scene failed(int nodes, int failed, Share maxUnhealthy) {
+    static Scene failed(int nodes, int failed, CountOrPercent maxUnhealthy) {
         Map<String, String> nodeOf = new HashMap<>();
         Set<String> suspects = new HashSet<>();
         IntStream.range(0, nodes).forEach(i -> nodeOf.put("m" + i, "n" + i));

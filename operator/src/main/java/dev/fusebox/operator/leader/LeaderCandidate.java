@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
  * Stands for election until it is closed: one look at the Lease, or one renewal, every 2 s. When closed it gives the Lease back, so that
  * the next replica need not wait; close it after everything that writes.
  */
-public final class Candidate implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Candidate.class);
+public final class LeaderCandidate implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderCandidate.class);
     private static final long ROUND_MILLISECONDS = 2_000;
     private static final long JITTER_MILLISECONDS = 200;
     private static final long CLOSE_MILLISECONDS = 6_000;
@@ -32,7 +32,7 @@ public final class Candidate implements AutoCloseable {
      *
      * @param clock monotonic nanoseconds
      */
-    Candidate(
+    LeaderCandidate(
             LeaseStore store,
             String self,
             String address,
@@ -49,7 +49,7 @@ public final class Candidate implements AutoCloseable {
     }
 
     /** Begins to stand. */
-    public void stand() {
+    public void start() {
         thread.start();
     }
 
@@ -85,10 +85,10 @@ public final class Candidate implements AutoCloseable {
             Thread.currentThread().interrupt();
             return;
         }
-        giveBack();
+        release();
     }
 
-    private void giveBack() {
+    private void release() {
         Optional<LeaseRecord> mine = election.own();
         if (mine.isEmpty()) {
             return;
@@ -150,7 +150,7 @@ public final class Candidate implements AutoCloseable {
                 leadership.suspended();
                 listener.suspended();
             }
-        } else if (election.looked()) {
+        } else if (election.observed()) {
             leadership.follows(election.leaderAddress(now));
             if (before != Role.FOLLOWING) {
                 listener.following();

@@ -11,10 +11,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Kubelets renew every 10 s for 40 s; node a is the subject, node b lives. */
-class LeaseBookTest {
+class NodeLeaseTrackerTest {
     private static final long DURATION = TimeUnit.SECONDS.toNanos(40);
 
-    private final LeaseBook book = new LeaseBook();
+    private final NodeLeaseTracker leases = new NodeLeaseTracker();
     private int renewals;
 
     private static long at(double second) {
@@ -23,7 +23,7 @@ class LeaseBookTest {
 
     private void renews(String node, double second) {
         renewals++;
-        book.onLease(node, "at " + renewals, DURATION, at(second));
+        leases.onLease(node, "at " + renewals, DURATION, at(second));
     }
 
     /** Node b renews each 10 s from one second on to another. */
@@ -34,7 +34,7 @@ class LeaseBookTest {
     }
 
     private Lease a(double second) {
-        return book.freshness("a", at(second));
+        return leases.freshness("a", at(second));
     }
 
     @Test
@@ -62,8 +62,8 @@ class LeaseBookTest {
 
     @Test
     void itAgesByWhatTheOperatorSawNotByWhatIsWrittenInIt() {
-        book.onLease("a", "2001-01-01", DURATION, at(0));
-        book.onLease("a", "1999-01-01", DURATION, at(10));
+        leases.onLease("a", "2001-01-01", DURATION, at(0));
+        leases.onLease("a", "1999-01-01", DURATION, at(10));
         othersLive(0, 60);
         assertThat(a(29.9)).isEqualTo(FRESH);
         othersLive(30, 40);
@@ -86,7 +86,7 @@ class LeaseBookTest {
         renews("a", 0);
         renews("a", 10);
         othersLive(0, 30);
-        book.onLease("a", "at 2", DURATION, at(29));
+        leases.onLease("a", "at 2", DURATION, at(29));
         assertThat(a(30)).isEqualTo(HALF_EXPIRED);
     }
 
@@ -105,7 +105,7 @@ class LeaseBookTest {
         renews("a", 0);
         renews("a", 10);
         othersLive(0, 30);
-        book.watching(false, at(26));
+        leases.watching(false, at(26));
         assertThat(a(30.9)).isEqualTo(HALF_EXPIRED);
         assertThat(a(31)).isEqualTo(UNKNOWN);
     }
@@ -115,8 +115,8 @@ class LeaseBookTest {
         renews("a", 0);
         renews("a", 10);
         othersLive(0, 20);
-        book.watching(false, at(21));
-        book.watching(true, at(60));
+        leases.watching(false, at(21));
+        leases.watching(true, at(60));
         othersLive(60, 100);
         assertThat(a(61)).isEqualTo(UNKNOWN);
         assertThat(a(99.9)).isEqualTo(UNKNOWN);
@@ -128,8 +128,8 @@ class LeaseBookTest {
         renews("a", 0);
         renews("a", 10);
         othersLive(0, 30);
-        book.watching(false, at(22));
-        book.watching(true, at(24));
+        leases.watching(false, at(22));
+        leases.watching(true, at(24));
         assertThat(a(30)).isEqualTo(HALF_EXPIRED);
     }
 
@@ -138,7 +138,7 @@ class LeaseBookTest {
         renews("a", 0);
         renews("a", 10);
         othersLive(0, 10);
-        book.onDelete("a");
+        leases.onDelete("a");
         assertThat(a(11)).isEqualTo(UNKNOWN);
     }
 }

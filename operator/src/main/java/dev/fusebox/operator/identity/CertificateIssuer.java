@@ -26,28 +26,28 @@ import org.slf4j.LoggerFactory;
  * Signs certificates, this replica's own too, and sees to it that agents can check them: the authorities are laid out wherever there are groups
  * or agents. What was deleted or ends is there anew after a while. Thread-safe; callers never wait.
  */
-public final class Issuer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Issuer.class);
+public final class CertificateIssuer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateIssuer.class);
 
     /** Agents renew halfway: they last half as long without any operator. */
-    private static final Duration LIFE = Duration.ofHours(24);
+    private static final Duration LIFETIME = Duration.ofHours(24);
 
-    private static final Duration ANEW = Duration.ofMinutes(10);
+    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(10);
     /** A new pod's agent waits for the authorities. */
-    private static final long LOOK_MILLISECONDS = 250;
+    private static final long SYNC_MILLISECONDS = 250;
 
     private static final long RETRY_MILLISECONDS = 2_000;
 
     private final AuthorityStore store;
     private final String trustDomain;
-    private final NamespaceWriter notices;
+    private final NamespaceWriter writer;
     private final Clock wall;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("identity").daemon().factory());
     private volatile Optional<Authorities> authorities = Optional.empty();
     private volatile Optional<Credential> own = Optional.empty();
     private Instant refreshedAt = Instant.EPOCH;
-    private String complaint = "";
+    private String lastError = "";
 
     /**
      * Begins at once.
@@ -56,7 +56,7 @@ public final class Issuer implements AutoCloseable {
      * @param instance name of this replica
      * @param namespaces with groups or agents, each with a number that grows with every new agent; none if another replica sees to them
      */
-    public Issuer(
+    public CertificateIssuer(
             KubernetesClient client,
             String namespace,
             String instance,
@@ -65,10 +65,10 @@ public final class Issuer implements AutoCloseable {
             Clock wall) {
         this.store = new AuthorityStore(client, namespace, instance);
         this.trustDomain = trustDomain;
-        this.notices = new NamespaceWriter(
+        this.writer = new NamespaceWriter(
                 namespaces, namespaceOfAgents -> store.publish(namespaceOfAgents, authorities.orElseThrow()));
         this.wall = wall;
-        thread.execute(this::look);
+        thread.execute(this::sync);
     }
 
     /** What this replica shows to agents; empty before the API server was reached. */
@@ -79,29 +79,29 @@ public final class Issuer implements AutoCloseable {
     /** A certificate for the agent of that pod; empty before the API server was reached. */
     Optional<X509Certificate> issue(SpiffeId.Pod to, PublicKey key) {
         Instant now = wall.instant();
-        return authorities.map(a -> a.signer(now).issue(SpiffeId.of(a.trustDomain(), to), key, now, LIFE));
+        return authorities.map(a -> a.signer(now).issue(SpiffeId.of(a.trustDomain(), to), key, now, LIFETIME));
     }
 
-    private void look() {
+    private void sync() {
         try {
             Instant now = wall.instant();
             // A clock that was ahead and is set right goes back.
-            if (now.isBefore(refreshedAt) || !now.isBefore(refreshedAt.plus(ANEW))) {
+            if (now.isBefore(refreshedAt) || !now.isBefore(refreshedAt.plus(REFRESH_INTERVAL))) {
                 refresh(now);
-                notices.forget();
+                writer.forget();
                 refreshedAt = now;
             }
-            notices.run();
-            complaint = "";
+            writer.run();
+            lastError = "";
         } catch (KubernetesClientException | GeneralSecurityException fault) {
             String line = ErrorText.line(fault);
-            if (!line.equals(complaint)) {
-                complaint = line;
+            if (!line.equals(lastError)) {
+                lastError = line;
                 LOG.warn("new agents wait for certificates, trying again: {}", line);
             }
         }
         thread.schedule(
-                this::look, complaint.isEmpty() ? LOOK_MILLISECONDS : RETRY_MILLISECONDS, TimeUnit.MILLISECONDS);
+                this::sync, lastError.isEmpty() ? SYNC_MILLISECONDS : RETRY_MILLISECONDS, TimeUnit.MILLISECONDS);
     }
 
     private void refresh(Instant now) throws GeneralSecurityException {
@@ -115,7 +115,7 @@ public final class Issuer implements AutoCloseable {
             SpiffeId self = SpiffeId.ofOperator(found.trustDomain());
             own = Optional.of(new Credential(
                     keys.getPrivate(),
-                    found.signer(now).issue(self, keys.getPublic(), now, LIFE),
+                    found.signer(now).issue(self, keys.getPublic(), now, LIFETIME),
                     found.certificates()));
         }
     }

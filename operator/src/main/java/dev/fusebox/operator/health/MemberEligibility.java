@@ -14,8 +14,14 @@ import java.util.Optional;
  * @param cases open ones
  * @param nowNanos monotonic
  */
-record Readiness(
-        String group, long epoch, Fuse fuse, long burntNanos, List<Case> cases, AgentStates book, long nowNanos) {
+record MemberEligibility(
+        String group,
+        long epoch,
+        Fuse fuse,
+        long burntNanos,
+        List<Case> cases,
+        AgentStates agentStates,
+        long nowNanos) {
     /** Probes of open cases are repeated every 5 s. */
     private static final long FRESH_PROBE_NANOS = 12_000_000_000L;
 
@@ -30,12 +36,12 @@ record Readiness(
 
     /** Of the first revision: connected, its application not failed, aware of what burnt, and within reach of the others. */
     boolean mayForm(PodFact pod) {
-        return book.isAttached(pod.uid()) && sound(pod.uid());
+        return agentStates.isAttached(pod.uid()) && isEligible(pod.uid());
     }
 
     /** Of a later revision: its agent may still be on its way to the operator. */
     boolean mayJoin(PodFact pod) {
-        return (book.isAttached(pod.uid()) || pod.running()) && sound(pod.uid());
+        return (agentStates.isAttached(pod.uid()) || pod.running()) && isEligible(pod.uid());
     }
 
     /**
@@ -45,11 +51,12 @@ record Readiness(
      * @param missed whether others in the epoch never heard it, whatever it told the operator
      */
     boolean isLost(String uid, boolean missed) {
-        boolean aboard = book.epochOf(uid, group) == epoch && !missed;
-        boolean away = book.line(uid)
-                .filter(line -> !line.attached() && nowNanos - line.sinceNanos() >= LOST_NANOS)
+        boolean inEpoch = agentStates.epochOf(uid, group) == epoch && !missed;
+        boolean away = agentStates
+                .connection(uid)
+                .filter(connection -> !connection.attached() && nowNanos - connection.sinceNanos() >= LOST_NANOS)
                 .isPresent();
-        return outOfReach(uid) || (away && !aboard);
+        return outOfReach(uid) || (away && !inEpoch);
     }
 
     /**
@@ -57,26 +64,27 @@ record Readiness(
      * frozen or cut off stands for longer than anybody waits for it.
      */
     boolean comesBack(PodFact pod) {
-        return book.line(pod.uid())
-                .filter(line -> !line.attached() && nowNanos - line.sinceNanos() < RETURN_NANOS)
+        return agentStates
+                .connection(pod.uid())
+                .filter(connection -> !connection.attached() && nowNanos - connection.sinceNanos() < RETURN_NANOS)
                 .isPresent();
     }
 
-    private boolean sound(String uid) {
-        return !book.applicationFailed(uid) && aware(uid) && !outOfReach(uid);
+    private boolean isEligible(String uid) {
+        return !agentStates.applicationFailed(uid) && aware(uid) && !outOfReach(uid);
     }
 
     /** Whether those that voted against it still probe it in vain: a group with it would never form. */
     private boolean outOfReach(String uid) {
         Optional<Long> returned = attachedSinceBurn(uid);
-        List<AgentStates.Probed> fresh = cases.stream()
+        List<AgentStates.ProbeResult> fresh = cases.stream()
                 .filter(c -> c.uid().equals(uid))
                 .flatMap(c -> c.voters().stream())
-                .flatMap(voter -> book.probed(voter.observer(), uid).stream())
+                .flatMap(voter -> agentStates.probed(voter.observer(), uid).stream())
                 .filter(probed -> nowNanos - probed.atNanos() <= FRESH_PROBE_NANOS)
                 .filter(probed -> returned.isEmpty() || probed.atNanos() - returned.get() >= FOUND_NANOS)
                 .toList();
-        return !fresh.isEmpty() && fresh.stream().noneMatch(AgentStates.Probed::reachable);
+        return !fresh.isEmpty() && fresh.stream().noneMatch(AgentStates.ProbeResult::reachable);
     }
 
     /**
@@ -84,7 +92,8 @@ record Readiness(
      * since then lives, and the next roster tells it: its peers may look for it where it was before its pod was killed.
      */
     private boolean aware(String uid) {
-        return book.report(uid, group)
+        return agentStates
+                .report(uid, group)
                 .filter(r -> r.getFuse() != FuseState.BURNT)
                 .map(r -> (r.getGroupEpoch().getEpoch() == epoch && fuse != Fuse.BURNT)
                         || attachedSinceBurn(uid).isPresent())
@@ -93,8 +102,9 @@ record Readiness(
 
     /** When, if so. */
     private Optional<Long> attachedSinceBurn(String uid) {
-        return book.line(uid)
-                .filter(line -> line.attached() && line.sinceNanos() >= burntNanos)
-                .map(AgentStates.Line::sinceNanos);
+        return agentStates
+                .connection(uid)
+                .filter(connection -> connection.attached() && connection.sinceNanos() >= burntNanos)
+                .map(AgentStates.Connection::sinceNanos);
     }
 }

@@ -7,4 +7,4 @@ import dev.fusebox.proto.v1.OperatorMessage;
  *
  * @param uid the agent's pod
  */
-public record Push(String uid, OperatorMessage message) {}
+public record AgentPush(String uid, OperatorMessage message) {}

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * Who goes on probing the subjects of open cases: those that voted against them. An agent's list is over all its groups, and is sent
  * when it changes or its stream is new. Not thread-safe.
  */
-public final class CaseWatches {
+public final class ProbeAssignments {
     private final Map<String, CaseWatch> sent = new HashMap<>();
 
     /** What was sent to that agent is lost with its stream. */
@@ -38,7 +38,7 @@ public final class CaseWatches {
      * @param pods by UID
      * @param attached which agents can be told
      */
-    public List<Push> due(
+    public List<AgentPush> due(
             Collection<GroupState> groups, Function<String, Optional<PodFact>> pods, Predicate<String> attached) {
         // By voter and subject, who may be in several groups together.
         Map<String, Map<String, CaseWatch.Subject>> wanted = new TreeMap<>();
@@ -48,7 +48,7 @@ public final class CaseWatches {
                 .ifPresent(pod -> open.voters()
                         .forEach(voter -> wanted.computeIfAbsent(voter.observer(), v -> new LinkedHashMap<>())
                                 .put(pod.uid(), subject(pod)))));
-        List<Push> due = new ArrayList<>();
+        List<AgentPush> due = new ArrayList<>();
         wanted.forEach((uid, subjects) -> {
             CaseWatch now = CaseWatch.newBuilder()
                     .addAllSubjects(
@@ -56,7 +56,8 @@ public final class CaseWatches {
                     .build();
             if (attached.test(uid) && !now.equals(sent.getOrDefault(uid, CaseWatch.getDefaultInstance()))) {
                 sent.put(uid, now);
-                due.add(new Push(uid, OperatorMessage.newBuilder().setCases(now).build()));
+                due.add(new AgentPush(
+                        uid, OperatorMessage.newBuilder().setCases(now).build()));
             }
         });
         return due;

@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class CaseWatchesTest {
+class ProbeAssignmentsTest {
     private static final Map<String, PodFact> PODS = Map.of("a", pod("a"), "x", pod("x"));
     private static final Set<String> ALL = Set.of("b", "c");
 
-    private final CaseWatches watches = new CaseWatches();
+    private final ProbeAssignments watches = new ProbeAssignments();
 
     private static PodFact pod(String uid) {
         return new TestingPod(uid).address("fd00::1").fact();

@@ -3,7 +3,7 @@ package dev.fusebox.operator.ingest;
 import java.util.Locale;
 
 /** Why something that an agent sent was not taken; each is counted. */
-public enum Drop {
+public enum DropReason {
     /** It could not be decoded, or a field is out of its range. */
     MALFORMED,
     /** Longer than 64 KiB. */

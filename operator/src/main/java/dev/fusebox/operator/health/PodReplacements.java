@@ -16,18 +16,18 @@ import java.util.stream.Collectors;
  * epoch waits for them, as long as one goes now and then, and as long as there is hope; then the fate is a Notify. Not thread-safe; time
  * is an argument.
  */
-final class Replacements {
+final class PodReplacements {
     /** Longer than an operator that has just begun to lead has to look on. */
     static final long PATIENCE_NANOS = 90_000_000_000L;
 
     /** Judged at a time; the others follow. */
-    static final int MOST = 32;
+    static final int MAX_DUE = 32;
 
     private List<Case> due = List.of();
     private Set<String> waiting = Set.of();
     private boolean begun;
     private long openedNanos;
-    private long movedNanos;
+    private long lastProgressNanos;
 
     /** Those to be replaced now, by pod UID. */
     List<Case> due() {
@@ -38,7 +38,7 @@ final class Replacements {
     void begin(long nowNanos) {
         begun = true;
         openedNanos = nowNanos;
-        movedNanos = nowNanos;
+        lastProgressNanos = nowNanos;
     }
 
     /** It is not burnt, or it never was whole. */
@@ -53,14 +53,14 @@ final class Replacements {
      *
      * @param epoch that burnt
      * @param survivors live pods that the group selects, with an agent, and that did not fail
-     * @param hopeless pods about which it is decided that they stay: by way of trial only, or for want of budget
+     * @param abandoned pods about which it is decided that they stay: by way of trial only, or for want of budget
      */
     void update(
             GroupSpec spec,
             long epoch,
             Collection<PodFact> survivors,
-            Set<String> hopeless,
-            AgentStates book,
+            Set<String> abandoned,
+            AgentStates agentStates,
             long nowNanos,
             Instant since) {
         if (!begun || !wanted(spec)) {
@@ -69,21 +69,21 @@ final class Replacements {
         }
         List<PodFact> burnt = survivors.stream()
                 .filter(p -> !p.excluded() && !p.owner().restartsItsOwnGroup())
-                .filter(p -> book.isAttached(p.uid()) && book.burnt(p.uid(), spec.key(), epoch))
+                .filter(p -> agentStates.isAttached(p.uid()) && agentStates.burnt(p.uid(), spec.key(), epoch))
                 .toList();
         Set<String> gone = new HashSet<>(waiting);
         survivors.forEach(p -> gone.remove(p.uid()));
         if (!gone.isEmpty()) {
-            movedNanos = nowNanos;
+            lastProgressNanos = nowNanos;
         }
         waiting = burnt.stream().map(PodFact::uid).collect(Collectors.toSet());
-        boolean noHope = !waiting.isEmpty() && hopeless.containsAll(waiting);
-        if (noHope || nowNanos - movedNanos >= PATIENCE_NANOS) {
+        boolean allAbandoned = !waiting.isEmpty() && abandoned.containsAll(waiting);
+        if (allAbandoned || nowNanos - lastProgressNanos >= PATIENCE_NANOS) {
             end();
             return;
         }
         due = burnt.stream()
-                .limit(MOST)
+                .limit(MAX_DUE)
                 .map(p -> Case.ofFate(p.uid(), p.name(), p.node(), epoch, openedNanos, since))
                 .toList();
     }

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The events between two statuses of one group: one per transition, none for anything else. Pure. */
-public final class Transitions {
-    private Transitions() {}
+public final class EventComposer {
+    private EventComposer() {}
 
     /** What happened to a member. */
-    public static GroupEvent of(HealthEvent happening) {
-        return switch (happening) {
+    public static GroupEvent of(HealthEvent event) {
+        return switch (event) {
             case HealthEvent.Suspected s -> new GroupEvent(true, "MemberSuspected", s.name() + " is suspected");
             case HealthEvent.Failed f -> {
                 Case c = f.opened();
@@ -56,12 +56,12 @@ public final class Transitions {
 
     private static GroupEvent node(boolean warning, String reason, String node, String uid, String why) {
         return new GroupEvent(
-                warning, reason, "node " + node + colon(why), Optional.of(new GroupEvent.Touched("Node", node, uid)));
+                warning, reason, "node " + node + colon(why), Optional.of(new GroupEvent.Target("Node", node, uid)));
     }
 
-    private static Optional<GroupEvent.Touched> pod(Action action) {
+    private static Optional<GroupEvent.Target> pod(Action action) {
         return action instanceof Action.OnPod on
-                ? Optional.of(new GroupEvent.Touched("Pod", on.pod(), on.uid()))
+                ? Optional.of(new GroupEvent.Target("Pod", on.pod(), on.uid()))
                 : Optional.empty();
     }
 
@@ -99,7 +99,7 @@ public final class Transitions {
                 .ifPresent(c -> events.add(new GroupEvent(true, "LinkDegraded", c.getMessage())));
         began(old, after, Reason.STORM_ACTIVE, c -> c.getStatus().equals("True"))
                 .ifPresent(c -> events.add(new GroupEvent(true, "StormStarted", c.getMessage())));
-        began(old, after, Reason.STALLED, Transitions::spent)
+        began(old, after, Reason.STALLED, EventComposer::spent)
                 .ifPresent(c -> events.add(new GroupEvent(true, "BudgetExhausted", c.getMessage())));
         return events;
     }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** The time limits guard against hanging: without deadlines these tests do not end. */
 @Timeout(30)
-class DeadlineTest {
-    private static final Deadline SHORT = new Deadline(Duration.ofMillis(300));
+class ResponseDeadlineTest {
+    private static final ResponseDeadline SHORT = new ResponseDeadline(Duration.ofMillis(300));
 
     /** The client gives up on headers that do not come; on a body that does not come it never does. */
     @Test

@@ -7,7 +7,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Keeps what the gateway passes on, one line each, in order. */
-final class Heard implements AgentListener {
+final class RecordingListener implements AgentListener {
     private static final long HANG_SECONDS = 50;
 
     volatile boolean full;
@@ -39,7 +39,7 @@ final class Heard implements AgentListener {
         lines.add("quarantined " + uid);
     }
 
-    void drops(String uid, Drop why) {
+    void drops(String uid, DropReason why) {
         lines.add("dropped " + why);
     }
 

@@ -11,14 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Turns agents' reports of one burnt epoch into an incident. */
-final class Burns {
-    private Burns() {}
+final class BurnReports {
+    private BurnReports() {}
 
     /** The reports of these agents that say so. */
-    static List<GroupReport> of(String group, long epoch, Collection<String> uids, AgentStates book) {
+    static List<GroupReport> of(String group, long epoch, Collection<String> uids, AgentStates agentStates) {
         GroupEpoch ended =
                 GroupEpoch.newBuilder().setGroup(group).setEpoch(epoch).build();
-        return uids.stream().flatMap(uid -> book.burn(uid, ended).stream()).toList();
+        return uids.stream()
+                .flatMap(uid -> agentStates.burn(uid, ended).stream())
+                .toList();
     }
 
     static Incident incident(long epoch, List<GroupReport> burns, Map<String, String> namesByUid, Instant at) {
@@ -57,7 +59,7 @@ final class Burns {
     }
 
     private static String text(Cause cause, Map<String, String> namesByUid) {
-        String who = String.join(
+        String subjects = String.join(
                 ", ",
                 cause.getSubjectsList().stream()
                         .map(uid -> namesByUid.getOrDefault(uid, uid))
@@ -70,7 +72,7 @@ final class Burns {
                     case CAUSE_UNSPECIFIED, UNRECOGNIZED -> "Unknown";
                 };
         String detail = cause.getDetail().isEmpty() ? "" : " (" + cause.getDetail() + ")";
-        String text = what + (who.isEmpty() ? "" : " " + who) + detail;
+        String text = what + (subjects.isEmpty() ? "" : " " + subjects) + detail;
         return text.length() <= 300 ? text : text.substring(0, 300);
     }
 }

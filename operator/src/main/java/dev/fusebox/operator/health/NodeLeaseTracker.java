@@ -12,7 +12,7 @@ import java.util.Map;
  * broken, after it was broken until each Lease has been seen to change or was watched for its whole duration, and while no Lease at all
  * changes: then it is the API server that is silent, or the operator that is cut off. Not thread-safe.
  */
-public final class LeaseBook {
+public final class NodeLeaseTracker {
     /** A watch that is back within this time missed nothing: it continues where it stopped. Every reconnect takes some of it. */
     static final long BROKEN_NANOS = 5_000_000_000L;
 
@@ -23,7 +23,7 @@ public final class LeaseBook {
 
     private record Entry(
             String renewed, long durationNanos, long watchedSinceNanos, long changedNanos, boolean changed) {
-        Entry fromAnew(long nowNanos) {
+        Entry reset(long nowNanos) {
             return new Entry(renewed, durationNanos, nowNanos, nowNanos, false);
         }
 
@@ -58,13 +58,13 @@ public final class LeaseBook {
     }
 
     /** Whether the watch stands; asked at least once per second. */
-    public void watching(boolean stands, long nowNanos) {
-        if (working && !stands) {
+    public void watching(boolean connected, long nowNanos) {
+        if (working && !connected) {
             brokenSinceNanos = nowNanos;
-        } else if (!working && stands && nowNanos - brokenSinceNanos >= BROKEN_NANOS) {
-            entries.replaceAll((node, entry) -> entry.fromAnew(nowNanos));
+        } else if (!working && connected && nowNanos - brokenSinceNanos >= BROKEN_NANOS) {
+            entries.replaceAll((node, entry) -> entry.reset(nowNanos));
         }
-        working = stands;
+        working = connected;
     }
 
     /** How fresh that node's Lease is. */
@@ -82,8 +82,7 @@ public final class LeaseBook {
 
     private boolean inDoubt(Entry entry, long nowNanos) {
         boolean broken = !working && nowNanos - brokenSinceNanos >= BROKEN_NANOS;
-        boolean nobodyRenews =
-                lastChangeNanos == Long.MIN_VALUE || nowNanos - lastChangeNanos >= entry.durationNanos / 2;
-        return broken || nobodyRenews;
+        boolean noRenewals = lastChangeNanos == Long.MIN_VALUE || nowNanos - lastChangeNanos >= entry.durationNanos / 2;
+        return broken || noRenewals;
     }
 }

@@ -7,7 +7,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Two replicas, a and b, over one Lease; their clocks began at different times and never agree. */
-class CandidateTest {
+class LeaderCandidateTest {
     private final TestingLease lease = new TestingLease();
     private final TestingReplica a = new TestingReplica("a", lease, 1_000_000_000L);
     private final TestingReplica b = new TestingReplica("b", lease, -777_000_000_000L);

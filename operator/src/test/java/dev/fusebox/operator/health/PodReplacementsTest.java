@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Under fate RestartPods a burn is followed by the replacement of the survivors' pods, and then by the next epoch. */
-class ReplacementsTest {
+class PodReplacementsTest {
     private static final int MEMBERS = 4;
     private static final long PATIENCE_MILLIS = 90_000;
 
@@ -123,7 +123,7 @@ class ReplacementsTest {
                 fate(Fate.RESTART_CONTAINERS, policy(Mode.ENFORCE)),
                 fate(Fate.RESTART_PODS, policy(Mode.OBSERVE)),
                 fate(Fate.RESTART_PODS, policy(Mode.ENFORCE, "release 4.2")))) {
-            ReplacementsTest other = new ReplacementsTest();
+            PodReplacementsTest other = new PodReplacementsTest();
             other.burn(spec);
             assertThat(other.toReplace()).isEmpty();
             other.pass(5_000);
@@ -145,7 +145,7 @@ class ReplacementsTest {
         cluster.report(3, 1, FuseState.BURNT);
         cluster.run(100);
         assertThat(toReplace()).containsExactly("uid-3");
-        cluster.book.detached("uid-3", cluster.nowNanos);
+        cluster.agentStates.detached("uid-3", cluster.nowNanos);
         cluster.run(100);
         assertThat(toReplace()).as("its agent is not heard").isEmpty();
     }
@@ -166,7 +166,7 @@ class ReplacementsTest {
         cluster.controller.spec(restartsPods());
         cluster.run(100);
         for (int i = 0; i < MEMBERS; i++) {
-            cluster.book.report(
+            cluster.agentStates.report(
                     VirtualCluster.uid(i),
                     VirtualCluster.groupReport(1, 1, FuseState.BURNT).toBuilder()
                             .setCause(Cause.newBuilder().setKind(Cause.Kind.NOT_FORMED))
@@ -195,7 +195,7 @@ class ReplacementsTest {
         burn(restartsPods());
         for (int i = 0; i < 10; i++) {
             pass(PATIENCE_MILLIS / 10);
-            cluster.book.detached("uid-0", cluster.nowNanos);
+            cluster.agentStates.detached("uid-0", cluster.nowNanos);
             cluster.run(100);
             cluster.attach(0, VirtualCluster.groupReport(1, 1, FuseState.BURNT));
             cluster.run(100);
@@ -208,7 +208,7 @@ class ReplacementsTest {
     void aNewLeaderGoesOnUnlessTheBurnMayBeOfLongAgo() {
         burn(restartsPods());
         RestoredStatus stored = RestoredStatus.of(new GroupState.Life(1, Fuse.BURNT));
-        cluster.controller = new GroupController(restartsPods(), stored, cluster.book, cluster.nowNanos);
+        cluster.controller = new GroupController(restartsPods(), stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(100);
         assertThat(toReplace()).hasSize(MEMBERS);
         assertThat(cluster.state().epoch()).isEqualTo(1);
@@ -217,7 +217,7 @@ class ReplacementsTest {
                 .policy(policy(Mode.ENFORCE))
                 .manual("")
                 .spec();
-        cluster.controller = new GroupController(manual, stored, cluster.book, cluster.nowNanos);
+        cluster.controller = new GroupController(manual, stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(100);
         assertThat(toReplace()).isEmpty();
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
  *
  * @param after from the headers to the end of the body
  */
-public record Deadline(Duration after) implements Interceptor {
+public record ResponseDeadline(Duration after) implements Interceptor {
     @Override
     public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
         boolean watch = String.valueOf(request.uri().getQuery()).contains("watch=true");

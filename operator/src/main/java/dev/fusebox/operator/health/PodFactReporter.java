@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  * of the past: the restart that followed the last burn, or one that we ordered ourselves, must not burn the epoch that follows it. So is
  * what the API server tells when it comes back. While the agent is away nothing is told either: its peers see that by themselves.
  */
-final class ReportedFacts {
+final class PodFactReporter {
     /** Well above the time from a restart to the pod's status that shows it. */
     static final long SETTLE_NANOS = 10_000_000_000L;
 
-    private final Map<String, Counted> counted = new HashMap<>();
-    private final Set<String> back = new HashSet<>();
+    private final Map<String, RestartCount> counted = new HashMap<>();
+    private final Set<String> reattached = new HashSet<>();
     private final Set<String> withoutNode = new HashSet<>();
     private final Set<String> ended = new HashSet<>();
 
-    private record Counted(int restarts, long settlingSinceNanos) {}
+    private record RestartCount(int restarts, long settlingSinceNanos) {}
 
     /** Something to tell all members. */
     record Fact(String uid, ReportedFact.Kind kind, String detail) {
@@ -50,9 +50,9 @@ final class ReportedFacts {
     /**
      * The end of a member's pod.
      *
-     * @param news for people; none where nothing is known but that it is gone
+     * @param event for people; none where nothing is known but that it is gone
      */
-    record End(List<Fact> facts, Optional<HealthEvent> news) {}
+    record PodEnd(List<Fact> facts, Optional<HealthEvent> event) {}
 
     /** A new epoch: nothing that happened before counts in it. */
     void epochBegins() {
@@ -63,11 +63,11 @@ final class ReportedFacts {
 
     /** The agent of that member has a new stream. */
     void reattached(String uid) {
-        back.add(uid);
+        reattached.add(uid);
     }
 
     /** Whose pods have ended since the last look, or end now. */
-    List<End> ends(Collection<String> members, Map<String, PodFact> pods) {
+    List<PodEnd> ends(Collection<String> members, Map<String, PodFact> pods) {
         return members.stream()
                 .filter(uid -> !isLive(pods.get(uid)) && ended.add(uid))
                 .map(uid -> end(uid, pods.get(uid)))
@@ -78,18 +78,18 @@ final class ReportedFacts {
         return pod != null && pod.live();
     }
 
-    private static End end(String uid, @Nullable PodFact pod) {
+    private static PodEnd end(String uid, @Nullable PodFact pod) {
         if (pod == null) {
-            return new End(List.of(new Fact(uid, ReportedFact.Kind.POD_GONE, "pod is gone")), Optional.empty());
+            return new PodEnd(List.of(new Fact(uid, ReportedFact.Kind.POD_GONE, "pod is gone")), Optional.empty());
         }
         if (pod.ending() || pod.failure().isEmpty()) {
             String how = pod.ending() ? "pod is ending" : "pod has finished";
-            return new End(
+            return new PodEnd(
                     List.of(new Fact(uid, ReportedFact.Kind.POD_LEFT, how)),
                     Optional.of(new HealthEvent.Left(pod.name())));
         }
         String how = "pod failed: " + pod.failure();
-        return new End(
+        return new PodEnd(
                 List.of(
                         new Fact(uid, ReportedFact.Kind.POD_GONE, how),
                         new Fact(uid, ReportedFact.Kind.POD_FAILED, how)),
@@ -125,15 +125,15 @@ final class ReportedFacts {
                 restarted(pod, late, nowNanos).ifPresent(facts::add);
             }
         }
-        back.clear();
+        reattached.clear();
         return facts;
     }
 
     private Optional<Fact> restarted(PodFact pod, boolean late, long nowNanos) {
         int restarts = pod.containers().restarts();
-        Counted before = counted.get(pod.uid());
-        long since = before == null || late || back.contains(pod.uid()) ? nowNanos : before.settlingSinceNanos();
-        counted.put(pod.uid(), new Counted(restarts, since));
+        RestartCount before = counted.get(pod.uid());
+        long since = before == null || late || reattached.contains(pod.uid()) ? nowNanos : before.settlingSinceNanos();
+        counted.put(pod.uid(), new RestartCount(restarts, since));
         return before != null && restarts > before.restarts() && nowNanos - since >= SETTLE_NANOS
                 ? Optional.of(new Fact(
                         pod.uid(),

@@ -1,8 +1,8 @@
 package dev.fusebox.operator;
 
 import dev.fusebox.identity.Refusal;
+import dev.fusebox.operator.identity.CertificateIssuer;
 import dev.fusebox.operator.identity.IdentityService;
-import dev.fusebox.operator.identity.Issuer;
 import dev.fusebox.operator.identity.PlainTextNotice;
 import dev.fusebox.operator.ingest.TransportCredentials;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -17,10 +17,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** How agents come in: with certificates that this operator gives them, in plain text, or either way. */
-final class Security implements AutoCloseable {
+final class TransportSecurity implements AutoCloseable {
     private final ServerCredentials credentials;
     private final Optional<IdentityService> service;
-    private final Optional<Issuer> issuer;
+    private final Optional<CertificateIssuer> issuer;
     private final Optional<PlainTextNotice> notice;
 
     /**
@@ -28,7 +28,7 @@ final class Security implements AutoCloseable {
      *
      * @param namespaces with agents that would wait for certificates
      */
-    Security(KubernetesClient client, Supplier<Map<String, Long>> namespaces) {
+    TransportSecurity(KubernetesClient client, Supplier<Map<String, Long>> namespaces) {
         this.credentials = TransportCredentials.insecure();
         this.service = Optional.empty();
         this.issuer = Optional.empty();
@@ -42,7 +42,7 @@ final class Security implements AutoCloseable {
      * @param namespaces whose agents are to know the authorities
      * @param refused counts certificates of agents
      */
-    Security(
+    TransportSecurity(
             String trustDomain,
             boolean plain,
             KubernetesClient client,
@@ -52,7 +52,7 @@ final class Security implements AutoCloseable {
             Consumer<Refusal> refused,
             LongSupplier clock,
             Clock wall) {
-        Issuer issuing = new Issuer(client, namespace, instance, trustDomain, namespaces, wall);
+        CertificateIssuer issuing = new CertificateIssuer(client, namespace, instance, trustDomain, namespaces, wall);
         this.credentials = TransportCredentials.tls(issuing::own, plain, wall, refused);
         this.service = Optional.of(new IdentityService(client, issuing, clock));
         this.issuer = Optional.of(issuing);
@@ -71,7 +71,7 @@ final class Security implements AutoCloseable {
     @Override
     public void close() {
         service.ifPresent(IdentityService::close);
-        issuer.ifPresent(Issuer::close);
+        issuer.ifPresent(CertificateIssuer::close);
         notice.ifPresent(PlainTextNotice::close);
     }
 }

@@ -20,36 +20,37 @@ import org.slf4j.LoggerFactory;
  * and goes while the case is open. What each rule said goes to the log. Bounded by the open cases times the reasons that rules have. Not
  * thread-safe.
  */
-public final class Announcements {
-    private static final Logger LOG = LoggerFactory.getLogger(Announcements.class);
+public final class DecisionEvents {
+    private static final Logger LOG = LoggerFactory.getLogger(DecisionEvents.class);
 
-    private final Map<String, Set<String>> told = new HashMap<>();
+    private final Map<String, Set<String>> announced = new HashMap<>();
 
     /** What is new in these, the newest decisions about open cases; one that is not among them now may be again. */
     public List<HealthEvent> of(Collection<Decision> decisions) {
         return decisions.stream()
                 .filter(decision -> !(decision.action() instanceof Action.None) && firstTime(decision))
-                .flatMap(decision -> news(decision).stream())
+                .flatMap(decision -> event(decision).stream())
                 .toList();
     }
 
     /** Forgets all other cases: they are closed. */
     public void retain(Set<String> open) {
-        told.keySet().retainAll(open);
+        announced.keySet().retainAll(open);
     }
 
     private boolean firstTime(Decision decision) {
         String reason = decision.blockedBy().map(RuleOutcome::reason).orElse("");
-        return told.computeIfAbsent(decision.caseUid(), uid -> new HashSet<>())
+        return announced
+                .computeIfAbsent(decision.caseUid(), uid -> new HashSet<>())
                 .add(decision.action().name() + "/" + reason);
     }
 
-    private static Optional<HealthEvent> news(Decision decision) {
+    private static Optional<HealthEvent> event(Decision decision) {
         Action action = decision.action();
         LOG.info(
                 "{}: {}",
                 action,
-                decision.outcomes().stream().map(Announcements::text).collect(Collectors.joining("; ")));
+                decision.outcomes().stream().map(DecisionEvents::text).collect(Collectors.joining("; ")));
         Optional<RuleOutcome> against = decision.blockedBy();
         if (against.isEmpty()) {
             // What is allowed and no dry run is told by whoever carries it out.

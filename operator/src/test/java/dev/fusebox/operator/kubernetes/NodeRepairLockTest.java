@@ -12,14 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whose turn it is on a node, by the Lease that those who repair nodes share. */
-class NodeHoldTest {
+class NodeRepairLockTest {
     private static final String NAMESPACE = "/api/v1/namespaces/medik8s-leases";
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private final ApiServerModel server = new ApiServerModel();
 
-    private NodeHold of(String holder, Instant now) {
-        return new NodeHold(server, holder, () -> now);
+    private NodeRepairLock of(String holder, Instant now) {
+        return new NodeRepairLock(server, holder, () -> now);
     }
 
     private void others() {
@@ -28,20 +28,20 @@ class NodeHoldTest {
 
     @Test
     void whereNobodyKeepsLeasesNoneIsNeeded() {
-        assertThat(of("a", NOW).take("n1")).isEqualTo(NodeLease.NOT_USED);
+        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeLease.NOT_USED);
     }
 
     @Test
     void oneAtATimeUntilItIsGivenBackOrNotRenewedForTwiceItsDuration() {
         others();
-        assertThat(of("a", NOW).take("n1")).isEqualTo(NodeLease.HELD);
-        assertThat(of("a", NOW).take("n1")).isEqualTo(NodeLease.HELD);
-        assertThat(of("b", NOW.plusSeconds(119)).take("n1")).isEqualTo(NodeLease.HELD_BY_OTHER);
-        assertThat(of("b", NOW.plusSeconds(120)).take("n1")).isEqualTo(NodeLease.HELD);
-        of("a", NOW).giveBack("n1");
-        assertThat(of("a", NOW).take("n1")).isEqualTo(NodeLease.HELD_BY_OTHER);
-        of("b", NOW).giveBack("n1");
-        assertThat(of("a", NOW).take("n1")).isEqualTo(NodeLease.HELD);
+        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeLease.HELD);
+        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeLease.HELD);
+        assertThat(of("b", NOW.plusSeconds(119)).acquire("n1")).isEqualTo(NodeLease.HELD_BY_OTHER);
+        assertThat(of("b", NOW.plusSeconds(120)).acquire("n1")).isEqualTo(NodeLease.HELD);
+        of("a", NOW).release("n1");
+        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeLease.HELD_BY_OTHER);
+        of("b", NOW).release("n1");
+        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeLease.HELD);
     }
 
     /** By the codes with which the API server answers for the Lease and for its namespace. */
@@ -58,7 +58,7 @@ class NodeHoldTest {
         Map<String, Integer> codes = Map.of(NAMESPACE, namespace);
         Requests requests =
                 (method, path, type, body) -> new Reply(codes.getOrDefault(path, lease), MissingNode.getInstance());
-        assertThat(new NodeHold(requests, "a", () -> NOW).take("n1")).isEqualTo(hold);
+        assertThat(new NodeRepairLock(requests, "a", () -> NOW).acquire("n1")).isEqualTo(hold);
     }
 
     @Test
@@ -67,6 +67,6 @@ class NodeHoldTest {
         Requests requests = (method, path, type, body) -> method.equals("GET")
                 ? server.send(method, path, type, body)
                 : new Reply(403, MissingNode.getInstance());
-        assertThat(new NodeHold(requests, "a", () -> NOW).take("n1")).isEqualTo(NodeLease.UNKNOWN);
+        assertThat(new NodeRepairLock(requests, "a", () -> NOW).acquire("n1")).isEqualTo(NodeLease.UNKNOWN);
     }
 }

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class ReportedFactsTest {
+class PodFactReporterTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final ReportedFacts facts = new ReportedFacts();
+    private final PodFactReporter facts = new PodFactReporter();
     private final Map<String, PodFact> pods = new HashMap<>();
     private final Set<String> away = new HashSet<>();
     private Set<String> nodesGone = Set.of();

@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
  *
  * @param unconnected whether others try to connect to its agent and never could
  */
-public record Missing(String uid, boolean unconnected) {
+public record MissingMember(String uid, boolean unconnected) {
     /** Who is missing and why, for people. */
-    public static String text(Collection<Missing> missing, Collection<PodFact> pods) {
+    public static String text(Collection<MissingMember> missing, Collection<PodFact> pods) {
         Map<String, PodFact> byUid = pods.stream().collect(Collectors.toMap(PodFact::uid, Function.identity()));
         Map<Integer, List<String>> byPort = new TreeMap<>();
         List<String> silent = new ArrayList<>();
-        for (Missing one : missing) {
+        for (MissingMember one : missing) {
             PodFact pod = byUid.get(one.uid);
             if (pod == null) {
                 silent.add(one.uid);

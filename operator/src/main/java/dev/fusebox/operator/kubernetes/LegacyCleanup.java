@@ -20,11 +20,11 @@ import org.slf4j.LoggerFactory;
  * Takes off what version 0.1.0 left on FailureGroups: a finalizer that would hold a deleted group for ever, and an action that it began.
  * The leader looks for both, also on groups that end, which the SDK hands to no reconciler.
  */
-record FirstRelease(KubernetesClient client, Cache<FailureGroup> groups, BooleanSupplier leads) implements Runnable {
-    private static final Logger LOG = LoggerFactory.getLogger(FirstRelease.class);
+record LegacyCleanup(KubernetesClient client, Cache<FailureGroup> groups, BooleanSupplier leads) implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(LegacyCleanup.class);
     private static final String FINALIZER = "fusebox.dev/undo-cordons";
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
-    private static final long AGAIN_SECONDS = 5;
+    private static final long INTERVAL_SECONDS = 5;
 
     /** Ends with the term. */
     @Override
@@ -32,7 +32,7 @@ record FirstRelease(KubernetesClient client, Cache<FailureGroup> groups, Boolean
         try {
             while (leads.getAsBoolean()) {
                 groups.list(g -> g.hasFinalizer(FINALIZER) || hasIntent(g)).forEach(this::clean);
-                TimeUnit.SECONDS.sleep(AGAIN_SECONDS);
+                TimeUnit.SECONDS.sleep(INTERVAL_SECONDS);
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();

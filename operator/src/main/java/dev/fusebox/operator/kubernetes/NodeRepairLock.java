@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * The Lease {@code node-<name>} in the namespace {@code medik8s-leases}, by which operators that repair nodes keep out of each other's way
  * (github.com/medik8s/common, package lease). Where there is no such namespace, nobody keeps one.
  */
-final class NodeHold {
+final class NodeRepairLock {
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/medik8s-leases/leases";
     private static final int DURATION_SECONDS = 60;
 
@@ -23,13 +23,13 @@ final class NodeHold {
     private final String holder;
     private final Supplier<Instant> wall;
 
-    NodeHold(Requests requests, String holder, Supplier<Instant> wall) {
+    NodeRepairLock(Requests requests, String holder, Supplier<Instant> wall) {
         this.wall = wall;
         this.requests = requests;
         this.holder = holder;
     }
 
-    NodeLease take(String node) {
+    NodeLease acquire(String node) {
         Reply now = requests.get(path(node));
         if (now.good()) {
             String version = now.body().at("/metadata/resourceVersion").asText();
@@ -47,7 +47,7 @@ final class NodeHold {
                 : NodeLease.UNKNOWN;
     }
 
-    void giveBack(String node) {
+    void release(String node) {
         Reply now = requests.get(path(node));
         if (now.good() && now.body().at("/spec/holderIdentity").asText().equals(holder)) {
             String version = now.body().at("/metadata/resourceVersion").asText();

@@ -12,15 +12,15 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class AnnouncementsTest {
+class DecisionEventsTest {
     private static final Action RESTART = new Action.OnPod(PodAction.RESTART, "shop", "a", "a", "n1");
     private static final Action EVICT = new Action.OnPod(PodAction.EVICT, "shop", "a", "a", "n1");
 
-    private Announcements announcements;
+    private DecisionEvents announcements;
 
     @BeforeEach
     void fresh() {
-        announcements = new Announcements();
+        announcements = new DecisionEvents();
     }
 
     private static Decision blocked(Action action, String reason) {
