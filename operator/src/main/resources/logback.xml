@@ -8,6 +8,6 @@
   <!-- A reconcile that failed is logged by the reconciler, in one line; the SDK would add a stack trace for each retry. -->
   <logger name="io.javaoperatorsdk.operator.processing.event.EventProcessor" level="ERROR"/>
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>
-  <!-- What stops a watch is told once, in one line, by whoever watches. -->
+  <!-- An error that stops a watch is logged once, in one line, by its event source. -->
   <logger name="io.fabric8.kubernetes.client.informers.impl.cache.Reflector" level="ERROR"/>
 </configuration>

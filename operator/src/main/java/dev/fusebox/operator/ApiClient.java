@@ -7,7 +7,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.time.Duration;
 
-/** How the operator talks to the API server: briefly. Retries are the reconciler's, which back off and look again before they write. */
+/**
+ * Creates the Kubernetes client, with short timeouts and no retries. Retrying is left to the reconciler, which backs
+ * off and reads again before it writes.
+ */
 final class ApiClient {
     private static final int REQUEST_MILLISECONDS = 5_000;
     private static final int CONNECT_MILLISECONDS = 2_000;

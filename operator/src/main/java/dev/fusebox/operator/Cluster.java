@@ -14,21 +14,21 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The part of the operator that needs an API server: begins once there is one, and survives its absence later. */
+/** Runs the watches and the reconciler. Starts once the API server is reachable, and survives later outages. */
 final class Cluster implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
     private static final long GROUP_PAGE_SIZE = 100;
     private static final long FIRST_WAIT_MILLISECONDS = 250;
     private static final long LONGEST_WAIT_MILLISECONDS = 5_000;
 
-    /** The watches go on without it after that. */
+    /** How long startup waits for the first list. The watches keep trying afterwards. */
     private static final Duration FIRST_LIST_TIMEOUT = Duration.ofSeconds(10);
 
     private final KubernetesClient client;
     private final Operator operator;
     private volatile boolean synced;
 
-    /** All that is watched, not yet begun; in all namespaces, if none is given. */
+    /** Sets up the watches without starting them. An empty {@code namespaces} means all namespaces. */
     Cluster(KubernetesClient client, Set<String> namespaces, GroupReconciler reconciler) {
         this.client = client;
         this.operator = new Operator(o -> o.withKubernetesClient(client)
@@ -58,7 +58,7 @@ final class Cluster implements AutoCloseable {
         operator.start();
     }
 
-    /** Whether everything has been seen once; the API server may be away again by now. */
+    /** Returns whether all caches have synced once. Stays true during a later outage of the API server. */
     boolean synced() {
         if (!synced) {
             RuntimeInfo now = operator.getRuntimeInfo();

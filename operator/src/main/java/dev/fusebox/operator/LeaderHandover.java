@@ -12,19 +12,19 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What begins and what ends when another replica leads, and where agents are sent. */
+/** Starts and stops the leader's work when leadership changes, and redirects agents to the leader. */
 final class LeaderHandover implements LeadershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderHandover.class);
 
-    /** Over this time the return of up to two hundred agents is spread. */
+    /** Minimum period over which reconnects are spread; enough for 200 agents. */
     private static final int SPREAD_MILLISECONDS = 200;
 
-    /** Of many that are sent away at once, a thousand come back in a second. */
+    /** Limits reconnects to 1000 per second when many agents are disconnected at once. */
     private static final int SPREAD_MILLISECONDS_PER_AGENT = 1;
 
     private static final int UNDECIDED_MILLISECONDS = 500;
 
-    /** A leader that ended is followed within 2 s, one that vanished within 17. */
+    /** Retry delay without a live leader. A takeover takes up to 2 s after a clean shutdown, and 17 s after a crash. */
     private static final int NO_LEADER_MILLISECONDS = 1_500;
 
     private final Leadership leadership;
@@ -50,7 +50,7 @@ final class LeaderHandover implements LeadershipListener {
 
     @Override
     public void suspended() {
-        // Everything that writes asks the leadership itself; agents stay, for nobody else would take them.
+        // Each writer checks the leadership itself. Agents stay attached, because no other replica would accept them.
         LOG.warn(
                 "term={} the Lease could not be renewed in time: nothing is written until it can be",
                 leadership.term());
@@ -70,12 +70,12 @@ final class LeaderHandover implements LeadershipListener {
         agents.dismissAll(all -> redirect(leadership, all));
     }
 
-    /** This replica ends: its agents go to the next one. */
+    /** Disconnects all agents at shutdown, so that they attach to the next leader. */
     void ending() {
         agents.dismissAll(all -> refusal("this replica ends", "", UNDECIDED_MILLISECONDS, all));
     }
 
-    /** What an agent is told that comes now; empty if it is taken in. */
+    /** Returns the refusal for an agent that attaches now; empty if this replica accepts agents. */
     static Optional<Refusal> admissionRefusal(Leadership leadership) {
         return switch (leadership.role()) {
             case LEADING, SUSPENDED -> Optional.empty();
@@ -91,7 +91,7 @@ final class LeaderHandover implements LeadershipListener {
                 .orElseGet(() -> refusal("another replica led and may be gone", "", NO_LEADER_MILLISECONDS, agents));
     }
 
-    /** For one of so many agents that are refused at once. */
+    /** Builds a refusal with a random retry delay. The spread grows with the number of agents refused at once. */
     private static Refusal refusal(String reason, String leader, int afterMilliseconds, int agents) {
         int spreadMilliseconds = Math.max(SPREAD_MILLISECONDS, SPREAD_MILLISECONDS_PER_AGENT * agents);
         return Refusal.newBuilder()

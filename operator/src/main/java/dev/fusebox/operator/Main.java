@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
 public final class Main implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);
 
-    /** Below the pod's grace period. */
+    /** Time allowed for shutdown; shorter than the pod's grace period. */
     private static final long SHUTDOWN_MILLISECONDS = 10_000;
 
     @Option(names = "--insecure", description = "Accept agents over plain text, and believe who they say they are.")
@@ -89,7 +89,7 @@ public final class Main implements Callable<Integer> {
             description = "Lead without asking: for a single replica that has no right to Leases.")
     private boolean noLeaderElection;
 
-    // The parts know each other in a circle; each is there or not yet.
+    // These components depend on each other in a cycle, so each is empty until it has been created.
     private volatile Optional<AgentGateway> gateway = Optional.empty();
     private volatile Optional<GroupReconciler> reconciler = Optional.empty();
     private volatile Optional<Cluster> cluster = Optional.empty();
@@ -103,7 +103,7 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    /** The process. */
+    /** Runs the operator and exits with its exit code. */
     public static void main(String[] args) {
         System.exit(new CommandLine(new Main()).execute(args));
     }
@@ -121,7 +121,7 @@ public final class Main implements Callable<Integer> {
             stop.countDown();
             runner.interrupt();
             try {
-                // Not for the thread itself, which ends the process in its turn and waits there for this hook.
+                // Joining the main thread would hang: it calls System.exit, which waits for this hook.
                 ended.await(SHUTDOWN_MILLISECONDS, TimeUnit.MILLISECONDS);
             } catch (InterruptedException late) {
                 Thread.currentThread().interrupt();
@@ -211,7 +211,7 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    /** Agents that can have a certificate from this operator attach with it alone. */
+    /** Returns the admission rules. An agent that can get a certificate from this operator must attach with it. */
     private Admission admission(Leadership leadership, Hub hub) {
         return new Admission() {
             @Override
@@ -242,7 +242,7 @@ public final class Main implements Callable<Integer> {
                 .orElseGet(() -> new TransportSecurity(client, hub::certifiableNamespaces));
     }
 
-    /** The candidate, once there is one. It is closed after everything that writes, and before the client. */
+    /** Holds the leader candidate once it exists. Closed after everything that writes, and before the client. */
     private static final class Candidacy implements AutoCloseable {
         private final boolean alone;
         private volatile Optional<LeaderCandidate> candidate = Optional.empty();
@@ -251,7 +251,7 @@ public final class Main implements Callable<Integer> {
             this.alone = alone;
         }
 
-        /** Asks the API server itself. */
+        /** Returns whether this replica holds the Lease, by a fresh read from the API server. */
         Read<Boolean> holdsLease() {
             return candidate
                     .map(c -> c.holdsLease()

@@ -30,7 +30,7 @@ import java.util.function.LongSupplier;
 
 /** Metrics and probes of the operator's process. */
 final class Monitoring implements AutoCloseable {
-    /** A loop that has not turned for so long is stuck. */
+    /** The liveness probe fails if the hub's loop has not completed an iteration for this long. */
     private static final long STUCK_NANOS = 10_000_000_000L;
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
@@ -58,9 +58,9 @@ final class Monitoring implements AutoCloseable {
     private final HttpServer probes;
 
     /**
-     * Serves both at once.
+     * Starts serving metrics and probes.
      *
-     * @param scrapers who may read metrics; anybody if empty
+     * @param scrapers authorizes requests for metrics; if empty, all requests are allowed
      */
     Monitoring(
             int metricsPort,
@@ -98,7 +98,7 @@ final class Monitoring implements AutoCloseable {
         refused.labelValues(reason.text()).inc();
     }
 
-    /** Counts what was done and what was not. */
+    /** Counts actions that were taken or blocked. */
     void count(HealthEvent event) {
         if (event instanceof HealthEvent.ActionTaken taken) {
             actions.labelValues(taken.action().name(), taken.result()).inc();

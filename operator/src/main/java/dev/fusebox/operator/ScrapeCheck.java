@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Shows metrics to callers that may read them by the cluster's own rules: they have a bearer token, and the right to GET /metrics. The API
- * server is asked again about each token after a minute, and seldom for callers without that right. Thread-safe.
+ * Authorizes requests for metrics by the cluster's own rules: the caller needs a bearer token with the right to GET
+ * /metrics. An accepted token is cached for a minute. Callers with refused tokens are rate-limited. Thread-safe.
  */
 final class ScrapeCheck extends Authenticator {
     private static final String SCHEME = "Bearer ";
@@ -35,7 +35,7 @@ final class ScrapeCheck extends Authenticator {
     private final Map<String, Long> allowed = new LinkedHashMap<>();
 
     /**
-     * A check.
+     * Creates a check with an empty cache.
      *
      * @param mayRead asks the API server about a token
      * @param clock monotonic nanoseconds
@@ -46,7 +46,7 @@ final class ScrapeCheck extends Authenticator {
         this.limits = new CallerLimits(clock);
     }
 
-    /** Whether the bearer of that token may GET /metrics. */
+    /** Returns whether the bearer of the token may GET /metrics. */
     static boolean mayRead(KubernetesClient client, String token) {
         TokenReviewStatus review = client.tokenReviews()
                 .create(new TokenReviewBuilder()
@@ -90,7 +90,7 @@ final class ScrapeCheck extends Authenticator {
         return limits.tryAcquire(caller) ? ask(caller, token) : new Failure(TOO_MANY_REQUESTS);
     }
 
-    /** Waits for the API server, without a lock: others are answered at the same time. */
+    /** Asks the API server without holding a lock, so that other requests are served concurrently. */
     private Result ask(String caller, String token) {
         boolean refused = false;
         try {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** How agents come in: with certificates that this operator gives them, in plain text, or either way. */
+/** Sets up how agents connect: over TLS with certificates that this operator issues, in plain text, or both. */
 final class TransportSecurity implements AutoCloseable {
     private final ServerCredentials credentials;
     private final Optional<IdentityService> service;
@@ -24,9 +24,9 @@ final class TransportSecurity implements AutoCloseable {
     private final Optional<PlainTextNotice> notice;
 
     /**
-     * Plain text only.
+     * Sets up plain text only.
      *
-     * @param namespaces with agents that would wait for certificates
+     * @param namespaces namespaces with agents that would otherwise wait for certificates
      */
     TransportSecurity(KubernetesClient client, Supplier<Map<String, Long>> namespaces) {
         this.credentials = TransportCredentials.insecure();
@@ -36,11 +36,11 @@ final class TransportSecurity implements AutoCloseable {
     }
 
     /**
-     * Certificates.
+     * Sets up TLS and the issuing of certificates.
      *
-     * @param plain whether plain text is taken as well
-     * @param namespaces whose agents are to know the authorities
-     * @param refused counts certificates of agents
+     * @param plain whether plain text is accepted as well
+     * @param namespaces namespaces in which to publish the certificate authorities
+     * @param refused counts refused agent certificates
      */
     TransportSecurity(
             String trustDomain,
@@ -63,7 +63,7 @@ final class TransportSecurity implements AutoCloseable {
         return credentials;
     }
 
-    /** What is served beside the agents' streams. */
+    /** Returns the additional gRPC services to serve on the agents' port. */
     List<ServerServiceDefinition> services() {
         return service.stream().map(IdentityService::definition).toList();
     }

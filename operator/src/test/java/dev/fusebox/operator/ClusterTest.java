@@ -51,7 +51,7 @@ class ClusterTest {
         client = api.client();
         events = new EventQueue(client, () -> leads, "test", Clock.systemUTC());
         hub = new Hub(
-                // Nobody here waits for agents.
+                // A fast clock, so that the tests do not wait for agents to attach.
                 () -> 10 * System.nanoTime(),
                 () -> Instant.EPOCH,
                 push -> rosters.add(
@@ -117,7 +117,7 @@ class ClusterTest {
         burnt("u1", "", "epoch: " + epoch + ", fuse: Burnt");
     }
 
-    /** Two pods of the group, whose agents are here. */
+    /** Adds two pods to the group and attaches their agents. */
     private void members() throws IOException {
         for (String uid : new String[] {"p1", "p2"}) {
             api.put("/api/v1/namespaces/shop/pods/" + uid, """

@@ -3,7 +3,7 @@ package dev.fusebox.operator.health;
 import dev.fusebox.proto.v1.OperatorMessage;
 
 /**
- * Something to send to one agent.
+ * A message to send to one agent.
  *
  * @param uid the agent's pod
  */

@@ -16,24 +16,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The latest that each agent said, by pod UID. Newest wins; what an agent said stays after its stream broke, until its pod is forgotten.
- * Bounded per agent. Not thread-safe.
+ * The latest state that each agent reported, by pod UID. Newer reports replace older ones. The state outlives the
+ * agent's stream and is kept until its pod is forgotten. Bounded per agent. Not thread-safe.
  */
 public final class AgentStates {
-    /** Groups that one agent may report about. */
+    /** Maximum number of groups kept per agent. */
     static final int MAX_GROUPS = 64;
 
-    /** Members that one agent may report about, over all its groups. */
+    /** Maximum number of member reports kept per agent, over all its groups. */
     static final int MAX_MEMBERS = 4_096;
 
     private static final long MAX_AGE_MILLISECONDS = 86_400_000;
 
-    /** Ends of epochs that one agent told of: the newest. */
+    /** Maximum number of burn reports kept per agent; the oldest are dropped. */
     static final int MAX_BURNS = 128;
 
     private final Map<String, AgentState> agents = new HashMap<>();
 
-    /** What is known of one agent. */
+    /** The state of one agent. */
     static final class AgentState {
         boolean attached;
         long changedAtNanos;
@@ -42,7 +42,9 @@ public final class AgentStates {
         String peerAddress = "";
         int peerPort;
         boolean peerTls;
-        /** What the API server said of its address when it attached: where it says something else since, it knows better. */
+        /**
+         * The pod's IP on the API server when the agent attached. If it changes, it overrides the agent's own address.
+         */
         Optional<String> addressAtHello = Optional.empty();
 
         final Map<String, GroupReport> groups = new BoundedMap<>(MAX_GROUPS);
@@ -56,21 +58,21 @@ public final class AgentStates {
             return peerAddress.isEmpty() || !addressAtHello.get().equals(pod.address()) ? pod.address() : peerAddress;
         }
 
-        /** Whether the agent is in that epoch, as far as it told. */
+        /** Returns whether the agent's latest report is about that epoch. */
         boolean isIn(GroupEpoch groupEpoch) {
             GroupReport latest = groups.get(groupEpoch.getGroup());
             return latest != null && latest.getGroupEpoch().equals(groupEpoch);
         }
 
-        /** The epoch of that group that the agent is in; 0 if it knows none. */
+        /** Returns the agent's epoch in the group; 0 if it reported none. */
         long epochOf(String group) {
             GroupReport latest = groups.get(group);
             return latest == null ? 0 : epoch(latest);
         }
 
         /**
-         * An agent tells of several epochs of one group: of the one it is in, and of those that ended. The newest is its state, and voids the
-         * evidence of those before.
+         * Stores a report. An agent reports both its current epoch and epochs that have ended. The newest epoch is its
+         * state, and invalidates the evidence of earlier ones.
          */
         void put(GroupReport report) {
             String group = report.getGroupEpoch().getGroup();
@@ -92,7 +94,7 @@ public final class AgentStates {
         }
     }
 
-    /** Forgets the oldest of more than so many. */
+    /** A map that drops its oldest entry when it exceeds its capacity. */
     private static final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
         private static final long serialVersionUID = 1L;
         private final int capacity;
@@ -110,24 +112,24 @@ public final class AgentStates {
     /**
      * An agent's stream to this operator.
      *
-     * @param attached whether it stands
-     * @param sinceNanos since when it is so
-     * @param lastMessageNanos when anything last came over it
-     * @param applicationFailed what the agent last said about its application
+     * @param attached whether the stream is open
+     * @param sinceNanos when {@code attached} last changed
+     * @param lastMessageNanos when the last message arrived
+     * @param applicationFailed whether the agent last reported its application as failed
      */
     public record Connection(boolean attached, long sinceNanos, long lastMessageNanos, boolean applicationFailed) {}
 
     /**
-     * What an agent's own probes of the subject of an open case say.
+     * The result of an agent's own probes of the subject of an open case.
      *
-     * @param sinceNanos since when it is so
-     * @param atNanos when the agent said it
+     * @param sinceNanos when {@code reachable} last changed
+     * @param atNanos when the report arrived
      */
     public record ProbeResult(boolean reachable, long sinceNanos, long atNanos) {}
 
     private record SubjectKey(String group, String subject) {}
 
-    /** An agent's stream stands. */
+    /** Records that an agent attached, and replaces its state with that of the hello. */
     public void attached(AgentHello hello, long nowNanos) {
         AgentState agent = agents.computeIfAbsent(hello.getMember(), uid -> new AgentState());
         agent.attached = true;
@@ -148,7 +150,7 @@ public final class AgentStates {
                 .forEach(agent::put);
     }
 
-    /** The pod, with its agent's own word for where it listens. */
+    /** Returns the pod with the peer endpoint that its agent reported, if any. */
     public PodFact addressed(PodFact pod) {
         return agent(pod.uid())
                 .filter(agent -> agent.peerPort > 0)
@@ -156,7 +158,7 @@ public final class AgentStates {
                 .orElse(pod);
     }
 
-    /** It broke. */
+    /** Records that the agent's stream closed. */
     public void detached(String uid, long nowNanos) {
         agent(uid).filter(agent -> agent.attached).ifPresent(agent -> {
             agent.attached = false;
@@ -164,12 +166,12 @@ public final class AgentStates {
         });
     }
 
-    /** Something came over it. */
+    /** Records that a message arrived from the agent. */
     public void onContact(String uid, long nowNanos) {
         agent(uid).ifPresent(agent -> agent.lastMessageNanos = nowNanos);
     }
 
-    /** The agent's stream; empty if it never had one to this operator. */
+    /** Returns the agent's connection; empty if it never attached to this operator. */
     public Optional<Connection> connection(String uid) {
         return agent(uid)
                 .map(agent -> new Connection(
@@ -179,7 +181,7 @@ public final class AgentStates {
                         agent.application == ApplicationState.APPLICATION_FAILED_STATE));
     }
 
-    /** The agent's own state in a group; reports about an older epoch than the last are refused. */
+    /** Stores the agent's own state in a group. Returns false for an epoch older than the last one reported. */
     public boolean report(String uid, GroupReport report) {
         Optional<AgentState> agent =
                 agent(uid).filter(a -> a.epochOf(report.getGroupEpoch().getGroup()) <= epoch(report));
@@ -187,7 +189,7 @@ public final class AgentStates {
         return agent.isPresent();
     }
 
-    /** What the agent holds about a member; void outside the epoch that the agent is in. */
+    /** Stores the agent's view of a member. Returns false unless the report is about the agent's current epoch. */
     public boolean report(String uid, MemberReport report) {
         Optional<AgentState> agent = agent(uid).filter(a -> a.isIn(report.getGroupEpoch()));
         agent.ifPresent(
@@ -196,8 +198,9 @@ public final class AgentStates {
     }
 
     /**
-     * What the agent itself says about a subject; the newest statement wins, and what does not stand as a vote takes it back. Whoever
-     * speaks for another observer is refused: the reporter is who the stream says it is.
+     * Stores the agent's own statement about a subject: a vote replaces the previous one, and a vouch or withdrawal
+     * removes it. Returns false for a statement about another epoch, about the agent itself, or in the name of another
+     * observer, because only the stream identifies the reporter.
      */
     public boolean report(String uid, Evidence evidence) {
         Optional<AgentState> agent = agent(uid)
@@ -213,31 +216,31 @@ public final class AgentStates {
         return agent.isPresent();
     }
 
-    /** What the agent's probes of the subject of a case say. */
+    /** Stores the result of the agent's probes of the subject of a case. */
     public void report(String uid, CaseReport report, long nowNanos) {
         long age = Math.clamp(report.getForMilliseconds(), 0, MAX_AGE_MILLISECONDS) * 1_000_000L;
         ProbeResult result = new ProbeResult(report.getReachable(), nowNanos - age, nowNanos);
         agent(uid).ifPresent(a -> a.probed.put(report.getSubject(), result));
     }
 
-    /** How the agent's application is; whether that is news. */
+    /** Stores the state of the agent's application. Returns whether it changed. */
     public boolean application(String uid, ApplicationState state) {
         Optional<AgentState> agent = agent(uid).filter(a -> a.application != state);
         agent.ifPresent(a -> a.application = state);
         return agent.isPresent();
     }
 
-    /** The pod is gone for good. */
+    /** Removes the state of a deleted pod. */
     public void forget(String uid) {
         agents.remove(uid);
     }
 
-    /** How many agents are connected. */
+    /** Returns the number of attached agents. */
     public int attachedCount() {
         return (int) agents.values().stream().filter(a -> a.attached).count();
     }
 
-    /** Whether that agent is connected. */
+    /** Returns whether the agent is attached. */
     public boolean isAttached(String uid) {
         return agent(uid).filter(a -> a.attached).isPresent();
     }
@@ -248,34 +251,34 @@ public final class AgentStates {
                 .isPresent();
     }
 
-    /** That agent's last word about the group. */
+    /** Returns the agent's latest report about the group. */
     Optional<GroupReport> report(String uid, String group) {
         return agent(uid).map(a -> a.groups.get(group));
     }
 
-    /** The same, if it is about that epoch. */
+    /** Returns the agent's latest report about the group, if it is about that epoch. */
     Optional<GroupReport> report(String uid, String group, long epoch) {
         return report(uid, group).filter(report -> epoch(report) == epoch);
     }
 
-    /** What that agent said about the end of that epoch, whatever it said since. */
+    /** Returns the agent's burn report for that epoch, even if the agent is in a later epoch now. */
     Optional<GroupReport> burn(String uid, GroupEpoch groupEpoch) {
         return agent(uid).map(a -> a.burns.get(groupEpoch));
     }
 
-    /** Whether that agent's last word about the group is that this epoch burnt. */
+    /** Returns whether the agent's latest report about the group says that this epoch burnt. */
     public boolean burnt(String uid, String group, long epoch) {
         return report(uid, group, epoch)
                 .filter(r -> r.getFuse() == FuseState.BURNT)
                 .isPresent();
     }
 
-    /** The epoch of that group that the agent is in; 0 if it knows none. */
+    /** Returns the agent's epoch in the group; 0 if it reported none. */
     public long epochOf(String uid, String group) {
         return agent(uid).map(a -> a.epochOf(group)).orElse(0L);
     }
 
-    /** The group is no more: the highest epoch of it that anyone told of, 0 if nobody did. */
+    /** Removes all reports about a deleted group. Returns the highest epoch reported, or 0 if there was none. */
     public long forgetGroup(String group) {
         long highest = 0;
         for (AgentState agent : agents.values()) {
@@ -287,19 +290,19 @@ public final class AgentStates {
         return highest;
     }
 
-    /** The standing vote of that agent against that subject. */
+    /** Returns the agent's current vote against the subject. */
     Optional<Evidence> vote(String uid, GroupEpoch groupEpoch, String subject) {
         return agent(uid)
                 .map(a -> a.votes.get(new SubjectKey(groupEpoch.getGroup(), subject)))
                 .filter(e -> e.getGroupEpoch().equals(groupEpoch));
     }
 
-    /** What the agent's own probes of the subject of a case last said. */
+    /** Returns the latest result of the agent's probes of the subject of a case. */
     public Optional<ProbeResult> probed(String uid, String subject) {
         return agent(uid).map(a -> a.probed.get(subject));
     }
 
-    /** What that agent holds about members of that epoch. */
+    /** Returns the agent's reports about members of that epoch. */
     List<MemberReport> members(String uid, GroupEpoch groupEpoch) {
         return agent(uid).stream()
                 .flatMap(a -> a.members.values().stream())

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class BurnReports {
     private BurnReports() {}
 
-    /** The reports of these agents that say so. */
+    /** Returns these agents' burn reports for the epoch. */
     static List<GroupReport> of(String group, long epoch, Collection<String> uids, AgentStates agentStates) {
         GroupEpoch ended =
                 GroupEpoch.newBuilder().setGroup(group).setEpoch(epoch).build();
@@ -33,7 +33,10 @@ final class BurnReports {
         return update(bare, burns);
     }
 
-    /** The same incident with the numbers of late reports. They only grow: who was told stays told when its pod is gone. */
+    /**
+     * Returns the incident with figures updated from late reports. The count only grows: a notified member still counts
+     * after its pod is gone.
+     */
     static Incident update(Incident incident, List<GroupReport> burns) {
         if (burns.size() <= incident.notifiedMembers()) {
             return incident;
@@ -48,7 +51,7 @@ final class BurnReports {
                 detection.isEmpty() ? Optional.empty() : Optional.of(detection.get(detection.size() / 2)));
     }
 
-    /** A cause that names what happened is better than one that only says that something did. */
+    /** Ranks causes; the more specific the cause, the lower its rank. */
     private static int rank(Cause cause) {
         return switch (cause.getKind()) {
             case VERDICT, SIGNAL -> cause.getUncorroborated() ? 1 : 0;

@@ -5,21 +5,21 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A verdict about a member, frozen when it fell. It outlives the epoch: until the member is back in an intact group, its pod is gone, or
- * it is old.
+ * A verdict about a member, with the evidence at the time of the verdict. A case outlives its epoch: it stays open
+ * until the member is back in an intact group, its pod is gone, or the case expires.
  *
  * @param uid the member's pod
- * @param name its name
- * @param node where it ran
+ * @param name the pod's name
+ * @param node the pod's node
  * @param verdict name of the verdict
  * @param votes distinct members that voted
  * @param observers distinct members that observe it
  * @param levelMilli highest level of suspicion among the reporters, in thousandths
- * @param epoch in which it fell
+ * @param epoch the epoch of the verdict
  * @param openedNanos monotonic
- * @param since for people
- * @param uncorroborated a burn, and never a ground for action
- * @param voters whose votes stood, told by themselves
+ * @param since wall-clock time, for display
+ * @param uncorroborated whether the verdict is enough for a burn only, and never for a repair
+ * @param voters the current votes, each reported by the observer that cast it
  */
 public record Case(
         String uid,
@@ -36,17 +36,17 @@ public record Case(
         List<Vote> voters) {
     private static final String FATE = "Fate";
 
-    /** Of a member that did not fail: its pod is to be replaced because its group burnt. */
+    /** Creates a case for a member that did not fail, but must be replaced because its group burnt. */
     static Case ofFate(String uid, String name, String node, long epoch, long openedNanos, Instant since) {
         return new Case(uid, name, node, FATE, 0, 0, 0, epoch, openedNanos, since, true, List.of());
     }
 
-    /** Whether it is about the group's fate, and no verdict about the member. */
+    /** Returns whether the case follows from the group's fate instead of a verdict about the member. */
     public boolean isOfFate() {
         return verdict.equals(FATE);
     }
 
-    /** The same case with the votes of late reporters of its own epoch. */
+    /** Returns a copy with the votes that arrived later in the same epoch. */
     Case with(boolean stillUncorroborated, List<Vote> allVoters) {
         return new Case(
                 uid,

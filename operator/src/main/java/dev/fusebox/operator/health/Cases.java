@@ -14,14 +14,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The open cases of one group. A verdict opens one case; it is closed when the member is back (Recovered), its pod is gone or ending
- * (Gone), or after 10 min. Not thread-safe; time is an argument.
+ * The open cases of one group. A verdict opens one case; it is closed when the member is back (Recovered), its pod is
+ * gone or ending (Gone), or after 10 min. Not thread-safe; time is an argument.
  */
 final class Cases {
     static final long LONGEST_NANOS = 600_000_000_000L;
     static final int MAX_OPEN = 32;
 
-    /** As many as may observe one member, and as many as a status may name. */
+    /** The limit on the observers of one member, and on the voters listed in a status. */
     static final int MAX_VOTERS = 16;
 
     private final Map<String, Case> open = new TreeMap<>();
@@ -42,18 +42,18 @@ final class Cases {
     }
 
     /**
-     * Takes back what was opened on the word of members that turned out to be those cut off: both sides of a partition accuse each other,
-     * and the smaller one may be heard first.
+     * Removes cases that rest on reports of members that turned out to be cut off. The two sides of a partition report
+     * each other as failed, and the reports of the smaller side may arrive first.
      */
     void discredit(long currentEpoch, Set<String> subjects) {
         open.values().removeIf(c -> c.epoch() == currentEpoch && subjects.contains(c.uid()));
     }
 
     /**
-     * Opens and closes.
+     * Opens and closes cases, and returns the resulting events.
      *
-     * @param suspicions of the current epoch; older evidence is void
-     * @param back members that hold the current epoch, which is intact
+     * @param suspicions those of the current epoch; older evidence does not count
+     * @param back members that take part in the current epoch, if it is intact
      */
     List<HealthEvent> update(
             long currentEpoch,

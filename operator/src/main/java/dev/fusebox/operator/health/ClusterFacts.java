@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What the watches said last about pods, nodes and node Leases: the channels that are not ours. A pod's zone is filled in from its node.
- * Not thread-safe.
+ * The latest state of pods, nodes and node Leases from the watches: evidence that is independent of the agents. A pod's
+ * zone is filled in from its node. Not thread-safe.
  */
 public final class ClusterFacts {
     private final Map<String, PodFact> pods = new LinkedHashMap<>();
@@ -23,13 +23,13 @@ public final class ClusterFacts {
     private final Set<String> gone = new HashSet<>();
     private final NodeLeaseTracker leases = new NodeLeaseTracker();
 
-    /** A pod is there, or changed; whether that is news. */
+    /** Adds or updates a pod. Returns whether anything changed. */
     public boolean pod(PodFact pod) {
         PodFact placed = placed(pod);
         return !placed.equals(pods.put(pod.uid(), placed));
     }
 
-    /** A pod object is gone; what it was. */
+    /** Removes a deleted pod and returns its last state. */
     public Optional<PodFact> podGone(String uid) {
         Optional<PodFact> was = Optional.ofNullable(pods.remove(uid));
         was.map(PodFact::node)
@@ -39,12 +39,12 @@ public final class ClusterFacts {
         return was;
     }
 
-    /** The pod with that UID. */
+    /** Returns the pod with that UID. */
     public Optional<PodFact> pod(String uid) {
         return Optional.ofNullable(pods.get(uid));
     }
 
-    /** All pods of a namespace. */
+    /** Returns all pods of a namespace. */
     public List<PodFact> podsIn(String namespace) {
         return pods.values().stream()
                 .filter(pod -> pod.namespace().equals(namespace))
@@ -52,9 +52,9 @@ public final class ClusterFacts {
     }
 
     /**
-     * A node is there, or changed.
+     * Adds or updates a node.
      *
-     * @return namespaces with pods on it, if it changed
+     * @return the namespaces with pods on the node; empty if the node did not change
      */
     public Set<String> node(NodeFact node) {
         gone.remove(node.name());
@@ -68,9 +68,9 @@ public final class ClusterFacts {
     }
 
     /**
-     * A node object was deleted.
+     * Removes a deleted node.
      *
-     * @return namespaces with pods on it
+     * @return the namespaces with pods on the node
      */
     public Set<String> nodeGone(String name) {
         nodes.remove(name);
@@ -82,22 +82,22 @@ public final class ClusterFacts {
         return on.stream().map(PodFact::namespace).collect(Collectors.toSet());
     }
 
-    /** The node of that name. */
+    /** Returns the node of that name. */
     public Optional<NodeFact> node(String name) {
         return Optional.ofNullable(nodes.get(name));
     }
 
-    /** All nodes; not to be kept. */
+    /** Returns a live view of all nodes; do not keep it. */
     public Collection<NodeFact> nodes() {
         return nodes.values();
     }
 
-    /** Nodes that were seen to be deleted, have not come back, and still have pods; not to be kept. */
+    /** Returns a live view of the deleted nodes that were not recreated and still have pods; do not keep it. */
     public Set<String> nodesGone() {
         return Collections.unmodifiableSet(gone);
     }
 
-    /** The node Leases as their watch tells of them. */
+    /** Returns the tracker of node Leases. */
     public NodeLeaseTracker leases() {
         return leases;
     }

@@ -16,16 +16,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns the decisions of each evaluation into what people are told: of each case and action every reason once, however often it comes
- * and goes while the case is open. What each rule said goes to the log. Bounded by the open cases times the reasons that rules have. Not
- * thread-safe.
+ * Turns repair decisions into events. Each combination of case, action and reason is announced once while the case is
+ * open, however often it recurs. The outcome of each rule goes to the log. Memory is bounded by open cases times rule
+ * reasons. Not thread-safe.
  */
 public final class DecisionEvents {
     private static final Logger LOG = LoggerFactory.getLogger(DecisionEvents.class);
 
     private final Map<String, Set<String>> announced = new HashMap<>();
 
-    /** What is new in these, the newest decisions about open cases; one that is not among them now may be again. */
+    /** Returns events for the decisions not yet announced. Absent cases are remembered, because they may reappear. */
     public List<HealthEvent> of(Collection<Decision> decisions) {
         return decisions.stream()
                 .filter(decision -> !(decision.action() instanceof Action.None) && firstTime(decision))
@@ -33,7 +33,7 @@ public final class DecisionEvents {
                 .toList();
     }
 
-    /** Forgets all other cases: they are closed. */
+    /** Forgets all cases that are not in {@code open}. */
     public void retain(Set<String> open) {
         announced.keySet().retainAll(open);
     }
@@ -53,10 +53,10 @@ public final class DecisionEvents {
                 decision.outcomes().stream().map(DecisionEvents::text).collect(Collectors.joining("; ")));
         Optional<RuleOutcome> against = decision.blockedBy();
         if (against.isEmpty()) {
-            // What is allowed and no dry run is told by whoever carries it out.
+            // An allowed action that is no dry run is announced by the code that carries it out.
             return decision.dryRun() ? Optional.of(new HealthEvent.DryRun(action)) : Optional.empty();
         }
-        // Where nothing is ever to be done, it is no news that nothing is.
+        // Mode Observe skips every action, so a skip is not worth an event.
         return against.filter(rule -> rule.why() != RuleReason.MODE_OBSERVE)
                 .map(rule -> new HealthEvent.ActionSkipped(action, rule.reason(), rule.message()));
     }

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Who belongs to one epoch, revision by revision, and which agents were sent which revision. Members of the first revision must all
- * acknowledge before the fuse is intact; later ones join. Not thread-safe.
+ * The members of one epoch, and the roster revision last sent to each agent. All members of the first revision must
+ * acknowledge before the fuse is intact; others join in later revisions. Not thread-safe.
  */
 final class EpochMembers {
     static final int PROTOCOL_VERSION = 1;
@@ -35,9 +35,9 @@ final class EpochMembers {
     private long revision;
 
     /**
-     * An epoch without members yet.
+     * Creates an epoch without members.
      *
-     * @param spec its settings of detection hold for the whole epoch: changes take effect with the next
+     * @param spec its detection settings hold for the whole epoch; changes take effect with the next one
      */
     EpochMembers(long epoch, GroupSpec spec) {
         this.epoch = epoch;
@@ -45,7 +45,7 @@ final class EpochMembers {
         this.wanted = spec;
     }
 
-    /** An epoch that begins with these. */
+    /** Creates an epoch with these members in its first revision. */
     static EpochMembers first(long epoch, GroupSpec spec, Collection<PodFact> members) {
         EpochMembers first = new EpochMembers(epoch, spec);
         first.revision = 1;
@@ -54,8 +54,8 @@ final class EpochMembers {
     }
 
     /**
-     * An epoch that an earlier operator formed, as its agents report it. It goes on with a revision of its own: agents take a roster only if
-     * it is newer, and what their owner wants of them might have changed in between.
+     * Restores an epoch that an earlier leader formed, from its agents' reports. Raises the revision, because the spec
+     * may have changed since and agents accept only newer rosters.
      */
     static EpochMembers restored(long epoch, GroupSpec spec, Collection<PodFact> members, long revision) {
         EpochMembers restored = first(epoch, spec, members);
@@ -63,7 +63,7 @@ final class EpochMembers {
         return restored;
     }
 
-    /** Raises the revision if these change anything. */
+    /** Adds, updates and removes members. Raises the revision if the roster changes. */
     void revise(Collection<PodFact> joining, Set<String> leaving) {
         boolean changes = joining.stream().anyMatch(p -> !p.equals(pods.get(p.uid())) && changesRoster(p))
                 || leaving.stream().anyMatch(pods::containsKey);
@@ -101,23 +101,23 @@ final class EpochMembers {
         return epoch;
     }
 
-    /** The agent's stream is new: what was sent before may be lost. */
+    /** Forgets which revision the agent was sent, because it may have been lost with the old stream. */
     void reattached(String uid) {
         sentRevision.remove(uid);
     }
 
-    /** Whether that agent is still to be sent the newest revision; it counts as sent from now on. */
+    /** Marks the newest revision as sent to the agent. Returns true if it had not been sent before. */
     boolean markSent(String uid) {
         Long sent = sentRevision.put(uid, revision);
         return sent == null || sent < revision;
     }
 
     /**
-     * What a failure does to the members, and what may be done to them, takes effect at once, unlike the settings of detection: a new
-     * revision carries it to everyone.
+     * Applies the spec's fate, leave and restart settings. Unlike detection settings they take effect at once, through
+     * a new revision.
      *
-     * @param excluded members whose pods nobody of ours may restart
-     * @return whether it changed anything
+     * @param excluded members that Fusebox must not restart
+     * @return whether anything changed
      */
     boolean allow(GroupSpec newer, Set<String> excluded) {
         Set<String> excludedMembers = new HashSet<>(excluded);
@@ -134,7 +134,7 @@ final class EpochMembers {
         return changes;
     }
 
-    /** Its fuse burnt because a member's work was done: that restarts nobody. */
+    /** Forbids all restarts, because the fuse burnt only since a member completed its work. */
     void spare() {
         if (!spared) {
             spared = true;
@@ -146,15 +146,16 @@ final class EpochMembers {
         return spared;
     }
 
-    /** Whether that member's own pod may be restarted at all. */
+    /** Returns whether the member's pod may be restarted. */
     boolean mayRestart(String uid) {
         return !spared && !withoutRestart.contains(uid);
     }
 
     /**
-     * The newest revision.
+     * Builds the roster message for the newest revision.
      *
-     * @param receiverExcluded whether the receiver's own pod may not be restarted, by its owner's wish or because others restart it
+     * @param receiverExcluded whether the receiver's pod must not be restarted, for example because it opted out or
+     *     another controller restarts it
      */
     OperatorMessage roster(boolean receiverExcluded) {
         Roster.Builder roster = Roster.newBuilder()
@@ -191,7 +192,10 @@ final class EpochMembers {
                 .build();
     }
 
-    /** A lifeline closes also where the work is done. Only the kubelet knows which it was, and a restart cannot be taken back. */
+    /**
+     * Returns the minimum restart delay. A lifeline closes on completion as well as on failure. Only the kubelet knows
+     * which it was, and a restart cannot be undone.
+     */
     private int untilEndIsKnownMilliseconds() {
         boolean mayFinish =
                 pods.values().stream().anyMatch(pod -> pod.containers().mayFinish());

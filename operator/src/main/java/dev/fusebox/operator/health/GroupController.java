@@ -21,21 +21,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The life of one group: forms epochs from live members, keeps the roster in line with the pods, and hears of burns. Everything is
- * derived anew at each evaluation from pods and reports, so that the order in which they come does not matter.
+ * The state machine of one group: forms epochs from live members, keeps the roster in line with the pods, and records
+ * burns. It is level-triggered: each evaluation starts from the current pods and reports, so their order of arrival
+ * does not matter.
  *
- * <p>An epoch's number is written to the API server before any agent hears it, and a burn before the next epoch begins: {@link
- * #confirmed} says what is written. So no two leaders begin epochs with a part of the group each. Where fewer than minMembers are left out,
- * another leader has too few to begin with, and the group goes on while the API server is away. Not thread-safe; time is an argument.
+ * <p>An epoch's number is persisted before any agent receives it, and a burn before the next epoch begins;
+ * {@link #confirmed} records what is persisted. This keeps two leaders from each beginning an epoch with a part of the
+ * group. If an epoch leaves out fewer than minMembers, another leader has too few for an epoch of its own, so the group
+ * may continue during an outage of the API server. Not thread-safe; time is an argument.
  */
 public final class GroupController {
-    /** Pods that are still coming may join the first revision if they come within this time of each other. */
+    /** Pods join the first revision if they become ready within this time of each other. */
     private static final long SETTLE_NANOS = 2_000_000_000L;
 
-    /** After a change of the leader, agents get so long to attach before their absence means anything: an epoch begins with all who can. */
+    /** Time for agents to attach to a new leader before they count as absent, so that the next epoch includes them. */
     private static final long WARM_UP_NANOS = 15_000_000_000L;
 
-    /** After a burn whoever failed with it is heard of before the next epoch begins. */
+    /** Delay between a burn and the next epoch, so that reports of simultaneous failures arrive first. */
     private static final long REFORM_DELAY_NANOS = 1_000_000_000L;
 
     private final AgentStates agentStates;
@@ -47,7 +49,7 @@ public final class GroupController {
     private boolean leftTooFewOut;
     private boolean warm;
     private EpochMembers members;
-    /** Pods whose agents had not attached when this operator took the epoch over. */
+    /** Pods with no attached agent when this operator took over the epoch. */
     private Set<String> absentAtTakeover = Set.of();
 
     private final PodFactReporter reported = new PodFactReporter();
@@ -65,10 +67,10 @@ public final class GroupController {
     private Optional<GroupState> state = Optional.empty();
 
     /**
-     * A controller that continues where the stored status stands.
+     * Creates a controller that continues from the stored status.
      *
-     * @param stored what the status says; {@code (0, NONE)} for a new group
-     * @param agentStates of what agents say
+     * @param stored the stored status; {@code (0, NONE)} for a new group
+     * @param agentStates the agents' reports
      */
     public GroupController(GroupSpec spec, RestoredStatus stored, AgentStates agentStates, long nowNanos) {
         this.agentStates = agentStates;
@@ -84,67 +86,67 @@ public final class GroupController {
         this.burntNanos = nowNanos - REFORM_DELAY_NANOS;
         this.waiting = new WaitReason(nowNanos);
         this.resumeAtBurn = spec.resume();
-        // Under Manual a burn may be of long ago, and of other settings.
+        // With reform Manual, the burn may be old and may have happened under other settings.
         if (fuse == Fuse.BURNT && spec.reformsAutomatically()) {
             replacements.begin(nowNanos);
         }
     }
 
-    /** What is wanted. */
+    /** Returns the current spec. */
     public GroupSpec spec() {
         return spec;
     }
 
-    /** The owner changed what is wanted; settings of detection take effect with the next epoch, all others at once. */
+    /** Updates the spec. Detection settings take effect with the next epoch, all others at once. */
     public void spec(GroupSpec newer) {
         spec = newer;
     }
 
-    /** What was decided and done about its failures, for the next evaluation; whether that is news. */
+    /** Stores the repair state for the next evaluation. Returns whether it changed. */
     public boolean remediation(RemediationView newest) {
         boolean changed = !newest.equals(remediation);
         remediation = newest;
         return changed;
     }
 
-    /** That epoch and fuse are on the API server now. */
+    /** Records that this epoch and fuse are persisted on the API server. */
     public void confirmed(GroupState.Life life) {
         persisted.confirmed(life);
     }
 
-    /** Whether the epoch and its fuse, as they are now, are on the API server. */
+    /** Returns whether the current epoch and fuse are persisted on the API server. */
     public boolean isConfirmed() {
         return persisted.matches(new GroupState.Life(epoch, fuse));
     }
 
-    /** The current epoch, 0 before the first. */
+    /** Returns the current epoch, 0 before the first. */
     public long epoch() {
         return epoch;
     }
 
-    /** The agent has a new stream. */
+    /** Records that the agent has a new stream. */
     public void reattached(String uid) {
         members.reattached(uid);
         reported.reattached(uid);
     }
 
-    /** The group as of the last evaluation. */
+    /** Returns the group's state as of the last evaluation. */
     public Optional<GroupState> state() {
         return state;
     }
 
-    /** Whom to tell that the group is no more. */
+    /** Returns the dismissals to send to the members of a deleted group. */
     public List<AgentPush> removed() {
         return members.uids().stream().map(this::dismissal).toList();
     }
 
     /**
-     * Looks at everything and moves on.
+     * Advances the group from the current pods and reports.
      *
-     * @param pods that concern the group, ending ones too
-     * @param nodesGone whose objects were deleted while pods were on them
-     * @param wall for people only
-     * @return what to send
+     * @param pods the pods that concern the group, including terminating ones
+     * @param nodesGone nodes that were deleted while they had pods
+     * @param wall wall-clock time, for display only
+     * @return the messages to send
      */
     public List<AgentPush> evaluate(Collection<PodFact> pods, Set<String> nodesGone, long nowNanos, Instant wall) {
         pushes = new ArrayList<>();
@@ -194,7 +196,7 @@ public final class GroupController {
         return pushes;
     }
 
-    /** What happened to members since this was last asked. */
+    /** Returns and clears the events since the last call. */
     public List<HealthEvent> drainEvents() {
         List<HealthEvent> taken = events;
         events = new ArrayList<>();
@@ -209,7 +211,7 @@ public final class GroupController {
         return of.stream().filter(which).collect(Collectors.toSet());
     }
 
-    /** What that agent said last about the current epoch. */
+    /** Returns the agent's latest report, if it is about the current epoch. */
     private Optional<GroupReport> currentReport(String uid) {
         return agentStates.report(uid, spec.key(), epoch);
     }
@@ -218,17 +220,20 @@ public final class GroupController {
         return currentReport(uid).filter(r -> r.getFuse() == FuseState.INTACT).isPresent();
     }
 
-    /** Whether it takes part in the epoch, by its own word. */
+    /** Returns whether the agent is attached, reports the current epoch, and its application has not failed. */
     private boolean isPresent(String uid) {
         return agentStates.isAttached(uid) && currentReport(uid).isPresent() && !agentStates.applicationFailed(uid);
     }
 
-    /** Members that are part of the intact group. */
+    /** Returns the members that take part in the intact group. */
     private Set<String> recovered() {
         return fuse == Fuse.INTACT ? uids(members.uids(), uid -> isPresent(uid) && reportsIntact(uid)) : Set.of();
     }
 
-    /** Agents may know of a later epoch than the stored status, if that was restored from a backup: numbers are never used twice. */
+    /**
+     * Adopts a later epoch that agents report, so that no number is used twice. The stored status can be behind if it
+     * was restored from a backup.
+     */
     private void followReports(List<PodFact> candidates) {
         long newest = candidates.stream()
                 .mapToLong(p -> agentStates.epochOf(p.uid(), spec.key()))
@@ -265,7 +270,7 @@ public final class GroupController {
         }
     }
 
-    /** Who may still attach. Where the epoch burnt, its members say who failed: nobody waits for those. */
+    /** Returns the agents that may still attach. After a burn, members with a verdict are not waited for. */
     private Set<String> absent(List<PodFact> candidates) {
         Set<String> absent = uids(uids(candidates), uid -> !agentStates.isAttached(uid));
         if (fuse == Fuse.BURNT && !absent.isEmpty()) {
@@ -293,7 +298,10 @@ public final class GroupController {
         }
     }
 
-    /** What only Kubernetes knows. Before a group is whole a restart is no failure: nobody has begun to count on that member. */
+    /**
+     * Sends all members the facts that only Kubernetes knows. Before the fuse is intact a restart is no failure,
+     * because no member depends on another yet.
+     */
     private void broadcastFacts(Map<String, PodFact> byUid, Set<String> nodesGone, long nowNanos) {
         for (PodFactReporter.PodEnd end : reported.ends(members.uids(), byUid)) {
             end.facts().forEach(this::broadcast);
@@ -335,7 +343,7 @@ public final class GroupController {
             burntNanos = nowNanos;
             lastChangeNanos = nowNanos;
         }
-        // Agents of version 0.1.0 burn what does not form.
+        // Agents of version 0.1.0 burn an epoch that does not form.
         if (burns.stream().anyMatch(b -> b.getCause().getKind() == Cause.Kind.NOT_FORMED)) {
             replacements.end();
         }
@@ -365,7 +373,8 @@ public final class GroupController {
                 .map(this::asMembersKnowIt)
                 .toList();
         if (fuse == Fuse.FORMING) {
-            // A new revision without and with them: they are waited for no longer, and join when they are back.
+            // Lost members are removed from the first revision, so that the epoch no longer waits for them. They join a
+            // later revision when they are back.
             Set<String> missed = state.stream()
                     .flatMap(before -> before.missing().stream())
                     .map(MissingMember::uid)
@@ -383,8 +392,8 @@ public final class GroupController {
     }
 
     /**
-     * A member may have been taken in with plain text, before it had a certificate. Until its agent attaches here, the others go on with that:
-     * asked for TLS, it would seem to be out of reach.
+     * Returns the pod with TLS off if its agent has not attached since the takeover. The member may have joined in
+     * plain text, before it had a certificate, and would seem unreachable if its peers switched to TLS.
      */
     private PodFact asMembersKnowIt(PodFact pod) {
         boolean known = !absentAtTakeover.contains(pod.uid())
@@ -413,7 +422,7 @@ public final class GroupController {
 
     private void form(List<PodFact> selected, List<PodFact> candidates, long nowNanos) {
         if (selected.isEmpty() && !waitsForPerson()) {
-            // Such as a Job that is complete: there is nothing left to be burnt.
+            // No pods are left, as after a completed Job, so the group no longer counts as burnt.
             fuse = Fuse.NONE;
         }
         List<PodFact> ready = ready(candidates, nowNanos);
@@ -439,7 +448,7 @@ public final class GroupController {
         }
     }
 
-    /** To another leader, for an epoch of its own. */
+    /** Returns whether too few pods are left out for another leader to begin an epoch of its own. */
     private boolean leavesTooFewOut(List<PodFact> candidates, List<PodFact> ready) {
         Set<String> leftOut = uids(candidates);
         leftOut.addAll(members.uids());
@@ -447,7 +456,10 @@ public final class GroupController {
         return !members.isEmpty() && leftOut.size() < spec.minMembers();
     }
 
-    /** Under reform Manual: until somebody has looked at this burn. An operator that starts anew cannot tell, and waits. */
+    /**
+     * Returns whether a burn under reform Manual still waits for a new resume annotation. A restarted operator cannot
+     * know whether the annotation is newer than the burn, so it waits.
+     */
     private boolean waitsForPerson() {
         return fuse == Fuse.BURNT
                 && !spec.reformsAutomatically()
@@ -460,7 +472,7 @@ public final class GroupController {
                 uids(candidates.stream()
                         .filter(p -> p.excluded() || p.owner().restartsItsOwnGroup())
                         .toList()));
-        // What a burnt epoch does to its members may still be taken back.
+        // A burnt epoch still gets a roster if that cancels its restarts.
         boolean matters = fuse == Fuse.FORMING || fuse == Fuse.INTACT || (fuse == Fuse.BURNT && members.spared());
         boolean maySend = persisted.includes(epoch) || (persisted.isAway(nowNanos) && leftTooFewOut);
         if (!matters || !maySend || !warm) {
@@ -471,7 +483,7 @@ public final class GroupController {
                 .filter(members::markSent)
                 .toList();
         if (!due.isEmpty()) {
-            // Built once for all that are sent the same: a roster of 1000 is large.
+            // Built once and shared, because a roster of 1000 members is large.
             OperatorMessage roster = members.roster(false);
             due.forEach(uid -> pushes.add(new AgentPush(uid, members.mayRestart(uid) ? roster : members.roster(true))));
         }
@@ -495,7 +507,7 @@ public final class GroupController {
                 suspicions.blindLinks(),
                 incidents.all(),
                 cases.open(),
-                // Without those that failed meanwhile.
+                // Excludes members that have failed since.
                 replacements.due().stream().filter(c -> !cases.isOpen(c.uid())).toList(),
                 fuse == Fuse.INTACT ? "" : waiting.what(),
                 remediation.under(spec.remediation(), waiting.stall()));

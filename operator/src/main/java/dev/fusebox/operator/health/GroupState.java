@@ -8,19 +8,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A group at one time, as the health controller sees it: the source of status, conditions and events.
+ * A snapshot of a group from its controller: the source of status, conditions and events.
  *
  * @param epoch 0 before the first
  * @param selected live pods that the selector matches
  * @param roster pod UIDs in the current epoch
- * @param present of the roster, connected, in this epoch, application not failed
- * @param reporting of the selected, connected
- * @param missing those in the roster that never answered within their grace
+ * @param present roster members that are attached, in this epoch, and have no failed application
+ * @param reporting number of selected pods with an attached agent
+ * @param missing roster members that never answered within the startup grace period
  * @param suspicions by pod UID
  * @param blindLinks subject UID to UIDs of observers that cannot see it
  * @param incidents newest first
  * @param cases open ones, by pod UID
- * @param replacements members whose pods are to be replaced because the fuse burnt, each as a case of its own
+ * @param replacements one case for each member that must be replaced because the fuse burnt
  * @param waitingFor why no epoch is intact, empty if one is
  * @param remediation what is decided and done about failures
  */
@@ -42,25 +42,25 @@ public record GroupState(
         List<Case> replacements,
         String waitingFor,
         RemediationView remediation) {
-    /** All about which something may have to be done: the open cases first. */
+    /** Returns all cases that may need a repair: open cases first, then replacements. */
     public List<Case> toJudge() {
         return Stream.concat(cases.stream(), replacements.stream()).toList();
     }
 
-    /** Names of the selected that have no agent container. */
+    /** Returns the names of the selected pods that have no agent container. */
     public List<String> withoutAgent() {
         return selected.stream().filter(p -> !p.injected()).map(PodFact::name).toList();
     }
 
-    /** What makes a status write urgent: the life of the fuse. */
+    /** The epoch and its fuse. A change of either is written to the status at once. */
     public record Life(long epoch, Fuse fuse) {}
 
-    /** Whether it is intact as far as anybody said, and agents of it are still to come. */
+    /** Returns whether the group is intact with no reported problem, but some agents are not present yet. */
     public boolean awaitsAgents() {
         return nothingAgainstIt() && !isComplete();
     }
 
-    /** Whether nothing moves on by the passing of time alone: intact, everybody there, nobody in doubt. */
+    /** Returns whether time alone cannot change the group: it is intact and complete, with no suspicion or case. */
     public boolean atRest() {
         return nothingAgainstIt() && isComplete();
     }
@@ -73,12 +73,12 @@ public record GroupState(
         return fuse == Fuse.INTACT && missing.isEmpty() && suspicions.isEmpty() && cases.isEmpty();
     }
 
-    /** How many of the roster are there, with nothing known against them. */
+    /** Returns the number of roster members that are present, not missing, and have no open case. */
     public int healthy() {
         return healthyMembers().size();
     }
 
-    /** Their pod UIDs. */
+    /** Returns the pod UIDs of the members that {@link #healthy} counts. */
     public Set<String> healthyMembers() {
         Set<String> against = Stream.concat(
                         cases.stream().map(Case::uid), missing.stream().map(MissingMember::uid))
@@ -88,7 +88,7 @@ public record GroupState(
                 : present.stream().filter(uid -> !against.contains(uid)).collect(Collectors.toSet());
     }
 
-    /** Epoch and fuse. */
+    /** Returns the epoch and fuse. */
     public Life life() {
         return new Life(epoch, fuse);
     }

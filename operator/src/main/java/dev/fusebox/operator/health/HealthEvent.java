@@ -2,38 +2,38 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.health.judgement.Action;
 
-/** Something about a member, a node or an action that became different: told once, when it does. */
+/** A change of a member, a node or an action. Emitted once, when it happens. */
 public sealed interface HealthEvent {
-    /** A vote about it stands, and no verdict. */
+    /** A member has a vote against it, but no verdict. */
     record Suspected(String name) implements HealthEvent {}
 
-    /** A verdict about it fell. */
+    /** A verdict declared a member failed. */
     record Failed(Case opened) implements HealthEvent {}
 
-    /** It is back in an intact group. */
+    /** A failed member is back in an intact group. */
     record Recovered(Case closed) implements HealthEvent {}
 
     /**
-     * The group has waited for members for longer than they are given to start.
+     * The group has waited for members for longer than the startup grace period.
      *
-     * @param what for whom, for people
+     * @param what the awaited members, for display
      */
     record Waits(String what) implements HealthEvent {}
 
     /**
-     * Its pod ended in failure.
+     * A member's pod ended in failure.
      *
-     * @param how for people
+     * @param how the reason, for display
      */
     record Ended(String name, String how) implements HealthEvent {}
 
-    /** It left as planned. */
+    /** A member left as planned. */
     record Left(String name) implements HealthEvent {}
 
     /**
-     * An action is about to be carried out: it is paid for.
+     * An action is charged to the budget and about to be carried out.
      *
-     * @param why for people
+     * @param why the reason, for display
      */
     record ActionPlanned(Action action, String why) implements HealthEvent {}
 
@@ -41,15 +41,15 @@ public sealed interface HealthEvent {
      * An action was carried out.
      *
      * @param result how it ended, one CamelCase word
-     * @param detail for people, may be empty
+     * @param detail for display; may be empty
      */
     record ActionTaken(Action action, String result, String detail) implements HealthEvent {}
 
     /**
      * An action that settings and evidence call for is not carried out.
      *
-     * @param reason of the rule that stands against it, CamelCase
-     * @param detail for people, with the figures
+     * @param reason the reason of the blocking rule, CamelCase
+     * @param detail for display, with the figures
      */
     record ActionSkipped(Action action, String reason, String detail) implements HealthEvent {}
 
@@ -57,19 +57,19 @@ public sealed interface HealthEvent {
     record DryRun(Action action) implements HealthEvent {}
 
     /**
-     * A node was cordoned or tainted by us.
+     * Fusebox cordoned or tainted a node.
      *
-     * @param why for people
+     * @param why the reason, for display
      */
     record NodeCordoned(String node, String nodeUid, String why) implements HealthEvent {}
 
-    /** Our own cordon or taint was undone. */
+    /** Fusebox removed its own cordon or taint. */
     record NodeUncordoned(String node, String nodeUid, String why) implements HealthEvent {}
 
     /**
-     * A member's word counts no more.
+     * An agent was quarantined: its messages are refused for a while.
      *
-     * @param name of its pod
+     * @param name the pod's name
      */
     record ReporterQuarantined(String name, String why) implements HealthEvent {}
 }

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One burn.
+ * The record of one burn.
  *
- * @param epoch that burnt
- * @param cause for people
+ * @param epoch the epoch that burnt
+ * @param cause for display
  * @param subjects pod UIDs that the cause is about
- * @param notifiedMembers members that told their application
- * @param detectionMilliseconds median over members from first suspicion to telling
- * @param at when the operator heard of it, wall clock
+ * @param notifiedMembers number of members that notified their application
+ * @param detectionMilliseconds median time from a member's first suspicion to its notification
+ * @param at wall-clock time at which the operator learnt of the burn
  */
 public record Incident(
         long epoch,

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The newest burn of one group; what earlier ones were stands in its status. Not thread-safe. */
+/** Tracks the newest incident of one group; earlier ones are kept only in its status. Not thread-safe. */
 final class Incidents {
     private final long storedEpoch;
     private Optional<Incident> newest;
 
-    /** Those of a status of that epoch. */
+    /** Restores the newest incident from a stored status. */
     Incidents(long storedEpoch, List<Incident> stored) {
         this.storedEpoch = storedEpoch;
         this.newest = stored.stream().findFirst();
@@ -29,8 +29,8 @@ final class Incidents {
     }
 
     /**
-     * Those that were cut off tell of their burn when they are back, perhaps in a later epoch. That the last epoch burnt is news to a
-     * leader whose predecessor had no API server to write it down.
+     * Adds burn reports that arrive late: a member that was cut off reports when it is back, possibly in a later epoch.
+     * Also records a burn of the previous epoch that the previous leader could not persist during an outage.
      */
     void addLateReports(
             String group,
@@ -49,7 +49,7 @@ final class Incidents {
         newest = newest.map(i -> BurnReports.update(i, BurnReports.of(group, i.epoch(), reporters, agentStates)));
     }
 
-    /** Whether nobody failed: whose work is done closes its lifeline, too. */
+    /** Returns whether all subjects of the burn completed successfully. Completion closes a lifeline too. */
     boolean causedByCompletion(long epoch, Map<String, PodFact> pods) {
         List<String> subjects = of(epoch).map(Incident::subjects).orElse(List.of());
         return !subjects.isEmpty()
@@ -58,7 +58,7 @@ final class Incidents {
                         .isPresent());
     }
 
-    /** That epoch burnt just now, as these say. */
+    /** Records a new incident from the burn reports of an epoch. */
     void add(long epoch, List<GroupReport> burns, Collection<PodFact> pods, Instant wall) {
         Map<String, String> names = pods.stream().collect(Collectors.toMap(PodFact::uid, PodFact::name));
         newest = Optional.of(BurnReports.incident(epoch, burns, names, wall));

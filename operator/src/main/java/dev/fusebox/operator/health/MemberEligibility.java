@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who may be a member now, as far as agents said. Pure; nothing is kept from one look to the next.
+ * Decides from the agents' reports which pods may be members now. Pure; keeps nothing between evaluations.
  *
- * @param group its key
- * @param epoch and fuse: where the group stands
- * @param burntNanos when the last burn was heard of
- * @param cases open ones
+ * @param group the group's key
+ * @param epoch the current epoch
+ * @param burntNanos when the operator learnt of the last burn
+ * @param cases the open cases
  * @param nowNanos monotonic
  */
 record MemberEligibility(
@@ -22,33 +22,36 @@ record MemberEligibility(
         List<Case> cases,
         AgentStates agentStates,
         long nowNanos) {
-    /** Probes of open cases are repeated every 5 s. */
+    /** Maximum age of a probe result. Agents repeat the probes of open cases every 5 s. */
     private static final long FRESH_PROBE_NANOS = 12_000_000_000L;
 
-    /** An agent that is back after a burn may be elsewhere: its observers have probed it there within this time. */
+    /** Time for observers to probe an agent that returned after a burn, possibly at a new address. */
     private static final long FOUND_NANOS = 2_000_000_000L;
 
-    /** A killed pod is back by then unless its kubelet lets it wait. */
+    /** A killed pod is back within this time, unless the kubelet backs off. */
     private static final long RETURN_NANOS = 5_000_000_000L;
 
-    /** An agent that starts anew is back by then. */
+    /** A restarting agent reattaches within this time. */
     private static final long LOST_NANOS = 10_000_000_000L;
 
-    /** Of the first revision: connected, its application not failed, aware of what burnt, and within reach of the others. */
+    /**
+     * Returns whether the pod may be in the first revision: its agent is attached, knows of the last burn and is
+     * reachable, and its application has not failed.
+     */
     boolean mayForm(PodFact pod) {
         return agentStates.isAttached(pod.uid()) && isEligible(pod.uid());
     }
 
-    /** Of a later revision: its agent may still be on its way to the operator. */
+    /** Returns whether the pod may join a later revision. If the pod is running, its agent need not be attached yet. */
     boolean mayJoin(PodFact pod) {
         return (agentStates.isAttached(pod.uid()) || pod.running()) && isEligible(pod.uid());
     }
 
     /**
-     * Whether an epoch that forms would wait for it in vain: its observers cannot reach it, or its agent broke away before it took part, and
-     * stays away, for its node may be dead.
+     * Returns whether a forming epoch should stop waiting for the member: its observers cannot reach it, or its agent
+     * detached before it took part and has not returned, so its node may be dead.
      *
-     * @param missed whether others in the epoch never heard it, whatever it told the operator
+     * @param missed whether other members report it as missing, regardless of its own report
      */
     boolean isLost(String uid, boolean missed) {
         boolean inEpoch = agentStates.epochOf(uid, group) == epoch && !missed;
@@ -60,8 +63,8 @@ record MemberEligibility(
     }
 
     /**
-     * Whether its agent's stream closed just now: its processes were killed, and its kubelet starts them again. The stream of whoever is
-     * frozen or cut off stands for longer than anybody waits for it.
+     * Returns whether the agent's stream has just closed, which suggests that its processes were killed and the kubelet
+     * is restarting them. The stream of a frozen or cut-off agent stays open for longer than the group waits.
      */
     boolean comesBack(PodFact pod) {
         return agentStates
@@ -74,7 +77,7 @@ record MemberEligibility(
         return !agentStates.applicationFailed(uid) && aware(uid) && !outOfReach(uid);
     }
 
-    /** Whether those that voted against it still probe it in vain: a group with it would never form. */
+    /** Returns whether all fresh probes by the member's voters fail. An epoch with such a member would never form. */
     private boolean outOfReach(String uid) {
         Optional<Long> returned = attachedSinceBurn(uid);
         List<AgentStates.ProbeResult> fresh = cases.stream()
@@ -88,8 +91,9 @@ record MemberEligibility(
     }
 
     /**
-     * Whether the agent's last word is not about an epoch that has burnt since: a frozen or cut-off agent is not aware. One that attached
-     * since then lives, and the next roster tells it: its peers may look for it where it was before its pod was killed.
+     * Returns false if the agent's latest report misses a burn, as with a frozen or cut-off agent. An agent that
+     * attached after the burn is alive and counts as aware. The next roster informs it; its peers may still use the
+     * address that it had before its pod was killed.
      */
     private boolean aware(String uid) {
         return agentStates
@@ -100,7 +104,7 @@ record MemberEligibility(
                 .orElse(true);
     }
 
-    /** When, if so. */
+    /** Returns when the agent attached, if that was after the last burn. */
     private Optional<Long> attachedSinceBurn(String uid) {
         return agentStates
                 .connection(uid)

@@ -10,12 +10,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A member in the roster that never answered within its grace.
+ * A roster member that never answered within the startup grace period.
  *
- * @param unconnected whether others try to connect to its agent and never could
+ * @param unconnected whether other members tried to connect to its agent and never succeeded
  */
 public record MissingMember(String uid, boolean unconnected) {
-    /** Who is missing and why, for people. */
+    /** Returns a message that names the missing members and the reasons. */
     public static String text(Collection<MissingMember> missing, Collection<PodFact> pods) {
         Map<String, PodFact> byUid = pods.stream().collect(Collectors.toMap(PodFact::uid, Function.identity()));
         Map<Integer, List<String>> byPort = new TreeMap<>();

@@ -2,13 +2,13 @@ package dev.fusebox.operator.health;
 
 import java.util.List;
 
-/** Names in a sentence: so many that it can be read. */
+/** Formats a list of names, shortened to fit in a message. */
 public final class NameList {
     private static final int MAX_NAMES = 8;
 
     private NameList() {}
 
-    /** The first names, and how many there are besides. */
+    /** Returns the first few names, followed by the number of the rest. */
     public static String of(List<String> names) {
         int shown = Math.min(MAX_NAMES, names.size());
         String more = names.size() > shown ? " and " + (names.size() - shown) + " more" : "";

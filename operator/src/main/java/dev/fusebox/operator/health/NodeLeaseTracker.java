@@ -5,15 +5,17 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * When each node's Lease was last seen to change, by this process' own monotonic clock: the time that is written in a Lease is another
- * host's, and is only compared for equality.
+ * Tracks when each node's Lease last changed, by this process's monotonic clock. The timestamp in a Lease comes from
+ * another host and is only compared for equality.
  *
- * <p>Silence of a Lease means something only if the watch would have told of a renewal. So everything is unknown while the watch is
- * broken, after it was broken until each Lease has been seen to change or was watched for its whole duration, and while no Lease at all
- * changes: then it is the API server that is silent, or the operator that is cut off. Not thread-safe.
+ * <p>A missing renewal is evidence only if the watch would have delivered it. So freshness is unknown while the watch
+ * is broken; after that, until the Lease has changed or has been watched for its whole duration; and while no Lease
+ * changes at all, which means that the API server is silent or the operator is cut off. Not thread-safe.
  */
 public final class NodeLeaseTracker {
-    /** A watch that is back within this time missed nothing: it continues where it stopped. Every reconnect takes some of it. */
+    /**
+     * A watch that reconnects within this time resumes without missing anything. Routine reconnects are not instant.
+     */
     static final long BROKEN_NANOS = 5_000_000_000L;
 
     private final Map<String, Entry> entries = new HashMap<>();
@@ -37,10 +39,10 @@ public final class NodeLeaseTracker {
     }
 
     /**
-     * The Lease of that node, as the watch has it.
+     * Records a node's Lease as delivered by the watch.
      *
-     * @param renewed what is written as its time of renewal, compared for equality only
-     * @param durationNanos how long a renewal is good for
+     * @param renewed the Lease's renewal time, compared for equality only
+     * @param durationNanos how long a renewal is valid
      */
     public void onLease(String node, String renewed, long durationNanos, long nowNanos) {
         Entry before = entries.get(node);
@@ -52,12 +54,12 @@ public final class NodeLeaseTracker {
         }
     }
 
-    /** The Lease is no more. */
+    /** Forgets a deleted Lease. */
     public void onDelete(String node) {
         entries.remove(node);
     }
 
-    /** Whether the watch stands; asked at least once per second. */
+    /** Records whether the watch is connected. Call at least once per second. */
     public void watching(boolean connected, long nowNanos) {
         if (working && !connected) {
             brokenSinceNanos = nowNanos;
@@ -67,7 +69,7 @@ public final class NodeLeaseTracker {
         working = connected;
     }
 
-    /** How fresh that node's Lease is. */
+    /** Returns how fresh the node's Lease is. */
     public Lease freshness(String node, long nowNanos) {
         Entry entry = entries.get(node);
         if (entry == null || !entry.known(nowNanos) || inDoubt(entry, nowNanos)) {

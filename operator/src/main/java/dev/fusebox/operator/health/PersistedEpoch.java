@@ -1,11 +1,14 @@
 package dev.fusebox.operator.health;
 
-/** What stands on the API server of the life of one group, and whether that server is away. Not thread-safe; time is an argument. */
+/**
+ * Tracks which epoch and fuse of a group are persisted, and infers outages of the API server from delayed writes. Not
+ * thread-safe; time is an argument.
+ */
 final class PersistedEpoch {
-    /** A status is written within milliseconds. After this long without, the API server counts as away. */
+    /** A status write takes milliseconds. After a write is pending this long, the API server counts as unavailable. */
     private static final long WRITE_NANOS = 2_000_000_000L;
 
-    /** After an outage watches are back within this time. */
+    /** Watches reconnect within this time after an outage. */
     private static final long WATCH_NANOS = 35_000_000_000L;
 
     private GroupState.Life life;
@@ -18,14 +21,14 @@ final class PersistedEpoch {
         this.awayNanos = nowNanos - WATCH_NANOS;
     }
 
-    /** That stands there now. */
+    /** Records a persisted epoch and fuse; an older epoch is ignored. */
     void confirmed(GroupState.Life newer) {
         if (newer.epoch() >= life.epoch()) {
             life = newer;
         }
     }
 
-    /** Looks whether it is the group's life as it is. */
+    /** Compares the current epoch and fuse with the persisted ones, to detect an outage. */
     void update(GroupState.Life now, long nowNanos) {
         if (matches(now)) {
             upToDateNanos = nowNanos;
@@ -46,7 +49,7 @@ final class PersistedEpoch {
         return nowNanos - upToDateNanos >= WRITE_NANOS;
     }
 
-    /** Whether what the API server tells may be old: it is away, or was until now. */
+    /** Returns whether watch events may be stale, because the API server is or recently was unavailable. */
     boolean isLate(long nowNanos) {
         return nowNanos - awayNanos < WATCH_NANOS;
     }

@@ -16,12 +16,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What only Kubernetes knows of the members of one epoch, each told once: how a pod ended, a container that was restarted beside a live
- * agent, a node object that was deleted. Not thread-safe; time is an argument.
+ * Finds the facts about an epoch's members that only Kubernetes knows, and reports each once: a pod ended, a container
+ * restarted next to a live agent, a node was deleted. Not thread-safe; time is an argument.
  *
- * <p>The kubelet tells of a restart seconds after it. So what shows soon after a member joined the epoch, or after its agent came back, is
- * of the past: the restart that followed the last burn, or one that we ordered ourselves, must not burn the epoch that follows it. So is
- * what the API server tells when it comes back. While the agent is away nothing is told either: its peers see that by themselves.
+ * <p>The kubelet reports a restart seconds late. So restarts are ignored if they appear soon after the member joined,
+ * its agent reattached, or the API server recovered: a restart that followed the last burn, or that Fusebox ordered,
+ * must not burn the next epoch. They are also ignored while the agent is detached, because its peers detect that
+ * themselves.
  */
 final class PodFactReporter {
     /** Well above the time from a restart to the pod's status that shows it. */
@@ -34,7 +35,7 @@ final class PodFactReporter {
 
     private record RestartCount(int restarts, long settlingSinceNanos) {}
 
-    /** Something to tell all members. */
+    /** A fact to send to all members. */
     record Fact(String uid, ReportedFact.Kind kind, String detail) {
         OperatorMessage message(GroupEpoch groupEpoch) {
             return OperatorMessage.newBuilder()
@@ -50,23 +51,23 @@ final class PodFactReporter {
     /**
      * The end of a member's pod.
      *
-     * @param event for people; none where nothing is known but that it is gone
+     * @param event the event to emit; empty if the pod is only known to be gone
      */
     record PodEnd(List<Fact> facts, Optional<HealthEvent> event) {}
 
-    /** A new epoch: nothing that happened before counts in it. */
+    /** Resets the state for a new epoch, in which earlier facts do not count. */
     void epochBegins() {
         ended.clear();
         counted.clear();
         withoutNode.clear();
     }
 
-    /** The agent of that member has a new stream. */
+    /** Records that the member's agent has a new stream. */
     void reattached(String uid) {
         reattached.add(uid);
     }
 
-    /** Whose pods have ended since the last look, or end now. */
+    /** Returns the pods that have ended or begun to terminate since the last call. */
     List<PodEnd> ends(Collection<String> members, Map<String, PodFact> pods) {
         return members.stream()
                 .filter(uid -> !isLive(pods.get(uid)) && ended.add(uid))
@@ -97,12 +98,12 @@ final class PodFactReporter {
     }
 
     /**
-     * What else is new.
+     * Returns the new facts about restarted containers and deleted nodes.
      *
      * @param members pod UIDs
-     * @param attached whether the agent of a member is
+     * @param attached whether a member's agent is attached
      * @param nodesGone names of nodes that were deleted
-     * @param late whether the API server is away, or was until now
+     * @param late whether the API server is or recently was unavailable
      */
     List<Fact> update(
             Collection<String> members,

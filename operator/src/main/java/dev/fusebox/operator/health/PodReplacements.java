@@ -12,15 +12,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Members whose pods are to be replaced because the fuse burnt, under fate RestartPods: each whose own agent says so. The next
- * epoch waits for them, as long as one goes now and then, and as long as there is hope; then the fate is a Notify. Not thread-safe; time
- * is an argument.
+ * Tracks the pods to replace after a burn under fate RestartPods: those with an agent that reported the burn. The next
+ * epoch waits for them as long as replacement makes progress and is not abandoned; after that the fate acts like
+ * Notify. Not thread-safe; time is an argument.
  */
 final class PodReplacements {
-    /** Longer than an operator that has just begun to lead has to look on. */
+    /** Timeout without progress. Longer than the period in which a new leader only observes. */
     static final long PATIENCE_NANOS = 90_000_000_000L;
 
-    /** Judged at a time; the others follow. */
+    /** Maximum number of replacements judged at a time; the others follow later. */
     static final int MAX_DUE = 32;
 
     private List<Case> due = List.of();
@@ -29,19 +29,19 @@ final class PodReplacements {
     private long openedNanos;
     private long lastProgressNanos;
 
-    /** Those to be replaced now, by pod UID. */
+    /** Returns one case for each pod to replace now. */
     List<Case> due() {
         return due;
     }
 
-    /** The fuse burnt, or a leader that has just begun finds it burnt. */
+    /** Starts replacing. Called when the fuse burns, or when a new leader finds it burnt. */
     void begin(long nowNanos) {
         begun = true;
         openedNanos = nowNanos;
         lastProgressNanos = nowNanos;
     }
 
-    /** It is not burnt, or it never was whole. */
+    /** Stops replacing, for example because the fuse is not burnt or was never intact. */
     void end() {
         begun = false;
         waiting = Set.of();
@@ -49,11 +49,11 @@ final class PodReplacements {
     }
 
     /**
-     * Looks anew.
+     * Recomputes the pods to replace.
      *
-     * @param epoch that burnt
-     * @param survivors live pods that the group selects, with an agent, and that did not fail
-     * @param abandoned pods about which it is decided that they stay: by way of trial only, or for want of budget
+     * @param epoch the epoch that burnt
+     * @param survivors selected live pods that have an agent and did not fail
+     * @param abandoned pods that will not be replaced, because of a dry run or an exhausted budget
      */
     void update(
             GroupSpec spec,
@@ -88,7 +88,7 @@ final class PodReplacements {
                 .toList();
     }
 
-    /** As for every action: where it may be done, and where it is to be said what would be. */
+    /** Returns whether the spec asks for replacements. Like every action, they need Enforce or DryRun, and no pause. */
     private static boolean wanted(GroupSpec spec) {
         return spec.fate() == Fate.RESTART_PODS
                 && spec.remediation().mode() != RemediationPolicy.Mode.OBSERVE

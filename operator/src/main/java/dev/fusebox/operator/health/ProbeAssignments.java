@@ -15,32 +15,32 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Who goes on probing the subjects of open cases: those that voted against them. An agent's list is over all its groups, and is sent
- * when it changes or its stream is new. Not thread-safe.
+ * Assigns the subject of each open case to the agents that voted against it, for continued probing. An agent has one
+ * list for all its groups, sent when the list changes or the agent reattaches. Not thread-safe.
  */
 public final class ProbeAssignments {
     private final Map<String, CaseWatch> sent = new HashMap<>();
 
-    /** What was sent to that agent is lost with its stream. */
+    /** Forgets the list sent to the agent, because it was lost with the old stream. */
     public void reattached(String uid) {
         sent.remove(uid);
     }
 
-    /** Its pod is gone. */
+    /** Forgets the agent of a deleted pod. */
     public void forget(String uid) {
         sent.remove(uid);
     }
 
     /**
-     * What is to be sent now.
+     * Returns the lists to send now, and records them as sent.
      *
      * @param groups with their open cases
      * @param pods by UID
-     * @param attached which agents can be told
+     * @param attached whether an agent is attached
      */
     public List<AgentPush> due(
             Collection<GroupState> groups, Function<String, Optional<PodFact>> pods, Predicate<String> attached) {
-        // By voter and subject, who may be in several groups together.
+        // Keyed by voter and subject, because the two may share several groups.
         Map<String, Map<String, CaseWatch.Subject>> wanted = new TreeMap<>();
         sent.keySet().forEach(voter -> wanted.put(voter, new LinkedHashMap<>()));
         groups.stream().flatMap(group -> group.cases().stream()).forEach(open -> pods.apply(open.uid())

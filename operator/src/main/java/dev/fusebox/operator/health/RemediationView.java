@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
  * What is decided and done about one group's failures, as status, conditions and events show it.
  *
  * @param policy what the owner allows
- * @param decisions the newest about each open case
- * @param announced pod UIDs of cases whose decisions have stood so long that people are told of them
+ * @param decisions the newest decisions about each open case
+ * @param announced pod UIDs of the cases with decisions that have been stable long enough to be announced
  * @param stall why the group waits for a person, if it does
- * @param against what forbids every action, whoever fails
+ * @param against reasons that block every action, regardless of the member
  * @param done actions that ended, newest first
  */
 public record RemediationView(
@@ -26,13 +26,13 @@ public record RemediationView(
         Optional<Stall> stall,
         List<RuleReason> against,
         List<Done> done) {
-    /** Of a group in which nothing is decided and nothing was done. */
+    /** The view of a group with no decisions and no actions. */
     public static final RemediationView EMPTY =
             new RemediationView(RemediationPolicy.DEFAULT, List.of(), Set.of(), Optional.empty(), List.of(), List.of());
 
     /**
-     * Pods about which nothing more will be done, though their cases call for it, as people were told: where actions are only tried and this
-     * one would have been allowed, and where the budget is spent, which a person must fill up.
+     * Returns the pods that need a repair but, by an announced decision, will get none: the action is allowed but only
+     * a dry run, or the budget is exhausted until a person resets it.
      */
     public Set<String> abandoned() {
         return decisions.stream()
@@ -48,7 +48,7 @@ public record RemediationView(
                 .isPresent();
     }
 
-    /** The same under that policy, of a group that may wait for a person anyway. */
+    /** Returns a copy with the given policy, and with {@code waiting} as its stall if it has none. */
     RemediationView under(RemediationPolicy newer, Optional<Stall> waiting) {
         return new RemediationView(newer, decisions, announced, stall.or(() -> waiting), against, done);
     }
@@ -56,27 +56,30 @@ public record RemediationView(
     /**
      * Why a group waits.
      *
-     * @param message for people: what to do. It must stay the same while the reason does, for each change is written
+     * @param message what the user should do. Must not change while the reason stays, because each change costs a
+     *     status write
      */
     public record Stall(Kind kind, String message) {
         /** Reasons of the condition Stalled. */
         public enum Kind {
             /** spec.remediation.maxActions are spent. */
             BUDGET_EXHAUSTED,
-            /** The pod's owner has seen too many actions. */
+            /** The pod's owner has used up its budget. */
             LINEAGE_EXHAUSTED,
             /** A PodDisruptionBudget refuses the eviction. */
             PDB_BLOCKED,
             /** The fuse burnt, and spec.reform is Manual. */
             REFORM_MANUAL,
-            /** The pods that a group waits for are made only when it is there. */
+            /** The pods that the group waits for are created only after the group has formed. */
             MEMBERS_CANNOT_START,
             /** The pods that should take the place of failed ones do not come up. */
             REPLACEMENTS_CANNOT_START,
-            /** The API server does not allow the operator what it needs. */
+            /** The operator lacks a right that it needs. */
             RIGHTS_MISSING;
 
-            /** Whether it stands against every action of the group; the others are about one pod, or about the next epoch. */
+            /**
+             * Returns whether this blocks all actions of the group. The other kinds concern one pod or the next epoch.
+             */
             public boolean stopsActions() {
                 return this == BUDGET_EXHAUSTED || this == RIGHTS_MISSING;
             }

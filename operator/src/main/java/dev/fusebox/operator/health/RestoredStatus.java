@@ -3,14 +3,14 @@ package dev.fusebox.operator.health;
 import java.util.List;
 
 /**
- * What the status of a group says, for an operator that begins with it.
+ * The part of a group's stored status from which a new leader continues.
  *
  * @param life epoch and fuse
  * @param incidents newest first
- * @param cases open ones
+ * @param cases the open cases
  */
 public record RestoredStatus(GroupState.Life life, List<Incident> incidents, List<Case> cases) {
-    /** That epoch and fuse, and no past. */
+    /** Returns a status with that epoch and fuse, and no incidents or cases. */
     public static RestoredStatus of(GroupState.Life life) {
         return new RestoredStatus(life, List.of(), List.of());
     }

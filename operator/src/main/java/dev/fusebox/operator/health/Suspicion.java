@@ -4,13 +4,13 @@ import dev.fusebox.proto.v1.Evidence;
 import java.util.List;
 
 /**
- * A member that some reporter suspects or has convicted.
+ * A member that at least one agent reports as suspected or failed.
  *
  * @param verdict name of the verdict, or {@code Suspected}
- * @param votes and observers, at most, over all reporters
+ * @param votes the highest count over all reporters, as is {@code observers}
  * @param levelMilli highest level of suspicion over all reporters, in thousandths
- * @param uncorroborated whether every reporter of the verdict says so
- * @param standing votes that observers told of themselves
+ * @param uncorroborated whether every reporter of the verdict marks it as uncorroborated
+ * @param standing the current votes, each reported by the observer that cast it
  */
 public record Suspicion(
         String uid,
@@ -20,10 +20,10 @@ public record Suspicion(
         int levelMilli,
         boolean uncorroborated,
         List<Evidence> standing) {
-    /** While there is no verdict. */
+    /** The value of {@code verdict} while there is no verdict. */
     public static final String SUSPECTED = "Suspected";
 
-    /** Whether there is a verdict. */
+    /** Returns whether there is a verdict. */
     public boolean hasVerdict() {
         return !verdict.equals(SUSPECTED);
     }

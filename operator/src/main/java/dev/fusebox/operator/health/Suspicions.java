@@ -17,8 +17,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What all reporters of one epoch together say about its members. A member that was cut off accuses everybody once it is heard again;
- * therefore an accusation counts only if its reporter is not itself accused by more than the accused.
+ * Combines all agents' reports about the members of one epoch. A member that was cut off reports all others as failed
+ * when it reconnects. So a report counts only if there are no more reports against its reporter than against its
+ * subject.
  */
 final class Suspicions {
     private final Map<String, Map<String, MemberReport>> bySubject = new TreeMap<>();
@@ -70,7 +71,10 @@ final class Suspicions {
         return all;
     }
 
-    /** Verdicts are weighed against verdicts, for whoever only heard of a vote repeats it; a member's word about itself always counts. */
+    /**
+     * Returns whether a report counts. A verdict is weighed against verdicts only, because members repeat suspicions
+     * that they merely received. A member's report about itself always counts.
+     */
     private boolean counts(String reporter, String subject, MemberReport report) {
         boolean verdict = report.getState() == State.FAILED;
         return reporter.equals(subject)
@@ -79,7 +83,7 @@ final class Suspicions {
                         : reportsAgainst(reporter) <= reportsAgainst(subject));
     }
 
-    /** Those whom only members accuse that are themselves accused by more. */
+    /** Returns the members declared failed only by reporters that have more verdicts against themselves. */
     Set<String> discredited() {
         Set<String> failed =
                 all.stream().filter(Suspicion::hasVerdict).map(Suspicion::uid).collect(Collectors.toSet());
@@ -94,7 +98,7 @@ final class Suspicions {
         return links;
     }
 
-    /** Where one cannot connect to the other, each misses the other: then only the one to whom no connection comes about is missing. */
+    /** Returns the missing members. If A cannot connect to B, each reports the other, but only B counts as missing. */
     List<MissingMember> missing() {
         return missedBy.entrySet().stream()
                 .filter(missed -> missed.getValue().stream()
@@ -130,7 +134,10 @@ final class Suspicions {
                         .toList());
     }
 
-    /** What an application is like only its own agent knows: a peer's word about that hides no verdict of peers. */
+    /**
+     * Chooses the verdict to show. Only the subject's own agent knows the state of its application, so
+     * ApplicationFailed takes precedence over other verdicts only if the subject reports it.
+     */
     private static String verdict(String subject, Map<String, MemberReport> counted) {
         boolean byItself = Optional.ofNullable(counted.get(subject))
                 .filter(r -> r.getState() == State.FAILED && r.getVerdict() == VerdictKind.APPLICATION_FAILED)

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a group waits for that is not intact, in words. To wait is no failure: where it takes long, one event says for whom. Not
- * thread-safe; time is an argument.
+ * Describes what a group that is not intact waits for. Waiting is no failure; if it takes long, one event names the
+ * awaited members. Not thread-safe; time is an argument.
  */
 final class WaitReason {
-    /** A group forms in less than that if nothing is in its way; before, nobody is named. */
+    /** A group normally forms within this time, so no members are named earlier. */
     private static final long QUIET_NANOS = 2_000_000_000L;
 
-    /** The first pod of a StatefulSet may take so long to be Ready by itself. */
+    /** Time for the first pod of a StatefulSet to become Ready before the group counts as stalled. */
     private static final long HELD_UP_NANOS = 300_000_000_000L;
 
     private String what = "";
@@ -35,22 +35,22 @@ final class WaitReason {
         return what;
     }
 
-    /** For something else than certain members; for nothing if that is empty. */
+    /** Sets a reason that names no members. An empty text means that the group is not waiting. */
     void on(String something) {
         what = something;
         named = false;
     }
 
-    /** An epoch begins to form. */
+    /** Records that an epoch begins to form. */
     void forms(long nowNanos) {
         formingSinceNanos = nowNanos;
     }
 
     /**
-     * For enough pods to begin an epoch with.
+     * Records that too few pods are ready to begin an epoch.
      *
-     * @param selected those that there are
-     * @param ready UIDs of those that may be in it
+     * @param selected the existing pods
+     * @param ready UIDs of the pods that may be in the epoch
      */
     void onPods(List<PodFact> selected, Set<String> ready, int minMembers) {
         List<String> names = selected.stream()
@@ -77,11 +77,11 @@ final class WaitReason {
     }
 
     /**
-     * For those without whom an epoch does not become intact.
+     * Records that the epoch waits for members of its first revision.
      *
-     * @param silent UIDs of those that never spoke of the epoch
-     * @param missing whom others miss in it
-     * @param members how many it has
+     * @param silent UIDs of the members that have not reported the epoch
+     * @param missing members that others report as missing
+     * @param members the size of the roster
      */
     void onFirstMembers(
             long epoch,
@@ -112,12 +112,12 @@ final class WaitReason {
         heldUp = Optional.empty();
     }
 
-    /** Whether only a person can end it. */
+    /** Returns the stall, if only a person can end the wait. */
     Optional<RemediationView.Stall> stall() {
         return stall;
     }
 
-    /** News once it has waited for certain members for so long: once, until it waits for none. */
+    /** Returns an event when the group has waited {@code graceNanos} for named members; only one event per wait. */
     Optional<HealthEvent> event(long graceNanos, long nowNanos) {
         if (!named) {
             namedSinceNanos = Optional.empty();

@@ -7,15 +7,18 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Which pods have an agent that can get a certificate, and which have one that cannot. Changed by one thread, read by any. */
+/**
+ * Tracks which pods have an agent that can get a certificate, and which have one that cannot. One thread writes; any
+ * thread may read.
+ */
 final class AgentPods {
     private final Set<String> withoutCertificate = ConcurrentHashMap.newKeySet();
-    /** The others by namespace and UID, numbered in the order in which they came. */
+    /** Pods that can get a certificate, by namespace and UID, numbered in order of arrival. */
     private final Map<String, Map<String, Long>> certifiable = new ConcurrentHashMap<>();
 
     private long count;
 
-    /** A pod is there, or changed. What its spec says about its agent never changes. */
+    /** Adds or updates a pod. The agent's settings in a pod spec never change. */
     void put(PodFact pod) {
         if (pod.injected() && pod.peerTls()) {
             count++;
@@ -27,7 +30,7 @@ final class AgentPods {
         }
     }
 
-    /** A pod is gone. */
+    /** Removes a deleted pod. */
     void remove(PodFact pod) {
         withoutCertificate.remove(pod.uid());
         certifiable.computeIfPresent(pod.namespace(), (namespace, pods) -> {
@@ -36,12 +39,14 @@ final class AgentPods {
         });
     }
 
-    /** Whether the agent of that pod has only plain text. A pod that is not known has no agent to believe. */
+    /** Returns whether the pod's agent can only use plain text. False for an unknown pod, which is not trusted. */
     boolean isWithoutCertificate(String uid) {
         return withoutCertificate.contains(uid);
     }
 
-    /** Namespaces with agents that ask for a certificate, each with a number that grows with every new one. */
+    /**
+     * Returns the namespaces with agents that need certificates, each with a number that grows with every new agent.
+     */
     Map<String, Long> namespaces() {
         return certifiable.entrySet().stream()
                 .filter(entry -> !entry.getValue().isEmpty())

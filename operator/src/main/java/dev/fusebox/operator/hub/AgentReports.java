@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * What agents say goes into the book, if they may say it: about their own groups, and epochs that were handed out. Not thread-safe.
+ * Stores agents' messages in {@link AgentStates}. An agent may report only about its own groups, and only about epochs
+ * that the operator has begun. Not thread-safe.
  */
 record AgentReports(
         AgentStates agentStates, ClusterFacts facts, Groups groups, PendingOrders orders, DropListener dropped) {
-    /** An agent said that. */
+    /** Records one message of an agent. */
     void record(String uid, AgentMessage message, long nowNanos) {
         agentStates.onContact(uid, nowNanos);
         switch (message.getBodyCase()) {
@@ -41,11 +42,14 @@ record AgentReports(
         }
     }
 
-    /** Only a hello may tell of an epoch that this operator does not know: it is all that is left of a status that was lost. */
+    /**
+     * Applies a report if its group and epoch are valid. Only a hello may name an epoch unknown to this operator,
+     * because after a status is lost it is the only record of that epoch.
+     */
     private void record(String uid, GroupEpoch about, BooleanSupplier report) {
         Optional<Group> group = groups.get(about.getGroup());
-        // While the API server is away no group is known; what the hello named may well exist, and its burn must not be
-        // lost.
+        // Without the API server no group may be known yet. A group named in the hello may still exist, and its burn
+        // must not be lost.
         long known = group.map(g -> g.controller().epoch()).orElseGet(() -> agentStates.epochOf(uid, about.getGroup()));
         boolean foreign = group.flatMap(
                         g -> facts.pod(uid).filter(pod -> !g.spec().selects(pod)))

@@ -18,20 +18,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All that is known of one FailureGroup object: whoever drops this has forgotten it, and another object of the same name knows nothing of it.
- * Not thread-safe, but for {@link #published}.
+ * All state of one FailureGroup object. Dropping the instance forgets the group; a new object of the same name gets a
+ * new instance. Not thread-safe, except for {@link #published}.
  */
 final class Group {
     private final GroupController controller;
     private final CaseFile file = new CaseFile();
     private final StatusDebounce debounce = new StatusDebounce();
-    /** UIDs of pods that it selects, or selected once, until their objects are gone. */
+    /** UIDs of the pods that the group selects or once selected, kept until the pods are deleted. */
     private final Set<String> pods = new LinkedHashSet<>();
 
     private boolean judged;
     private boolean atRest;
 
-    /** A group as its status says; the subjects of its open cases concern it, too. */
+    /** Restores a group from its status. The subjects of its open cases are tracked along with the selected pods. */
     Group(
             GroupSpec spec,
             RestoredStatus stored,
@@ -51,13 +51,13 @@ final class Group {
         return controller.spec();
     }
 
-    /** Its owner wants something else. */
+    /** Applies a changed spec and tracks the pods that it selects. */
     void updateSpec(GroupSpec spec, Collection<PodFact> inNamespace) {
         controller.spec(spec);
         inNamespace.forEach(this::concerns);
     }
 
-    /** Whether that pod, as it is now, concerns this group. */
+    /** Tracks the pod if the group selects it. Returns whether the pod is tracked. */
     boolean concerns(PodFact pod) {
         if (spec().selects(pod)) {
             pods.add(pod.uid());
@@ -69,7 +69,7 @@ final class Group {
         return pods.contains(podUid);
     }
 
-    /** That pod's agent has a new stream; whether it concerns this group. */
+    /** Records that the pod's agent has a new stream. Returns whether the pod is tracked. */
     boolean reattached(String podUid) {
         boolean concerned = concerns(podUid);
         if (concerned) {
@@ -78,12 +78,12 @@ final class Group {
         return concerned;
     }
 
-    /** A pod object is gone; whether it concerned this group. */
+    /** Forgets a deleted pod. Returns whether it was tracked. */
     boolean podGone(String uid) {
         return pods.remove(uid);
     }
 
-    /** The pods that concern it, as they are now. */
+    /** Returns the current state of the tracked pods. */
     List<PodFact> pods(ClusterFacts facts) {
         return pods.stream().flatMap(uid -> facts.pod(uid).stream()).toList();
     }
@@ -92,41 +92,41 @@ final class Group {
         return controller.state();
     }
 
-    /** What is to be judged of it; empty before it was looked at. */
+    /** Returns the input for the repair rules; empty before the first evaluation. */
     Optional<Docket> docket() {
         return state().map(state -> new Docket(spec(), state, file));
     }
 
-    /** The group as it is to be written. */
+    /** Returns the state to write to the status. */
     Optional<GroupState> published() {
         return debounce.published();
     }
 
-    /** It was looked at; whether it is to be written now. */
+    /** Passes the result of an evaluation to the debounce. Returns whether the status must be written now. */
     boolean publishIfDue(GroupState state, long nowNanos) {
         StatusDebounce.Outcome outcome = debounce.update(state, nowNanos);
         atRest = outcome != StatusDebounce.Outcome.DEFERRED && state.atRest();
         return outcome == StatusDebounce.Outcome.PUBLISHED;
     }
 
-    /** What to do about its failures is known; whether that is news. */
+    /** Stores the result of the repair rules. Returns whether it is the first result or a changed one. */
     boolean judged(RemediationView view) {
         boolean first = !judged;
         judged = true;
         return controller.remediation(view) || first;
     }
 
-    /** Whether that was ever known. Before, a status would deny what the last leader wrote about it. */
+    /** Returns whether the repair rules have run. A status written earlier would contradict the previous leader's. */
     boolean isJudged() {
         return judged;
     }
 
-    /** There is more to come before it can be told. */
+    /** Schedules another evaluation for the next tick, because the state cannot be published yet. */
     void postpone() {
         atRest = false;
     }
 
-    /** Whether nothing about it moves on by the passing of time alone. */
+    /** Returns whether time alone cannot change the group. */
     boolean atRest() {
         return atRest;
     }

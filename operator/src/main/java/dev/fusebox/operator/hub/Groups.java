@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** All FailureGroups that there are, and which of them are to be looked at. Not thread-safe, but for {@link #get} and {@link #all}. */
+/**
+ * The registry of all FailureGroups, and the set of those that need an evaluation (dirty). Not thread-safe, except for
+ * {@link #get} and {@link #all}.
+ */
 final class Groups {
     private static final int MAX_FLOORS = 10_000;
 
@@ -25,7 +28,7 @@ final class Groups {
     private final Map<String, Group> groups = new ConcurrentHashMap<>();
 
     private final Set<Group> dirty = new LinkedHashSet<>();
-    /** Epochs of groups that are gone: their members remember these numbers, and take them for burnt. */
+    /** The last epochs of deleted groups. Agents remember these numbers as burnt, so they must not be reused. */
     private final Map<String, Long> floors = new LinkedHashMap<>();
 
     private final AgentStates agentStates;
@@ -40,7 +43,7 @@ final class Groups {
         return Optional.ofNullable(groups.get(key));
     }
 
-    /** That very object, and not another one of its name. */
+    /** Returns the group only if its UID matches too. */
     Optional<Group> get(String key, String uid) {
         return get(key).filter(group -> group.spec().uid().equals(uid));
     }
@@ -49,7 +52,7 @@ final class Groups {
         return groups.values();
     }
 
-    /** That one is there, or its owner wants something else; whom to tell that another of its name is no more. */
+    /** Adds or updates a group. Returns the dismissals for members of a deleted group of the same name. */
     List<AgentPush> put(GroupSpec spec, RestoredStatus stored, long nowNanos) {
         List<AgentPush> dismissals = get(spec.key(), spec.uid()).isPresent() ? List.of() : remove(spec.key());
         Group group = groups.computeIfAbsent(spec.key(), key -> {
@@ -65,7 +68,7 @@ final class Groups {
         return dismissals;
     }
 
-    /** It is no more; whom to tell. */
+    /** Removes the group and returns the dismissals to send. */
     List<AgentPush> remove(String key) {
         Group group = groups.remove(key);
         if (group == null) {
@@ -79,13 +82,13 @@ final class Groups {
         return group.controller().removed();
     }
 
-    /** Another leader may decide about them from now on. */
+    /** Forgets all groups without dismissing their members, because another leader may take over. */
     void clear() {
         groups.clear();
         dirty.clear();
     }
 
-    /** These are to be looked at. */
+    /** Marks the matching groups for evaluation. */
     void markDirty(Predicate<Group> which) {
         groups.values().stream().filter(which).forEach(dirty::add);
     }
@@ -94,7 +97,7 @@ final class Groups {
         dirty.add(group);
     }
 
-    /** Those that are to be looked at now. */
+    /** Returns and clears the groups marked for evaluation. */
     List<Group> drainDirty() {
         List<Group> taken = List.copyOf(dirty);
         dirty.clear();

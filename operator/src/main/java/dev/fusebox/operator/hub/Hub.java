@@ -36,12 +36,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread on which everything is decided: pods, specs and reports come in, groups are looked at, pushes go out, and whoever writes
- * status is told that there is news. Callers never wait. What agents say is bounded: one that finds no room is sent away and says everything
- * again when it is back; what Kubernetes says is as much as there are objects, and is never dropped.
+ * The operator's event loop: one thread that makes all decisions. It receives pods, specs and reports, evaluates
+ * groups, pushes messages to agents, and triggers status writes. Callers never block. Input from agents is bounded: on
+ * overflow the agent is disconnected, and sends its whole state when it reattaches. Input from Kubernetes is
+ * proportional to the number of objects, and is never dropped.
  *
- * <p>While another replica leads, facts are kept up to date and no group is known: whoever begins to lead begins with the statuses as they are
- * then, and nothing of an earlier term is left.
+ * <p>A follower keeps the cluster's facts up to date, but holds no groups. A new leader starts from the stored statuses
+ * and keeps nothing of an earlier term.
  */
 public final class Hub implements AgentListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
@@ -50,8 +51,8 @@ public final class Hub implements AgentListener, AutoCloseable {
     private static final long TICK_NANOS = 200_000_000L;
 
     /**
-     * Agents come to a new leader within 30 s and a refusal or two. Until then counts that only say who is on the way are not told: of a
-     * thousand agents they would be thousands of writes, each at odds with the next.
+     * Agents reach a new leader within 30 s plus a refusal or two. For this long, counts that only reflect returning
+     * agents are not published: a thousand agents would cause thousands of writes, each outdated by the next.
      */
     private static final long RETURN_NANOS = 35_000_000_000L;
 
@@ -80,19 +81,19 @@ public final class Hub implements AgentListener, AutoCloseable {
     private volatile long lastTurnNanos;
     private volatile int attached;
 
-    /** What acts, and gives an id that was never given before. */
+    /** The worker that carries out repairs, and its source of unique ids. */
     private record Actuator(Remediator remediator, Supplier<String> ids) {}
 
     /**
      * Starts the loop.
      *
      * @param clock monotonic nanoseconds
-     * @param wall for people
-     * @param sender takes what is to be pushed to agents; does not block
-     * @param statusChanged takes the key of a group whose status is to be written; does not block
-     * @param events takes what people should hear about a member; does not block
-     * @param dropped counts
-     * @param post where this operator stands; its loop's lag is filled in here
+     * @param wall wall clock, for display
+     * @param sender sends messages to agents; must not block
+     * @param statusChanged receives the key of a group that needs a status write; must not block
+     * @param events receives events for users; must not block
+     * @param dropped counts dropped messages
+     * @param post this replica's leadership state; the hub adds its loop lag
      */
     public Hub(
             LongSupplier clock,
@@ -115,7 +116,7 @@ public final class Hub implements AgentListener, AutoCloseable {
         this.thread = Thread.ofPlatform().name("hub").daemon().start(this::run);
     }
 
-    /** This replica leads from now on, and begins with nothing: groups come as {@link #observe} tells of them. */
+    /** Begins a term as leader, with no groups. They are added by {@link #observe}. */
     public void lead() {
         inbox.submit(() -> {
             forget();
@@ -124,7 +125,7 @@ public final class Hub implements AgentListener, AutoCloseable {
         });
     }
 
-    /** Another replica leads: everything that was decided is forgotten. */
+    /** Becomes a follower and forgets all groups and decisions. */
     public void follow() {
         inbox.submit(() -> {
             leading = false;
@@ -137,7 +138,7 @@ public final class Hub implements AgentListener, AutoCloseable {
         groups.clear();
     }
 
-    /** A FailureGroup is there, or changed; stored is what its status says. */
+    /** Adds or updates a FailureGroup; {@code stored} is its status on the API server. Ignored by a follower. */
     public void observe(GroupSpec spec, RestoredStatus stored) {
         inbox.submit(() -> {
             if (leading) {
@@ -146,7 +147,7 @@ public final class Hub implements AgentListener, AutoCloseable {
         });
     }
 
-    /** The FailureGroup's spec contradicts itself: it goes on as it was wanted last, but nothing is done to its pods or nodes. */
+    /** Handles an invalid spec: the group keeps its last valid spec, with all repairs disabled. */
     public void invalid(String key) {
         inbox.submit(() -> groups.get(key).ifPresent(group -> {
             group.controller().spec(group.spec().withoutRemediation());
@@ -154,13 +155,13 @@ public final class Hub implements AgentListener, AutoCloseable {
         }));
     }
 
-    /** The FailureGroup with that UID was deleted. */
+    /** Removes the deleted FailureGroup with that UID. */
     public void remove(String key, String uid) {
         inbox.submit(
                 () -> groups.get(key, uid).ifPresent(group -> groups.remove(key).forEach(sender)));
     }
 
-    /** A pod is there, or changed. */
+    /** Adds or updates a pod. */
     public void pod(PodFact pod) {
         inbox.submit(() -> {
             boolean lived = facts.pod(pod.uid()).filter(PodFact::live).isPresent();
@@ -174,7 +175,7 @@ public final class Hub implements AgentListener, AutoCloseable {
         });
     }
 
-    /** A pod object is gone. */
+    /** Removes a deleted pod. */
     public void podGone(String uid) {
         inbox.submit(() -> {
             Optional<PodFact> was = facts.podGone(uid);
@@ -187,38 +188,38 @@ public final class Hub implements AgentListener, AutoCloseable {
         });
     }
 
-    /** A node is there, or changed. */
+    /** Adds or updates a node. */
     public void node(NodeFact node) {
         inbox.submit(() -> markNamespacesDirty(facts.node(node)));
     }
 
-    /** A node object is gone. */
+    /** Removes a deleted node. */
     public void nodeGone(String name) {
         inbox.submit(() -> markNamespacesDirty(facts.nodeGone(name)));
     }
 
     /**
-     * The Lease of a node, as its watch has it now.
+     * Adds or updates a node's Lease.
      *
-     * @param renewed what it says about its last renewal, compared for equality only
+     * @param renewed the Lease's renewal time, compared for equality only
      */
     public void lease(String node, String renewed, long durationNanos) {
         long now = clock.getAsLong();
         inbox.submit(() -> facts.leases().onLease(node, renewed, durationNanos, now));
     }
 
-    /** The Lease of a node is gone. */
+    /** Removes a node's deleted Lease. */
     public void leaseGone(String node) {
         inbox.submit(() -> facts.leases().onDelete(node));
     }
 
-    /** Whether the watch of the Leases stands; told once per second. */
+    /** Records whether the watch of node Leases is connected. Called once per second. */
     public void leasesWatched(boolean connected) {
         long now = clock.getAsLong();
         inbox.submit(() -> facts.leases().watching(connected, now));
     }
 
-    /** That agent is sent away because of what it sent: told once for each of its groups. */
+    /** Emits one event about a quarantined agent for each of its groups. */
     public void quarantined(String uid) {
         inbox.submit(() -> facts.pod(uid).ifPresent(pod -> groups.all().stream()
                 .map(Group::spec)
@@ -226,7 +227,7 @@ public final class Hub implements AgentListener, AutoCloseable {
                 .forEach(spec -> events.accept(spec, new HealthEvent.ReporterQuarantined(pod.name(), QUARANTINED)))));
     }
 
-    /** That epoch and fuse of the group with that UID are on the API server now. */
+    /** Records that this epoch and fuse of the group with that UID are persisted on the API server. */
     public void confirmed(String key, String uid, GroupState.Life life) {
         inbox.submit(() -> groups.get(key, uid).ifPresent(group -> {
             group.controller().confirmed(life);
@@ -234,41 +235,42 @@ public final class Hub implements AgentListener, AutoCloseable {
         }));
     }
 
-    /** The group with that UID as it is to be written: its status is written when its time has come, whatever else makes somebody look at it. */
+    /** Returns the debounced state of the group with that UID, so that an unrelated reconcile writes nothing early. */
     public Optional<GroupState> published(String key, String uid) {
         return groups.get(key, uid).flatMap(Group::published);
     }
 
-    /** All groups as they were told last. */
+    /** Returns the last published state of all groups. */
     public List<GroupState> all() {
         return groups.all().stream().flatMap(g -> g.published().stream()).toList();
     }
 
-    /** Whether the agent of that pod cannot have a certificate, so that plain text is all it has. */
+    /** Returns whether the pod's agent cannot get a certificate and so must use plain text. */
     public boolean isWithoutCertificate(String uid) {
         return agentPods.isWithoutCertificate(uid);
     }
 
     /**
-     * Namespaces with agents that can have a certificate, each with a number that grows with every new one; none while another replica leads.
+     * Returns the namespaces with agents that can get a certificate, each with a number that grows with every new
+     * agent. Empty on a follower.
      */
     public Map<String, Long> certifiableNamespaces() {
         return leading ? agentPods.namespaces() : Map.of();
     }
 
-    /** The same, and those with groups alone. */
+    /** Returns {@link #certifiableNamespaces} plus all namespaces that have a group. */
     public Map<String, Long> namespaces() {
         Map<String, Long> all = new HashMap<>(certifiableNamespaces());
         groups.all().forEach(group -> all.putIfAbsent(group.spec().namespace(), 0L));
         return all;
     }
 
-    /** How many agents are attached. */
+    /** Returns the number of attached agents. */
     public int attachedAgents() {
         return attached;
     }
 
-    /** How long ago the loop last turned, in nanoseconds: the operator lives if this stays small. */
+    /** Returns the nanoseconds since the loop last completed an iteration; the measure of liveness. */
     public long lagNanos() {
         return clock.getAsLong() - lastTurnNanos;
     }
@@ -298,11 +300,11 @@ public final class Hub implements AgentListener, AutoCloseable {
     }
 
     /**
-     * Begins to act, through these; without it everything is judged and nothing done.
+     * Enables repairs. Until this is called, cases are judged but no action is taken.
      *
-     * @param term of this leader
-     * @param uniqueIds gives an id that was never given before
-     * @param nodeActionNamespaces whose groups may act on nodes; empty: those of all
+     * @param term this leader's term
+     * @param uniqueIds supplies ids that never repeat
+     * @param nodeActionNamespaces namespaces in which groups may act on nodes; empty for all
      */
     public void act(ClusterApi api, LongSupplier term, Supplier<String> uniqueIds, Set<String> nodeActionNamespaces) {
         Remediator remediator = new Remediator(api, orders, new HubBench(inbox, remedies), term, clock);
@@ -312,17 +314,17 @@ public final class Hub implements AgentListener, AutoCloseable {
         });
     }
 
-    /** These, as verb and resource, are all that watches lack now. */
+    /** Replaces the list of rights that the watches lack, each as verb and resource. */
     public void rightsMissing(List<String> missing) {
         inbox.submit(() -> remedies.rightsMissing(missing));
     }
 
-    /** How many nodes carry our marker, for metrics. */
+    /** Returns the number of nodes that carry this operator's mark, for metrics. */
     public int heldNodes() {
         return remedies.heldNodes();
     }
 
-    /** The cluster's breaker and the budgets, for metrics. */
+    /** Returns the cluster's breaker and the budgets, for metrics. */
     public Restraints restraints() {
         return remedies.restraints();
     }
@@ -365,7 +367,7 @@ public final class Hub implements AgentListener, AutoCloseable {
         }
     }
 
-    /** One message that cannot be taken costs that message, and one group that cannot be looked at that look. */
+    /** Runs one step and logs its exception, so that a defect costs only one message or one evaluation. */
     private static void runGuarded(Runnable step) {
         try {
             step.run();
@@ -419,7 +421,7 @@ public final class Hub implements AgentListener, AutoCloseable {
         actuator.ifPresent(h -> remedies.next(h.ids()).ifPresent(job -> begin(job, h.remediator())));
     }
 
-    /** One at a time: the next is asked for when this one has ended. */
+    /** Runs a job on its own thread. The next job is chosen only after this one has finished. */
     private void begin(Job job, Remediator remediator) {
         Thread.ofVirtual().name("remediation").start(() -> {
             Result result = runJob(job, remediator);

@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * What waits for the loop. What agents say is bounded; what Kubernetes says is as much as there are objects, and is never dropped. Thread-safe;
- * one thread takes.
+ * The hub's work queue. Work from agents is bounded. Work from Kubernetes is proportional to the number of objects, and
+ * is never dropped. Thread-safe, with a single consumer.
  */
 final class Inbox {
-    /** Messages of agents that may wait. */
+    /** Maximum number of queued messages from agents. */
     static final int FROM_AGENTS = 65_536;
 
     private static final int ASK_SECONDS = 2;
@@ -28,7 +28,7 @@ final class Inbox {
         waiting.add(work);
     }
 
-    /** Whether there was room for it. */
+    /** Queues work from an agent. Returns false if the limit is reached. */
     boolean submitFromAgent(Runnable work) {
         if (fromAgents.incrementAndGet() > FROM_AGENTS) {
             fromAgents.decrementAndGet();
@@ -41,7 +41,7 @@ final class Inbox {
         return true;
     }
 
-    /** Asks something on the loop's thread and waits for the answer, for a moment; empty if that is too long. */
+    /** Runs a query on the loop's thread and waits briefly for the result. Returns empty on timeout. */
     <T> Optional<T> ask(Supplier<Optional<T>> question) {
         CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
         submit(() -> answer.complete(question.get()));
@@ -49,7 +49,7 @@ final class Inbox {
                 .join();
     }
 
-    /** What waits, a bounded part of it; waits so long for the first. */
+    /** Removes and returns a bounded batch of work, waiting up to {@code nanos} for the first item. */
     List<Runnable> take(long nanos) throws InterruptedException {
         List<Runnable> batch = new ArrayList<>();
         Runnable first = waiting.poll(nanos, TimeUnit.NANOSECONDS);

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.hub;
 
-/** The worst lateness of a loop within the last ten seconds or so. Not thread-safe; time is an argument. */
+/** The maximum lag of a loop over the last five to ten seconds. Not thread-safe; time is an argument. */
 final class LoopLag {
     private static final long WINDOW_NANOS = 5_000_000_000L;
 
@@ -8,7 +8,7 @@ final class LoopLag {
     private long now;
     private long before;
 
-    /** The loop turned so late. */
+    /** Records the lag of one iteration. */
     void turned(long lateNanos, long nowNanos) {
         roll(nowNanos);
         now = Math.max(now, Math.max(0, lateNanos));

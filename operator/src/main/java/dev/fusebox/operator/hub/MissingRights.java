@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the API server does not allow the operator: what it may not see, which every group is told, and what a group in mode Enforce wants
- * done, which that group alone is told, before anything fails. Not thread-safe; time is an argument.
+ * Tracks the rights that the operator lacks. A missing right to watch is reported on every group. A missing right to
+ * repair is reported only on the groups in mode Enforce that need it, before any member fails. Not thread-safe; time is
+ * an argument.
  */
 final class MissingRights {
     private static final long SOON_NANOS = 60_000_000_000L;
@@ -33,12 +34,12 @@ final class MissingRights {
 
     private record CachedReview(boolean missing, long untilNanos) {}
 
-    /** These, as verb and resource, are all that watches lack now. */
+    /** Replaces the rights that the watches lack, each as verb and resource. */
     void watches(Collection<String> missing) {
         ofWatches = new TreeSet<>(missing);
     }
 
-    /** What is to be asked next, of all that groups need. */
+    /** Returns the next needed right that is due for an access review. */
     Optional<Job.Ask> due(Stream<Job.Ask> needs, long nowNanos) {
         Set<Job.Ask> wanted = needs.collect(Collectors.toSet());
         known.keySet().retainAll(wanted);
@@ -48,7 +49,7 @@ final class MissingRights {
                 .findFirst();
     }
 
-    /** A job ended. If it was refused, what was known may hold no longer. */
+    /** Records the result of a job. A forbidden action makes all cached reviews due again. */
     void ended(Job job, Result.Kind end, long nowNanos) {
         boolean refused = end == Result.Kind.FORBIDDEN;
         if (job instanceof Job.Ask ask) {
@@ -58,7 +59,7 @@ final class MissingRights {
         }
     }
 
-    /** What people are told at a group with these needs, empty if nothing is missing. */
+    /** Returns the stall to report on a group that needs these rights; empty if no right is missing. */
     Optional<Stall> stall(Stream<Job.Ask> needs) {
         List<Job.Ask> missing = needs.filter(
                         ask -> known.containsKey(ask) && known.get(ask).missing())
@@ -78,7 +79,7 @@ final class MissingRights {
         return asks.stream().map(text).distinct().collect(Collectors.joining(between));
     }
 
-    /** What the chart gives on demand, and that group wants done. */
+    /** Returns the chart's optional rights that the group's repairs need. */
     static Stream<Job.Ask> needs(GroupSpec spec, boolean restartsInPlace) {
         if (spec.remediation().mode() != Mode.ENFORCE) {
             return Stream.empty();

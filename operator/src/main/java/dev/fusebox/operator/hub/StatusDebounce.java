@@ -8,30 +8,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When the status of a group is to be written: the life of the fuse at once, everything else after a while, together. Time is an argument.
- * Not thread-safe, but for {@link #published}.
+ * Decides when to write a group's status: a change of epoch or fuse at once, other changes in a batch after a delay.
+ * Time is an argument. Not thread-safe, except for {@link #published}.
  */
 final class StatusDebounce {
     private static final Logger LOG = LoggerFactory.getLogger(StatusDebounce.class);
 
-    /** What is not the life of the fuse may wait and be written together. */
+    /** Delay for changes other than those of epoch and fuse. */
     private static final long QUIET_NANOS = 1_000_000_000L;
 
     /**
-     * So long where more is about to come that should be seen in one piece: after a burn the next epoch, which carries the final counts
-     * of the burn with it; after a detail, such as an agent's connection, what it leads to, such as a member.
+     * Delay when a related change is expected that belongs in the same write. A burn is followed by the next epoch,
+     * which carries the burn's counts; a detail, such as an attached agent, by its effect, such as a new member.
      */
     private static final long MORE_TO_COME_NANOS = 5_000_000_000L;
 
     private volatile Optional<GroupState> published = Optional.empty();
     private Optional<Long> changedSinceNanos = Optional.empty();
 
-    /** The group as it is to be written: what has changed since waits for its time. */
+    /** Returns the state to write, without the changes that are still delayed. */
     Optional<GroupState> published() {
         return published;
     }
 
-    /** The group as it is now; whether that is told, and whether just now. */
+    /** Publishes or defers the group's current state, and returns which. */
     Outcome update(GroupState state, long now) {
         Optional<GroupState> before = published;
         if (before.filter(state::equals).isPresent()) {
@@ -57,13 +57,13 @@ final class StatusDebounce {
         return Outcome.PUBLISHED;
     }
 
-    /** What a look came to. */
+    /** The result of {@link #update}. */
     enum Outcome {
-        /** It is as it was told. */
+        /** The state equals the published one. */
         UNCHANGED,
-        /** It is to be written now. */
+        /** The state was published and must be written now. */
         PUBLISHED,
-        /** It is another, and waits for its time. */
+        /** The state changed, but its delay has not passed. */
         DEFERRED
     }
 }

@@ -1,14 +1,14 @@
 package dev.fusebox.operator.hub;
 
 /**
- * Whose turn it is with each tick. Groups at rest are looked at besides whenever something about them is heard; their turn is for what nobody
- * thought of. Not thread-safe.
+ * Spreads periodic work over the hub's ticks. A group at rest is also evaluated on every input that concerns it, so its
+ * periodic turn is only a safety net. Not thread-safe.
  */
 final class TickSchedule {
-    /** Ticks of 200 ms in a round: a group at rest is looked at every 5 s. */
+    /** Ticks of 200 ms per round: a group at rest is evaluated every 5 s. */
     static final int TICKS = 25;
 
-    /** With no case open there is nothing to decide: what is counted for breakers and storms is counted once per second then. */
+    /** Without open cases there is nothing to decide, so breakers and storms are updated only once per second. */
     static final int TICKS_WITHOUT_CASES = 5;
 
     private int tick;
@@ -17,12 +17,12 @@ final class TickSchedule {
         tick = (tick + 1) % TICKS;
     }
 
-    /** Whether all cases are to be judged with this tick. */
+    /** Returns whether the repair rules run on this tick. */
     boolean judges(boolean anyCase) {
         return anyCase || tick % TICKS_WITHOUT_CASES == 0;
     }
 
-    /** Whether a group at rest is looked at with this tick. */
+    /** Returns whether this group at rest is evaluated on this tick. */
     boolean isTurnOf(String key) {
         return Math.floorMod(key.hashCode(), TICKS) == tick;
     }

@@ -1,4 +1,4 @@
-/** The one thread on which everything is decided, between watches, agents and whoever writes status. */
+/** The event loop that makes all decisions, on one thread. It connects the watches, the agents and the reconciler. */
 @NullMarked
 package dev.fusebox.operator.hub;
 

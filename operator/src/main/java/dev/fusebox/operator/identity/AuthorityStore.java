@@ -25,15 +25,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The authorities on the API server: with their keys in a Secret beside the operator, for all replicas; without in a ConfigMap of each
- * namespace that has groups, for agents that have no certificate yet.
+ * Stores the certificate authorities on the API server. A Secret in the operator's namespace holds them with their
+ * keys, for all replicas. A ConfigMap in each namespace with groups holds them without keys, for agents that have no
+ * certificate yet.
  */
 final class AuthorityStore {
     static final String NAME = "fusebox-authorities";
     private static final String SECRET_KEY = "authorities.pem";
     private static final String MANAGER = "fusebox-identity";
 
-    /** Clocks of hosts that are set by the network differ by less. */
+    /** Clocks that are synchronised over the network differ by less than this. */
     private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofMinutes(5);
 
     private static final long REQUEST_SECONDS = 5;
@@ -44,7 +45,7 @@ final class AuthorityStore {
     private final String instance;
 
     /**
-     * A store.
+     * Creates a store.
      *
      * @param namespace of the operator
      * @param instance name of this replica
@@ -56,8 +57,8 @@ final class AuthorityStore {
     }
 
     /**
-     * Those that hold now: the first replica makes them, and the one that finds them old renews them. A replica whose clock differs from the
-     * API server's changes nothing, for it would take the authorities that hold from all agents.
+     * Returns the current authorities, creating or renewing them if needed. If this replica's clock differs from the
+     * API server's, nothing is changed, because that could take valid authorities away from all agents.
      *
      * @param now by this replica's clock
      */
@@ -83,12 +84,12 @@ final class AuthorityStore {
             LOG.error("the authorities in the Secret {} stay as they are: {}", NAME, wrong.get());
             return found;
         }
-        // Of two replicas that renew at once the second is refused, and reads the other's the next time.
+        // If two replicas renew at once, the second gets a conflict and reads the first one's result next time.
         client.resource(new SecretBuilder(secret).withData(data(next)).build()).update();
         return next;
     }
 
-    /** What is wrong with this replica's clock by that of the API server; empty if nothing is. */
+    /** Returns an error message if this replica's clock differs too much from the API server's. */
     private Optional<String> clockDifference(Instant now) {
         HttpClient http = client.getHttpClient();
         String date;
@@ -111,7 +112,7 @@ final class AuthorityStore {
                         + " by the API server's. Set the clock of this replica's node");
     }
 
-    /** Lets agents in that namespace know them. */
+    /** Publishes the authorities' certificates to the agents in a namespace. */
     void publish(String inNamespace, Authorities authorities) {
         ConfigMap map = new ConfigMapBuilder()
                 .withNewMetadata()
@@ -125,7 +126,7 @@ final class AuthorityStore {
         client.resource(map).fieldManager(MANAGER).forceConflicts().serverSideApply();
     }
 
-    /** Lets agents in that namespace know that there are no certificates to wait for. */
+    /** Notifies the agents in a namespace that this operator issues no certificates. */
     static void publishPlainText(KubernetesClient client, String inNamespace) {
         ConfigMap map = new ConfigMapBuilder()
                 .withNewMetadata()
@@ -142,7 +143,10 @@ final class AuthorityStore {
                 client.secrets().inNamespace(namespace).withName(NAME).get());
     }
 
-    /** By an apply, which needs a right to this name alone. Of two replicas the second meets a conflict: their managers differ. */
+    /**
+     * Creates the Secret by server-side apply, which needs a right to this name only. If two replicas race, the second
+     * gets a conflict, because their field managers differ.
+     */
     private void create(Authorities first) {
         Secret secret = new SecretBuilder()
                 .withNewMetadata()

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how often each caller may have the API server asked about a token: two requests at a time, and {@value #MAX_REFUSED} refused tokens at
- * once or one per second. Callers whose tokens are good are never slowed down. Thread-safe.
+ * Limits the token reviews that each caller can cause: two concurrent requests, and one refused token per second with a
+ * burst of {@value #MAX_REFUSED}. Valid tokens do not count towards the rate. Thread-safe.
  */
 public final class CallerLimits {
     static final int MAX_REFUSED = 10;
@@ -20,7 +20,7 @@ public final class CallerLimits {
 
     private static final class Caller {
         int underWay;
-        /** When the last of its refused tokens is forgiven. */
+        /** When the caller's last refused token stops counting. */
         long forgivenAtNanos;
 
         Caller(long nowNanos) {
@@ -29,7 +29,7 @@ public final class CallerLimits {
     }
 
     /**
-     * Without callers.
+     * Creates limits with no known callers.
      *
      * @param clock monotonic nanoseconds
      */
@@ -38,9 +38,9 @@ public final class CallerLimits {
     }
 
     /**
-     * Whether the API server may be asked for this caller now; if so, {@link #end} must follow.
+     * Returns whether a token of this caller may be reviewed now; if so, {@link #end} must follow.
      *
-     * @param address where the caller is
+     * @param address the caller's IP address
      */
     public synchronized boolean tryAcquire(String address) {
         long now = clock.getAsLong();
@@ -56,9 +56,9 @@ public final class CallerLimits {
     }
 
     /**
-     * A request of this caller has ended.
+     * Records the end of a caller's request.
      *
-     * @param refused whether its token was not good
+     * @param refused whether the token was refused
      */
     public synchronized void end(String address, boolean refused) {
         Caller caller = callers.get(address);

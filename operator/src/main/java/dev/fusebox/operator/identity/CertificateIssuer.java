@@ -23,17 +23,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signs certificates, this replica's own too, and sees to it that agents can check them: the authorities are laid out wherever there are groups
- * or agents. What was deleted or ends is there anew after a while. Thread-safe; callers never wait.
+ * Signs certificates, including this replica's own, and publishes the authorities in every namespace with groups or
+ * agents. Deleted or expiring objects are replaced periodically. Thread-safe; callers never block.
  */
 public final class CertificateIssuer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateIssuer.class);
 
-    /** Agents renew halfway: they last half as long without any operator. */
+    /** Agents renew at half this time, so their certificates outlast an operator outage of the other half. */
     private static final Duration LIFETIME = Duration.ofHours(24);
 
     private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(10);
-    /** A new pod's agent waits for the authorities. */
+    /** Short, because the agent of a new pod waits for the authorities. */
     private static final long SYNC_MILLISECONDS = 250;
 
     private static final long RETRY_MILLISECONDS = 2_000;
@@ -50,11 +50,12 @@ public final class CertificateIssuer implements AutoCloseable {
     private String lastError = "";
 
     /**
-     * Begins at once.
+     * Starts the background thread.
      *
      * @param namespace of the operator
      * @param instance name of this replica
-     * @param namespaces with groups or agents, each with a number that grows with every new agent; none if another replica sees to them
+     * @param namespaces namespaces with groups or agents, each with a number that grows with every new agent; empty on
+     *     a follower
      */
     public CertificateIssuer(
             KubernetesClient client,
@@ -71,12 +72,12 @@ public final class CertificateIssuer implements AutoCloseable {
         thread.execute(this::sync);
     }
 
-    /** What this replica shows to agents; empty before the API server was reached. */
+    /** Returns this replica's own credential; empty until the API server has been reached. */
     public Optional<Credential> own() {
         return own;
     }
 
-    /** A certificate for the agent of that pod; empty before the API server was reached. */
+    /** Issues a certificate for the pod's agent; empty until the API server has been reached. */
     Optional<X509Certificate> issue(SpiffeId.Pod to, PublicKey key) {
         Instant now = wall.instant();
         return authorities.map(a -> a.signer(now).issue(SpiffeId.of(a.trustDomain(), to), key, now, LIFETIME));
@@ -85,7 +86,7 @@ public final class CertificateIssuer implements AutoCloseable {
     private void sync() {
         try {
             Instant now = wall.instant();
-            // A clock that was ahead and is set right goes back.
+            // The wall clock jumps back when a clock that was ahead is corrected.
             if (now.isBefore(refreshedAt) || !now.isBefore(refreshedAt.plus(REFRESH_INTERVAL))) {
                 refresh(now);
                 writer.forget();

@@ -35,8 +35,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Answers agents that ask for a certificate. Of what they send only the public key is used; who they are says their token. A few wait for
- * the API server at a time, some more for their turn, and all others are told to come again.
+ * Answers agents' certificate requests. The identity comes from the token; only the public key is copied from the
+ * request. A few requests are processed at a time, more are queued, and the rest are refused and must retry.
  */
 public final class IdentityService extends IdentityGrpc.IdentityImplBase implements AutoCloseable {
     private static final int MAX_TOKEN = 8_192;
@@ -45,7 +45,7 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
     private static final int THREADS = 4;
     private static final int QUEUE_CAPACITY = 1_000;
 
-    /** A pod needs one in twelve hours; one whose agent restarts again and again gets some more. */
+    /** Minimum time between two certificates for a pod. It needs one every 12 hours, or more if its agent restarts. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int PODS_REMEMBERED = 10_000;
@@ -59,14 +59,14 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
     private final CallerLimits limits;
     private final Map<String, Long> last = new LinkedHashMap<>();
 
-    /** Says whose token that is. */
+    /** Resolves a token to its pod. */
     interface TokenVerifier {
-        /** May take its time. */
+        /** Returns the token's pod. May block. */
         SpiffeId.Pod pod(String token) throws TokenCheck.InvalidTokenException;
     }
 
     /**
-     * A service.
+     * Creates a service that verifies tokens with the API server.
      *
      * @param clock monotonic nanoseconds
      */
@@ -89,7 +89,7 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** As it is served: each call knows the address that it comes from. */
+    /** Returns the gRPC service, with an interceptor that records each caller's address. */
     public ServerServiceDefinition definition() {
         return ServerInterceptors.intercept(bindService(), IdentityService::withCallerAddress);
     }

@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Writes something into each namespace that needs it: once, and again when new pods came that read it, for the namespace may have been deleted and
- * made again. A namespace that refuses it, as one that is being deleted does, delays no other. Not thread-safe.
+ * Writes an object into each namespace that needs it: once, and again when new pods appear, because the namespace may
+ * have been recreated. A failure in one namespace, such as a terminating one, does not delay the others. Not
+ * thread-safe.
  */
 final class NamespaceWriter {
     private final Supplier<Map<String, Long>> namespaces;
@@ -17,17 +18,17 @@ final class NamespaceWriter {
     private final Map<String, Long> written = new HashMap<>();
 
     /**
-     * Nothing written yet.
+     * Creates a writer that has written nothing yet.
      *
-     * @param namespaces those that need it now, each with a number that grows with every new pod that reads it
-     * @param write may throw a {@link KubernetesClientException}: then it is tried again at the next look
+     * @param namespaces the namespaces that need the object, each with a number that grows with every new pod
+     * @param write writes to one namespace; after a {@link KubernetesClientException} the next run retries
      */
     NamespaceWriter(Supplier<Map<String, Long>> namespaces, Consumer<String> write) {
         this.namespaces = namespaces;
         this.write = write;
     }
 
-    /** Writes where it may be missing. Throws the last failure, after all namespaces had their turn. */
+    /** Writes the object wherever it may be missing. Throws the last failure after trying all namespaces. */
     void run() {
         Map<String, Long> wanted = namespaces.get();
         written.keySet().retainAll(wanted.keySet());
@@ -47,7 +48,7 @@ final class NamespaceWriter {
         }
     }
 
-    /** All is written again at the next look: it may have changed, or been deleted. */
+    /** Makes the next run write to all namespaces, because the object may have changed or been deleted. */
     void forget() {
         written.clear();
     }

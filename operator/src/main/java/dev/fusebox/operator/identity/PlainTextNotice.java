@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where this operator gives no certificates, tells agents that have a token for one not to wait for it. They believe the ConfigMap in their own
- * namespace, and not whatever answers at the operator's address.
+ * Notifies agents that have a token that this operator issues no certificates, so that they stop waiting for one.
+ * Agents trust the ConfigMap in their own namespace for this, not the server at the operator's address.
  */
 public final class PlainTextNotice implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PlainTextNotice.class);
@@ -25,10 +25,10 @@ public final class PlainTextNotice implements AutoCloseable {
     private String lastError = "";
 
     /**
-     * Begins at once.
+     * Starts the background thread.
      *
-     * @param namespaces with agents that could have a certificate, each with a number that grows with every new one; none if another replica
-     *     sees to them
+     * @param namespaces namespaces with agents that could get a certificate, each with a number that grows with every
+     *     new agent; empty on a follower
      */
     public PlainTextNotice(KubernetesClient client, Supplier<Map<String, Long>> namespaces) {
         this.writer = new NamespaceWriter(namespaces, namespace -> AuthorityStore.publishPlainText(client, namespace));

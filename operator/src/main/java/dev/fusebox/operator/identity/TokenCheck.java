@@ -14,7 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Whose token that is. The API server says so, and the pod must be there, on the node that the token names, and not about to go. */
+/**
+ * Resolves a token to its pod by a TokenReview. The pod must exist, run on the node that the token names, and not be
+ * terminating.
+ */
 final class TokenCheck {
     static final String AUDIENCE = "fusebox.dev";
     private static final Pattern ACCOUNT = Pattern.compile("system:serviceaccount:([^:]+):([^:]+)");
@@ -26,7 +29,7 @@ final class TokenCheck {
         this.client = client;
     }
 
-    /** The token proves nothing; the message says why. */
+    /** The token was not accepted; the message says why. */
     static final class InvalidTokenException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -42,7 +45,7 @@ final class TokenCheck {
      */
     record Bearer(SpiffeId.Pod pod, String name, String node) {}
 
-    /** Blocks for two requests. */
+    /** Returns the token's pod. Blocks for two requests. */
     SpiffeId.Pod pod(String token) throws InvalidTokenException {
         TokenReview review = client.tokenReviews()
                 .create(new TokenReviewBuilder()
@@ -68,7 +71,7 @@ final class TokenCheck {
         if (status.getError() != null && !status.getError().isEmpty()) {
             throw new InvalidTokenException("the API server could not check the token");
         }
-        // One that knows no audiences does not echo ours: the token may be meant for anybody.
+        // An authenticator that ignores audiences does not echo ours, and the token may be meant for another service.
         if (status.getAudiences() == null || !status.getAudiences().contains(AUDIENCE)) {
             throw new InvalidTokenException("the token is for another audience than " + AUDIENCE);
         }

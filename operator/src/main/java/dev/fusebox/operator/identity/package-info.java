@@ -1,4 +1,4 @@
-/** Gives agents their certificates, once the API server has said who they are. */
+/** Issues certificates to agents after the API server has verified their tokens. */
 @NullMarked
 package dev.fusebox.operator.identity;
 

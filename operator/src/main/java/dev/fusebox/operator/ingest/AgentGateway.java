@@ -31,24 +31,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where agents attach: one stream per agent, at most {@value #MAX_AGENTS}, each with bounded queues and a bounded rate. Thread-safe.
+ * The gRPC server to which agents attach: one stream per agent, at most {@value #MAX_AGENTS}, each with bounded queues
+ * and a rate limit. Thread-safe.
  */
 public final class AgentGateway implements AgentSession.Sessions, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentGateway.class);
     static final int MAX_AGENTS = 10_000;
 
-    /** Agents for which there was no room come back within this time, not all at once. */
+    /** Agents refused for overload retry at a random time within this period. */
     private static final int OVERLOAD_MILLISECONDS = 10_000;
 
-    /** An agent that must come back with a certificate has it by then, or asks again. */
+    /** Shortest retry delay for an agent that must first get a certificate, or request one again. */
     private static final int MIN_CERTIFICATE_MILLISECONDS = 2_000;
 
     private static final int MAX_CERTIFICATE_MILLISECONDS = 6_000;
 
-    /** Above what an agent may send, so that a message that is too long can be counted instead of breaking the stream. */
+    /** Above the message limit, so that an oversized message is counted instead of breaking the stream. */
     private static final int MAX_FRAME_BYTES = 4 * AgentMethods.MAX_BYTES;
 
-    /** A stream that answers no ping for so long belongs to a frozen or lost agent. */
+    /** Interval of the pings that detect frozen or lost agents. A ping times out after half of it. */
     private static final int KEEPALIVE_SECONDS = 10;
 
     private final Map<String, AgentSession> sessions = new ConcurrentHashMap<>();
@@ -66,13 +67,13 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     private final Server server;
 
     /**
-     * Listens at once.
+     * Starts listening.
      *
      * @param port 0 for any
-     * @param admission whether agents are taken in
-     * @param dropped counts what was not taken
-     * @param quarantined takes the UID of an agent that is sent away because of what it sent; must not block
-     * @param others what else is served there
+     * @param admission decides whether agents may attach
+     * @param dropped counts dropped messages
+     * @param quarantined receives the UID of each agent that is quarantined; must not block
+     * @param others additional services on the same port
      * @param clock monotonic nanoseconds
      */
     public AgentGateway(
@@ -107,12 +108,12 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
                 .start();
     }
 
-    /** The port that it listens on. */
+    /** Returns the port that the server listens on. */
     public int port() {
         return server.getPort();
     }
 
-    /** Sends to that agent if it is attached; the newest of a kind wins while it is slow. */
+    /** Sends a message if the agent is attached. For a slow agent, only the newest message of each kind is kept. */
     public void push(String uid, OperatorMessage message) {
         AgentSession session = sessions.get(uid);
         if (session != null) {
@@ -144,9 +145,9 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     }
 
     /**
-     * Sends every agent away: this replica is not the one to talk to any more.
+     * Disconnects all agents, because this replica no longer serves them.
      *
-     * @param refusal what to tell one of so many; asked for each
+     * @param refusal builds one agent's refusal from the total number of agents
      */
     public void dismissAll(IntFunction<Refusal> refusal) {
         List<AgentSession> all = List.copyOf(sessions.values());
@@ -156,7 +157,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
         }
     }
 
-    /** Something of that agent was refused by whoever looks at what it means; too often, and the agent is sent away. */
+    /** Counts a refused message against the agent, and quarantines the agent if there were too many. */
     public void refused(String uid, DropReason reason) {
         if (!quarantine.strike(uid, reason.weight(), clock.getAsLong())) {
             return;
@@ -178,7 +179,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
         if (closed.isPresent()) {
             return closed;
         }
-        // Before the quarantine and the standing stream: they belong to the agent with the certificate.
+        // Checked first, because the quarantine and any open stream belong to the agent that has the certificate.
         if (!session.isCertified() && !admission.acceptsPlainText(uid)) {
             dropped.dropped(uid, DropReason.STRANGER);
             return Optional.of(certificateNeeded());

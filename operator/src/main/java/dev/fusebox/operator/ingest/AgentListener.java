@@ -3,22 +3,22 @@ package dev.fusebox.operator.ingest;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
 
-/** Hears what agents say. Called on transport threads, one call at a time per agent; must not block. */
+/** Receives agents' messages. Called on transport threads, one call at a time per agent; must not block. */
 public interface AgentListener {
     /**
-     * An agent's stream stands, and this is all it knows.
+     * Handles a new stream; the hello carries the agent's state.
      *
-     * @return whether there was room for it; if not, the agent is sent away and says all again when it is back
+     * @return false on overload; the agent is then disconnected, and sends its whole state when it reattaches
      */
     boolean attached(AgentHello hello);
 
     /**
-     * The agent said something.
+     * Handles a message after the hello.
      *
-     * @return whether there was room for it, likewise
+     * @return false on overload, as for {@link #attached}
      */
     boolean onMessage(String uid, AgentMessage message);
 
-    /** Its stream broke. Not called for a stream that a newer one replaced. */
+    /** Handles a closed stream. Not called for a stream that a newer one replaced. */
     void detached(String uid);
 }

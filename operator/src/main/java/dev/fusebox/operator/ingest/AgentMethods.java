@@ -9,17 +9,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The service's method with a reader that never throws: what cannot be read is a fact to count, not a reason to break the stream. */
+/**
+ * The gRPC attach method, with a parser that never throws: an unreadable message is counted and does not break the
+ * stream.
+ */
 final class AgentMethods {
     /** The longest message of an agent, in bytes. */
     static final int MAX_BYTES = 64 * 1024;
 
-    /** What came up the stream. */
+    /** One item received on the stream. */
     sealed interface Incoming {
-        /** A message. */
+        /** A parsed message. */
         record Read(AgentMessage message) implements Incoming {}
 
-        /** Something else. */
+        /** An oversized or malformed message. */
         record Unreadable(DropReason why) implements Incoming {}
     }
 

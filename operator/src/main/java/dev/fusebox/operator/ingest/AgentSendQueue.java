@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What waits for one agent: the newest roster of each group, and facts. Written only while the transport is ready, so that a slow agent
- * costs a bounded number of messages. Thread-safe.
+ * The messages queued for one agent, such as facts and the newest roster of each group. They are written only while the
+ * transport is ready, so that a slow agent costs a bounded number of messages. Thread-safe.
  */
 final class AgentSendQueue {
-    /** More than this is not worth keeping: the oldest goes. */
+    /** Maximum number of queued messages; on overflow the oldest is dropped. */
     static final int CAPACITY = 256;
 
     private final ServerCallStreamObserver<OperatorMessage> stream;
@@ -50,7 +50,7 @@ final class AgentSendQueue {
         }
     }
 
-    /** The last word on this stream; what waited is not sent any more. */
+    /** Sends a refusal if the transport is ready, and closes the stream. Queued messages are discarded. */
     synchronized void refuse(OperatorMessage refusal, io.grpc.Status status) {
         if (!closed && stream.isReady()) {
             stream.onNext(refusal);
@@ -58,13 +58,13 @@ final class AgentSendQueue {
         close(status);
     }
 
-    /** The agent ended the stream. */
+    /** Discards the queue after the agent has ended the stream. */
     synchronized void ended() {
         closed = true;
         waiting.clear();
     }
 
-    /** Messages with equal keys replace each other. */
+    /** Returns the message's key. A message replaces a queued one with the same key. */
     private static String key(OperatorMessage message) {
         return switch (message.getBodyCase()) {
             case ROSTER -> "group/" + message.getRoster().getGroupEpoch().getGroup();

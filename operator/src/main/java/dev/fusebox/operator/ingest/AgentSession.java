@@ -10,7 +10,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** One agent's stream: the first message must say who it is; the rest is checked, counted and passed on. */
+/** One agent's stream. The first message must identify the agent; the others are validated, counted and passed on. */
 final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
     private final Sessions sessions;
     private final AgentSendQueue sendQueue;
@@ -22,21 +22,21 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
 
     /** What a session needs of the gateway. */
     interface Sessions {
-        /** Takes the stream of that agent in, replacing an older one; otherwise says why not. */
+        /** Registers the agent's stream, replacing an older one, or returns a refusal. */
         Optional<Refusal> admit(String uid, AgentSession session);
 
         void leave(String uid, AgentSession session);
 
         AgentListener listener();
 
-        /** Counts; {@link #dismissed} comes of it if it was too often. */
+        /** Counts a dropped message. Too many lead to a call of {@link #dismissed}. */
         void dropped(String uid, DropReason reason);
 
-        /** What to tell an agent for which there was no room. */
+        /** Returns the refusal to send on overload. */
         Refusal noRoom();
     }
 
-    /** A stream that has said nothing yet. */
+    /** Creates a session that waits for the hello. */
     AgentSession(Sessions sessions, AgentSendQueue sendQueue, Caller caller, LongSupplier clock) {
         this.sessions = sessions;
         this.sendQueue = sendQueue;
@@ -45,7 +45,7 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
         this.rateLimit = new MessageRateLimit(clock.getAsLong());
     }
 
-    /** Whether a certificate says who this is. */
+    /** Returns whether the agent presented a certificate. */
     boolean isCertified() {
         return caller.certified().isPresent();
     }
@@ -54,7 +54,7 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
         sendQueue.offer(message);
     }
 
-    /** A newer stream of the same agent takes over. */
+    /** Closes this stream because a newer stream of the same agent replaces it. */
     void replaced() {
         over = true;
         uid = Optional.empty();
@@ -62,7 +62,7 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
         sendQueue.close(Status.ABORTED.withDescription("a newer stream of this agent took over"));
     }
 
-    /** Sends the agent away, and says for how long and where to. */
+    /** Disconnects the agent with a refusal that says when and where to retry. */
     void dismissed(Refusal refusal, Status status) {
         sendQueue.refuse(OperatorMessage.newBuilder().setRefusal(refusal).build(), status);
         gone();
@@ -99,7 +99,7 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
         } else if (message.hasHello()) {
             drop(DropReason.MALFORMED);
         } else if (!sessions.listener().onMessage(sender.get(), message)) {
-            // A state that is lost here would never be told again: all of it is, when the agent is back.
+            // The agent would not repeat a dropped report. After a disconnect it sends its whole state again.
             drop(DropReason.NO_ROOM);
             dismissed(sessions.noRoom(), Status.RESOURCE_EXHAUSTED.withDescription("the operator is overloaded"));
         }
@@ -124,7 +124,7 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
             sendQueue.close(Status.INVALID_ARGUMENT.withDescription("the first message must be a hello"));
             return;
         }
-        // What it says of itself counts for nothing beside its certificate and where it comes from.
+        // The certificate and the source address take precedence over the claims in the hello.
         String address = message.getHello().getPeerAddress();
         AgentHello hello = message.getHello().toBuilder()
                 .setPeerAddress(address.equals(caller.address()) ? address : "")

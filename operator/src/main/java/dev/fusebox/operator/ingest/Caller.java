@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * What the transport knows about the other end of a call.
  *
- * @param certified who it is by its certificate; empty without one
- * @param address the IP address that it comes from
+ * @param certified the identity in the caller's certificate; empty without one
+ * @param address the caller's IP address
  */
 record Caller(Optional<SpiffeId> certified, String address, ConnectionLimits.Connection connection) {
     static Caller of(ServerCall<?, ?> call) {

@@ -22,19 +22,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits connections over which no agent is attached and no complete request waits for its answer: how long they stay, how many there are from
- * one address, and how much they all send. Attached agents do not count: thousands may stand behind one address. Thread-safe.
+ * Limits connections that have neither an attached agent nor a complete request in progress: their lifetime, their
+ * number per address, and their total bytes received. Attached agents are exempt, because thousands may share one
+ * address. Thread-safe.
  */
 final class ConnectionLimits {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimits.class);
 
-    /** Agents behind a NAT or on a node's own network come to a new leader at once; those above this try again a moment later. */
+    /** Agents behind a NAT or on the host network reach a new leader together; those above this limit retry shortly. */
     static final int MAX_PER_ADDRESS = 128;
 
-    /** An agent sends about 3 KB until it is attached. What is received may take three times as much memory. */
+    /** An agent sends about 3 KB before it is attached. Received bytes may take three times their size in memory. */
     static final int MAX_BYTES = 8 * 1024 * 1024;
 
-    /** An agent waits as long for its stream to stand: after a change of the leader many handshakes wait for their turn. */
+    /** Equals the agent's timeout for opening a stream, because many handshakes queue up after a change of leader. */
     static final long MAX_SECONDS = 5;
 
     private static final long WARNING_INTERVAL_SECONDS = 60;
@@ -44,7 +45,10 @@ final class ConnectionLimits {
     private long bytes;
     private boolean warned;
 
-    /** Counts a new connection, or closes it if there are too many from its address. The result comes first in the channel's pipeline. */
+    /**
+     * Counts a new connection, or closes it if its address has too many. The returned handler must be first in the
+     * channel's pipeline.
+     */
     synchronized Connection accept(Channel channel) {
         Connection connection = new Connection(channel);
         if (perAddress.getOrDefault(connection.address, 0) < MAX_PER_ADDRESS) {
@@ -113,7 +117,7 @@ final class ConnectionLimits {
                     : String.valueOf(channel.remoteAddress());
         }
 
-        /** The connection that a call came over. */
+        /** Returns the connection that carries the call. */
         static Connection of(ServerCall<?, ?> call) {
             return Optional.ofNullable(call.getAttributes().get(KEY)).orElseThrow();
         }
@@ -126,7 +130,7 @@ final class ConnectionLimits {
             }
         }
 
-        /** That call is over; again or never accepted changes nothing. */
+        /** Restores the limits after a call. Does nothing if the call has already ended or was never accepted. */
         void ended(Object call) {
             synchronized (ConnectionLimits.this) {
                 if (accepted.filter(current -> current == call).isPresent()) {
@@ -152,7 +156,7 @@ final class ConnectionLimits {
             }
         }
 
-        /** At once: the handlers behind this one would first wait for the end of open calls. */
+        /** Closes at once, bypassing the later handlers, which would wait for open calls to end. */
         private void close() {
             Optional.ofNullable(channel.pipeline().context(this)).ifPresent(ChannelHandlerContext::close);
         }

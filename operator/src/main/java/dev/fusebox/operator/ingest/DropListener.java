@@ -1,11 +1,11 @@
 package dev.fusebox.operator.ingest;
 
-/** Hears of what was not taken. Called on any thread; must not block. */
+/** Is notified of dropped messages. Called on any thread; must not block. */
 public interface DropListener {
     /**
-     * Something was not taken.
+     * Handles one dropped message.
      *
-     * @param uid who sent it; empty if that is not known
+     * @param uid the sender's pod UID; empty if unknown
      */
     void dropped(String uid, DropReason reason);
 }

@@ -2,15 +2,15 @@ package dev.fusebox.operator.ingest;
 
 import java.util.Locale;
 
-/** Why something that an agent sent was not taken; each is counted. */
+/** Why an agent's message was dropped. Each reason is counted. */
 public enum DropReason {
-    /** It could not be decoded, or a field is out of its range. */
+    /** The message could not be decoded, or a field is out of range. */
     MALFORMED,
     /** Longer than 64 KiB. */
     OVERSIZED,
-    /** The first message of a stream did not say who it is, or did not prove it. */
+    /** The first message of a stream did not state or did not prove the agent's identity. */
     STRANGER,
-    /** More messages than one agent may send. */
+    /** The agent exceeded its rate limit. */
     TOO_FAST,
     /** Too many agents, or the inbox is full. */
     NO_ROOM,
@@ -18,22 +18,19 @@ public enum DropReason {
     UNKNOWN_GROUP,
     /** About a group that the agent's pod does not belong to. */
     FOREIGN_GROUP,
-    /** About an epoch that was never handed out. */
+    /** About an epoch that the operator never began. */
     WRONG_EPOCH,
-    /** About an epoch that the agent itself has left behind. */
+    /** About an epoch older than the agent's current one. */
     STALE,
     /** From an agent in quarantine. */
     QUARANTINED;
 
-    /** As metrics and reasons have it. */
+    /** Returns the name used in metrics and refusals. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * How much of an agent's patience it costs, of {@link Quarantine#LIMIT}. What can happen to an agent that does nothing wrong costs
-     * nothing.
-     */
+    /** Returns the points that count towards {@link Quarantine#LIMIT}; 0 if a correct agent can cause this drop. */
     double weight() {
         return switch (this) {
             case MALFORMED, OVERSIZED, UNKNOWN_GROUP, FOREIGN_GROUP, WRONG_EPOCH -> 1;

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Looks at every message before it touches state: lengths, ranges, known values, and no characters that could forge a line of the log or steer
- * a terminal. Pure.
+ * Validates every message before it changes any state: lengths, ranges, known values, and no characters that could
+ * forge a log line or control a terminal. Pure.
  */
 final class MessageCheck {
     private static final int MAX_ID = 63;
@@ -26,17 +26,17 @@ final class MessageCheck {
     /** Control characters, those that change the direction of text, and ends of lines. */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
-    /** Fields with this name are written by applications, for people. All other strings are ids, names or addresses. */
+    /** Fields with this name hold free text from applications. All other strings are ids, names or addresses. */
     private static final String TEXT = "detail";
 
     private MessageCheck() {}
 
-    /** What is wrong with it; empty if nothing is. */
+    /** Returns the validation error; empty if the message is valid. */
     static Optional<String> fault(AgentMessage message) {
         return range(message).or(() -> unprintable(message));
     }
 
-    /** The same message with a space for each character of its texts that cannot be printed. */
+    /** Returns a copy in which each unprintable character of free text is replaced by a space. */
     static AgentMessage printable(AgentMessage message) {
         AgentMessage.Builder printable = message.toBuilder();
         switch (message.getBodyCase()) {
@@ -61,7 +61,7 @@ final class MessageCheck {
         return UNPRINTABLE.matcher(text).replaceAll(" ");
     }
 
-    /** Looks at all strings but texts, however deep they are. */
+    /** Checks all strings except free text for unprintable characters, recursively. */
     private static Optional<String> unprintable(Message message) {
         return message.getAllFields().entrySet().stream()
                 .filter(field -> !field.getKey().getName().equals(TEXT))

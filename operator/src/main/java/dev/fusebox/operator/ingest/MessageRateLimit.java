@@ -12,7 +12,7 @@ final class MessageRateLimit {
         lastNanos = nowNanos;
     }
 
-    /** Whether one more is allowed now. */
+    /** Takes a token for one message. Returns false if none is left. */
     boolean tryAcquire(long nowNanos) {
         tokens = Math.min(BURST, tokens + (nowNanos - lastNanos) * 1e-9 * PER_SECOND);
         lastNanos = nowNanos;

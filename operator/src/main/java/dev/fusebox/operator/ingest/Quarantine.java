@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Which agents have sent so much that had to be refused that they are sent away for a while. A leaky bucket per agent: each refused
- * message adds its weight, {@value #LEAK_PER_SECOND} leaks out per second, at {@value #LIMIT} the agent is out: for a minute, and twice
- * as long each time that it happens again within an hour, up to 16 min. Bounded. Thread-safe; time is an argument, monotonic.
+ * Locks out agents that send too many invalid messages. Each agent has a leaky bucket: a refused message adds its
+ * weight, and {@value #LEAK_PER_SECOND} leaks out per second. At {@value #LIMIT} the agent is quarantined for a minute;
+ * the time doubles with each repeat within an hour, up to 16 min. Bounded. Thread-safe; monotonic time is an argument.
  */
 final class Quarantine {
     static final int LIMIT = 100;
@@ -33,9 +33,9 @@ final class Quarantine {
     }
 
     /**
-     * Something of that agent was refused.
+     * Counts a refused message against the agent.
      *
-     * @return whether it was too much: from now on it is out
+     * @return whether this message starts a quarantine
      */
     synchronized boolean strike(String uid, double weight, long nowNanos) {
         if (weight <= 0 || uid.isEmpty()) {
@@ -52,7 +52,7 @@ final class Quarantine {
         double leaked = (nowNanos - entry.lastNanos) * 1e-9 * LEAK_PER_SECOND;
         entry.strikes = Math.max(0, entry.strikes - leaked) + weight;
         entry.lastNanos = nowNanos;
-        // Many small weights add up to a little less than their sum.
+        // Allows for rounding errors in the sum of many small weights.
         if (entry.strikes < LIMIT - 1e-6) {
             return false;
         }
@@ -62,7 +62,7 @@ final class Quarantine {
         return true;
     }
 
-    /** How long that agent is still out; 0 if it is not. */
+    /** Returns the remaining time of the agent's quarantine; 0 if it is not quarantined. */
     synchronized long remainingNanos(String uid, long nowNanos) {
         Entry entry = entries.get(uid);
         return entry == null ? 0 : Math.max(0, entry.untilNanos - nowNanos);

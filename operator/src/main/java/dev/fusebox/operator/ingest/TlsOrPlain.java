@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Takes TLS and, if it may, plain text on one port: the caller's first bytes tell which it is. So agents of any age attach at the address
- * that they know.
+ * Accepts TLS and, if allowed, plain text on one port, choosing by the first bytes received. So agents of every version
+ * attach at the same address.
  *
- * @param tls asked for each connection; empty while there is no certificate
+ * @param tls called for each connection; empty while the operator has no certificate
  */
 record TlsOrPlain(Supplier<Optional<SslContext>> tls, boolean acceptsPlain, ConnectionLimits limits)
         implements InternalProtocolNegotiator.ProtocolNegotiator {
@@ -79,7 +79,7 @@ record TlsOrPlain(Supplier<Optional<SslContext>> tls, boolean acceptsPlain, Conn
                     : InternalProtocolNegotiators.serverPlaintext();
             context.pipeline().addAfter(context.name(), null, chosen.newHandler(connection));
             context.fireUserEventTriggered(begun);
-            // What has come is handed on with that.
+            // Removing this decoder passes the buffered bytes to the next handler.
             context.pipeline().remove(this);
         }
     }

@@ -19,7 +19,7 @@ import javax.net.ssl.SSLException;
 
 /** The one place where the operator's transport gets its credentials. */
 public final class TransportCredentials {
-    /** All agents come at once to a new leader: a handshake of the JDK costs ten times as much. */
+    /** Prefers OpenSSL: all agents reach a new leader at once, and a JDK handshake costs ten times as much. */
     private static final SslProvider PROVIDER = OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
 
     private final Supplier<Optional<Credential>> own;
@@ -34,17 +34,17 @@ public final class TransportCredentials {
         this.refused = refused;
     }
 
-    /** Plain text, chosen explicitly. */
+    /** Returns credentials for plain text, which must be chosen explicitly. */
     public static ServerCredentials insecure() {
         return credentials(Optional::empty, true);
     }
 
     /**
-     * TLS. Agents that have no certificate yet may come in to get one.
+     * Returns credentials for TLS. Agents without a certificate may connect in order to request one.
      *
-     * @param own what the operator shows; asked for each connection
-     * @param acceptsPlain whether plain text is taken as well
-     * @param refused counts certificates of agents
+     * @param own the operator's credential; called for each connection
+     * @param acceptsPlain whether plain text is accepted as well
+     * @param refused counts refused agent certificates
      */
     public static ServerCredentials tls(
             Supplier<Optional<Credential>> own, boolean acceptsPlain, InstantSource clock, Consumer<Refusal> refused) {

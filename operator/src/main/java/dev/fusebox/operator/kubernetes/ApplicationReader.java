@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads how agents look at the application into what they are handed. Pure. */
+/** Converts {@code spec.detection.application} into the check that is sent to agents. Pure. */
 final class ApplicationReader {
     private ApplicationReader() {}
 
     /**
-     * The check, if there is one.
+     * Returns the check, if one is configured.
      *
-     * @throws IllegalArgumentException if it is no check, or more than one; the message says what to change
+     * @throws IllegalArgumentException unless the spec has exactly one valid check; the message says what to change
      */
     static Optional<ApplicationCheck> check(@Nullable ApplicationSpec spec) {
         if (spec == null) {

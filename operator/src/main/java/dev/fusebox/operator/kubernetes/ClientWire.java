@@ -14,7 +14,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** To the real API server: one try, five seconds. The client must have been made without retries. Thread-safe. */
+/**
+ * Sends requests to the real API server: one attempt, with a timeout of five seconds. The client must be configured
+ * without retries. Thread-safe.
+ */
 record ClientWire(KubernetesClient client) implements Requests {
     private static final int SECONDS = 5;
 

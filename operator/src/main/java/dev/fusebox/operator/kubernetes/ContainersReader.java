@@ -11,15 +11,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the containers of a pod show: which have ended, how, and whether their kubelet starts them again. Pure. */
+/** Reads a pod's container statuses: which containers have ended, how, and whether the kubelet restarts them. Pure. */
 final class ContainersReader {
-    /** Which container is meant where none is named, in kubectl as here; without it the first. */
+    /** The annotation that names the application's container, as for kubectl. The default is the first container. */
     private static final String APPLICATION = "kubectl.kubernetes.io/default-container";
 
     private final Pod pod;
     private final Optional<PodStatus> status;
 
-    /** Without sidecars and the agent: when these have ended, the pod is done. */
+    /** The containers other than sidecars and the agent. The pod is done when these have ended. */
     private final List<Container> workers;
 
     ContainersReader(Pod pod) {
@@ -30,7 +30,7 @@ final class ContainersReader {
                 .toList();
     }
 
-    /** What happens to a helper beside the application is no news of the application. */
+    /** Returns the containers' state. The end or restart of another container is not attributed to the application. */
     PodFact.Containers fact() {
         Optional<ContainerStatus> application = Optional.ofNullable(
                         LabelsAndAnnotations.annotations(pod.getMetadata()).get(APPLICATION))
@@ -50,7 +50,7 @@ final class ContainersReader {
                 workers.stream().anyMatch(c -> !comesBack(c, 0)));
     }
 
-    /** Whether the pod's work has ended. Its phase says so too, but only when its sidecars have ended as well. */
+    /** Returns whether the pod's work has ended. The phase shows this only after the sidecars have ended too. */
     boolean finished() {
         String phase = phase();
         return phase.equals("Succeeded")
@@ -60,7 +60,7 @@ final class ContainersReader {
                                 .isPresent());
     }
 
-    /** How it ended, if that was no success. */
+    /** Returns why the pod failed; empty if it has not ended or has succeeded. */
     private String failure() {
         if (!finished() || phase().equals("Succeeded")) {
             return "";
@@ -90,7 +90,7 @@ final class ContainersReader {
         return status(container.getName()).flatMap(ContainersReader::end);
     }
 
-    /** Of one that is not running again, also while it waits for its back-off. */
+    /** Returns the last termination of a container that is not running, including one in back-off. */
     private static Optional<ContainerStateTerminated> end(ContainerStatus container) {
         return Stream.of(Optional.ofNullable(container.getState()), Optional.ofNullable(container.getLastState()))
                 .flatMap(Optional::stream)
@@ -100,7 +100,7 @@ final class ContainersReader {
                 .findFirst();
     }
 
-    /** Whether its kubelet starts it again by itself after that exit code. */
+    /** Returns whether the kubelet restarts the container after that exit code. */
     private boolean comesBack(Container container, int exitCode) {
         String policy = Optional.ofNullable(container.getRestartPolicy())
                 .or(() -> Optional.ofNullable(pod.getSpec().getRestartPolicy()))

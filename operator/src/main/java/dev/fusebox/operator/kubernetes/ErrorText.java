@@ -2,11 +2,11 @@ package dev.fusebox.operator.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
-/** What went wrong, in one line for people: many exceptions have no message, and the one around them has. */
+/** Formats an exception as one line. Often the cause has no message, but the exception that wraps it does. */
 public final class ErrorText {
     private ErrorText() {}
 
-    /** The API server's own words; else the innermost cause, and the innermost message that there is. */
+    /** Returns the API server's message if there is one; otherwise the root cause's type and the innermost message. */
     public static String line(Throwable thrown) {
         if (thrown instanceof KubernetesClientException refused && refused.getStatus() != null) {
             return refused.getCode() + " " + refused.getStatus().getMessage();

@@ -15,11 +15,11 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** An event as the API server takes it: one object about the group, and one about the pod or node that was touched. Pure. */
+/** Builds the Kubernetes Event objects for an event: one for the group, and one for the affected pod or node. Pure. */
 final class EventDocuments {
     private static final int MAX_NOTE = 1_000;
 
-    /** The API server takes no other number of digits. */
+    /** The API server requires exactly six fractional digits. */
     private static final DateTimeFormatter MICROS = DateTimeFormatter.ofPattern(
                     "yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
@@ -27,9 +27,9 @@ final class EventDocuments {
     private EventDocuments() {}
 
     /**
-     * The objects to create. What is told again has the same name, whoever tells it.
+     * Returns the objects to create. A repeated event gets the same name on every replica.
      *
-     * @param instance whose event it is
+     * @param instance the name of the reporting replica
      */
     static List<Event> of(String namespace, String name, String uid, GroupEvent event, String instance, Instant now) {
         ObjectReference group = new ObjectReferenceBuilder()
@@ -61,7 +61,7 @@ final class EventDocuments {
         return new EventBuilder()
                 .withNewMetadata()
                 .withName("fusebox-" + UUID.nameUUIDFromBytes(content.getBytes(StandardCharsets.UTF_8)))
-                // Kubernetes keeps the events of what is in no namespace there.
+                // Kubernetes keeps the events of cluster-scoped objects in the default namespace.
                 .withNamespace(regarding.getNamespace() == null ? "default" : regarding.getNamespace())
                 .endMetadata()
                 .withRegarding(regarding)

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes events one after the other, apart from statuses, which must not wait for them. While the API server is away they wait here. What
- * was told before is counted in the object that tells of it. When too many wait, or one group has too many in a while, the newest is logged
- * only.
+ * Writes events in order on a separate thread, so that status writes never wait for them. Events stay queued during an
+ * outage of the API server. A repeated event raises the count of the existing object. If the queue is full or a group
+ * exceeds its rate limit, the new event is only logged.
  */
 public final class EventQueue implements AutoCloseable {
     static final int CAPACITY = 1_000;
@@ -46,7 +46,7 @@ public final class EventQueue implements AutoCloseable {
     private final Thread thread;
 
     /**
-     * A queue whose events carry that instance's name.
+     * Starts a queue that reports events under the name {@code instance}.
      *
      * @param leads whether this replica may write; while it may not, events wait
      */
@@ -58,7 +58,7 @@ public final class EventQueue implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("events").start(this::run);
     }
 
-    /** Tells people about that FailureGroup, and about the pod or node that the event names, soon. Does not block. */
+    /** Queues an event for the FailureGroup, and for the pod or node that the event names. Does not block. */
     public void offer(String namespace, String name, String uid, GroupEvent event) {
         Instant now = wall.instant();
         List<Event> events = EventDocuments.of(namespace, name, uid, event, instance, now);
@@ -80,7 +80,7 @@ public final class EventQueue implements AutoCloseable {
         return countsInWindow.merge(group, 1, Integer::sum) > MAX_PER_GROUP;
     }
 
-    /** Forgets what waits: another replica leads, and tells of what it sees itself. */
+    /** Discards the queued events, because another replica leads and emits its own. */
     public void clear() {
         waiting.clear();
     }
@@ -108,7 +108,7 @@ public final class EventQueue implements AutoCloseable {
         }
     }
 
-    /** Whether it is done with: written, or refused for good. */
+    /** Tries to write the event. Returns true if it was written or permanently refused. */
     private boolean tryWrite(Event event) {
         String all = "/apis/events.k8s.io/v1/namespaces/" + event.getMetadata().getNamespace() + "/events";
         Reply created = requests.post(all, event);
@@ -117,9 +117,12 @@ public final class EventQueue implements AutoCloseable {
                 : isDone(event, created);
     }
 
-    /** Once more in the object that is there, unless that has this very time: then an answer was lost. */
+    /**
+     * Raises the count of the existing Event, unless it already has this timestamp, which means that a response was
+     * lost. Returns false if the write must be retried.
+     */
     private boolean tryIncrement(Event event, String there) {
-        // The right to patch is enough to read.
+        // An empty patch reads the object without needing the right to get.
         Reply reply = requests.patch(there, Requests.MERGE_PATCH, Map.of());
         JsonNode known = reply.body();
         MicroTime now = event.getEventTime();
@@ -129,7 +132,7 @@ public final class EventQueue implements AutoCloseable {
             int count = 1 + known.at("/series/count").asInt(1);
             reply = requests.patch(there, Requests.MERGE_PATCH, Map.of("series", new EventSeries(count, now)));
         }
-        // It has expired meanwhile, and is made anew.
+        // If the Event has expired since, the retry creates it again.
         return reply.code() != HttpURLConnection.HTTP_NOT_FOUND && isDone(event, reply);
     }
 

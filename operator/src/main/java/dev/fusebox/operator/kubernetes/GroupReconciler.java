@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes a FailureGroup to the hub, and returns the status that the hub has for it. It decides nothing and remembers nothing: the object
- * says what stands on the API server.
+ * Passes a FailureGroup to the hub, and returns the status that the hub has for it. Makes no decisions and keeps no
+ * state per group: the object itself shows what is persisted.
  */
 @ControllerConfiguration(
         name = "failuregroup",
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class GroupReconciler implements Reconciler<FailureGroup> {
     private static final Logger LOG = LoggerFactory.getLogger(GroupReconciler.class);
 
-    /** The watch says within milliseconds that a status stands; if it is away, the API server is asked after this time. */
+    /** The watch normally confirms a status write within milliseconds. This delay triggers a fallback read. */
     private static final long CONFIRM_SECONDS = 1;
 
     private final AtomicLong writes = new AtomicLong();
@@ -50,7 +50,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     private volatile Optional<EventSourceContext<FailureGroup>> watched = Optional.empty();
 
     /**
-     * A reconciler between these.
+     * Creates a reconciler.
      *
      * @param leads whether this replica may write
      */
@@ -62,24 +62,24 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         this.wall = wall;
     }
 
-    /** A term begins: every group is looked at, and rid of what the first release left on it. */
+    /** Reconciles every group and starts {@link LegacyCleanup}. Called when this replica becomes the leader. */
     public void termBegins() {
         reconcileAll();
         watched.map(w -> new LegacyCleanup(w.getClient(), w.getPrimaryCache(), leads))
                 .ifPresent(Thread.ofVirtual().name("first-release")::start);
     }
 
-    /** Every group is looked at again: for a while nothing could be written. */
+    /** Queues every group for reconciliation, after a period in which nothing could be written. */
     public void reconcileAll() {
         watched.stream().flatMap(w -> w.getPrimaryCache().keys()).forEach(trigger::propagateEvent);
     }
 
-    /** The hub has news of that group, {@code namespace/name}. */
+    /** Queues the group {@code namespace/name} for reconciliation. */
     public void enqueue(String key) {
         trigger.enqueue(key);
     }
 
-    /** Statuses that were to be written since the start. */
+    /** Returns the number of status writes attempted since the start. */
     public long writes() {
         return writes.get();
     }
@@ -105,8 +105,8 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     }
 
     /**
-     * The API server itself is asked unless the SDK's copy says all that the hub says. The copy may lack what the last leader wrote, or this
-     * one a moment ago.
+     * Returns the cached copy if its status matches the hub's, and otherwise reads the group from the API server. The
+     * cache may lack a write of the previous leader, or a recent one of this leader.
      */
     private Optional<FailureGroup> refreshIfStale(FailureGroup copy, Context<FailureGroup> context) {
         boolean upToDate = published(copy)
@@ -125,7 +125,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         return StatusReader.life(Optional.ofNullable(group.getStatus()));
     }
 
-    /** What the status should be, if the hub has said so. */
+    /** Passes the group to the hub and returns the desired status; empty if the hub has published none. */
     private Optional<FailureGroupStatus> next(FailureGroup group, Context<FailureGroup> context) {
         String key = StatusTrigger.key(group);
         String uid = group.getMetadata().getUid();
@@ -141,7 +141,8 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
                     wall.instant()));
         }
         if (!exists(group, context)) {
-            // It was deleted meanwhile, and the hub may have heard of that first. Another may be there by now.
+            // The group was deleted, and the hub may have handled that before the call above added it again. A new
+            // group of the same name may exist by now.
             hub.remove(key, uid);
             trigger.enqueue(key);
             return Optional.empty();
@@ -172,7 +173,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
                 .isPresent();
     }
 
-    /** Empty if the group's status is that already. */
+    /** Returns the status patch; empty if the status is up to date or this replica no longer leads. */
     private Optional<UpdateControl<FailureGroup>> patch(FailureGroup group, FailureGroupStatus status) {
         if (hasStatus(group, status) || !leads.getAsBoolean()) {
             return Optional.empty();
@@ -185,8 +186,8 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     }
 
     /**
-     * What is applied: all that this field manager wants to own, and the version that it is about, so that a leader that was deposed, or
-     * looked at an old copy, is refused.
+     * Builds the object to apply: all fields of this field manager, and the resource version that was read. The version
+     * makes the API server refuse writes of a deposed leader, and writes based on a stale copy.
      */
     static FailureGroup document(FailureGroup group, FailureGroupStatus status) {
         FailureGroup document = new FailureGroup();
@@ -199,7 +200,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         return document;
     }
 
-    /** The SDK tries again, with back-off. */
+    /** Logs the failure. The SDK retries with back-off. */
     @Override
     public ErrorStatusUpdateControl<FailureGroup> updateErrorStatus(
             FailureGroup group, Context<FailureGroup> context, Exception fault) {

@@ -28,9 +28,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Remediation's port on the real API server. Thread-safe; blocks for five seconds per request at the most. */
+/** Implements {@link ClusterApi} on the real API server. Thread-safe; blocks for at most five seconds per request. */
 public final class KubernetesApi implements ClusterApi {
-    /** Apart from the manager of statuses: it tells what was done to pods and nodes. */
+    /** Differs from the status's field manager, so that managed fields show what repairs changed on pods and nodes. */
     static final String FIELD_MANAGER = "fusebox-remediation";
 
     static final String TAINT = "fusebox.dev/unreachable";
@@ -44,18 +44,18 @@ public final class KubernetesApi implements ClusterApi {
     private final Supplier<Read<Boolean>> leading;
 
     /**
-     * A port.
+     * Creates an adapter for the client.
      *
      * @param client without retries of its own
      * @param namespace of the operator
-     * @param instance holds the nodes' shared Leases under this name
+     * @param instance the holder identity for the nodes' shared Leases
      * @param leading whether this process leads, by a fresh read
      */
     public KubernetesApi(KubernetesClient client, String namespace, String instance, Supplier<Read<Boolean>> leading) {
         this(new ClientWire(client), namespace, instance, leading, Instant::now);
     }
 
-    /** A port over any wire; {@code wall} is what the nodes' shared Leases are compared with. */
+    /** Creates an adapter for any transport; {@code wall} is the clock for the nodes' shared Leases. */
     KubernetesApi(
             Requests requests,
             String namespace,
@@ -93,10 +93,10 @@ public final class KubernetesApi implements ClusterApi {
 
     @Override
     public Answer tryEviction(String ns, String pod, String uid) {
-        // Admission webhooks see the query alone, and would act.
+        // Admission webhooks see only the query's dryRun, and would have side effects without it.
         Reply reply =
                 evict(ns, pod, "?dryRun=All", Map.of("preconditions", Map.of("uid", uid), "dryRun", List.of("All")));
-        // The lasting answer where several PodDisruptionBudgets select the pod.
+        // The API server always answers 500 if several PodDisruptionBudgets select the pod.
         boolean cannot = reply.code() == HttpURLConnection.HTTP_INTERNAL_ERROR
                 && reply.body().path("kind").asText().equals("Status");
         return cannot ? Answer.REFUSED : reply.answer();
@@ -116,7 +116,7 @@ public final class KubernetesApi implements ClusterApi {
                 "status", "True",
                 "reason", "FuseboxRemediation",
                 "message", "deleted by fusebox: its group has convicted it",
-                // Without it the disruption controller takes the condition for an old one and takes it back at once.
+                // Without a time, the disruption controller treats the condition as stale and resets it at once.
                 "lastTransitionTime", wall.get().truncatedTo(ChronoUnit.SECONDS).toString());
         Reply marked = requests.patch(
                 path + "/status?fieldManager=" + FIELD_MANAGER,
@@ -277,7 +277,7 @@ public final class KubernetesApi implements ClusterApi {
                 .answer();
     }
 
-    /** Without ours. */
+    /** Returns the node's taints, except that of Fusebox. */
     private static List<JsonNode> taints(JsonNode node) {
         List<JsonNode> taints = new ArrayList<>();
         node.at("/spec/taints").forEach(t -> {

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Map;
 import java.util.Objects;
 
-/** Labels and annotations that may be missing altogether. Pure. */
+/** Null-safe access to labels and annotations. Pure. */
 final class LabelsAndAnnotations {
     private LabelsAndAnnotations() {}
 
@@ -17,7 +17,7 @@ final class LabelsAndAnnotations {
         return Objects.requireNonNullElse(metadata.getAnnotations(), Map.of());
     }
 
-    /** Whether its owner opted out of remediation, by either. */
+    /** Returns whether the object opted out of repairs, by label or annotation. */
     static boolean excluded(ObjectMeta metadata) {
         return "true".equals(labels(metadata).get(NodeFact.EXCLUDE))
                 || "true".equals(annotations(metadata).get(NodeFact.EXCLUDE));

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes off what version 0.1.0 left on FailureGroups: a finalizer that would hold a deleted group for ever, and an action that it began.
- * The leader looks for both, also on groups that end, which the SDK hands to no reconciler.
+ * Removes what version 0.1.0 left on FailureGroups: a finalizer that would block deletion for ever, and the intent of
+ * an unfinished action. Runs on the leader, and also covers terminating groups, which the SDK passes to no reconciler.
  */
 record LegacyCleanup(KubernetesClient client, Cache<FailureGroup> groups, BooleanSupplier leads) implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LegacyCleanup.class);
@@ -26,7 +26,7 @@ record LegacyCleanup(KubernetesClient client, Cache<FailureGroup> groups, Boolea
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
     private static final long INTERVAL_SECONDS = 5;
 
-    /** Ends with the term. */
+    /** Cleans up periodically until this replica stops leading. */
     @Override
     public void run() {
         try {
@@ -60,7 +60,7 @@ record LegacyCleanup(KubernetesClient client, Cache<FailureGroup> groups, Boolea
         }
     }
 
-    /** Others may add or remove theirs meanwhile: the patch is about the version that was read. */
+    /** Returns a patch that is conditional on the version read, because other finalizers may change concurrently. */
     private static String withoutFinalizer(FailureGroup group) {
         List<String> others = group.getMetadata().getFinalizers().stream()
                 .filter(f -> !f.equals(FINALIZER))

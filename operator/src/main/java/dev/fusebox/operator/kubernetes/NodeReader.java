@@ -12,17 +12,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads a node as it is on the API server into the operator's own fact. Pure. */
+/** Converts a Node into a {@link NodeFact}. Pure. */
 final class NodeReader {
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final Set<String> CONTROL_PLANE =
             Set.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
 
-    /** Taints of those who work on a node or take it away; a plain cordon is not among them. */
+    /** Taints of tools that maintain or remove a node. A plain cordon is not among them. */
     static final Set<String> MAINTENANCE_TAINTS = Set.of(
             "node.kubernetes.io/out-of-service",
             "node.cloudprovider.kubernetes.io/shutdown",
-            // medik8s NodeMaintenance, and SelfNodeRemediation with its key of today and that until 2025
+            // medik8s NodeMaintenance, and SelfNodeRemediation with its current key and the one used until 2025
             "medik8s.io/drain",
             "remediation.medik8s.io/self-node-remediation",
             "medik8s.io/remediation",
@@ -34,11 +34,11 @@ final class NodeReader {
             "ToBeDeletedByClusterAutoscaler",
             "DeletionCandidateOfClusterAutoscaler");
 
-    /** Annotations that say the same, if they have a value other than false. */
+    /** Annotations that indicate maintenance if their value is not false. */
     static final Set<String> MAINTENANCE_ANNOTATIONS =
             Set.of("weave.works/kured-reboot-in-progress", "kured.dev/reboot-in-progress");
 
-    /** Conditions that say the same while they are True. */
+    /** Conditions that indicate maintenance while they are True. */
     static final Set<String> MAINTENANCE_CONDITIONS = Set.of("Maintenance", "UnderMaintenance", "VMEventScheduled");
 
     private NodeReader() {}

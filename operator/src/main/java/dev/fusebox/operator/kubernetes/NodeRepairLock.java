@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The Lease {@code node-<name>} in the namespace {@code medik8s-leases}, by which operators that repair nodes keep out of each other's way
- * (github.com/medik8s/common, package lease). Where there is no such namespace, nobody keeps one.
+ * Locks a node through the Lease {@code node-<name>} in the namespace {@code medik8s-leases}, which operators that
+ * repair nodes use for mutual exclusion (github.com/medik8s/common, package lease). Without that namespace the lock is
+ * not used.
  */
 final class NodeRepairLock {
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/medik8s-leases/leases";
@@ -41,7 +42,7 @@ final class NodeRepairLock {
         if (namespace == HttpURLConnection.HTTP_NOT_FOUND) {
             return NodeLease.NOT_USED;
         }
-        // A Lease that may not be read is no sign that there is none.
+        // A Lease that cannot be read may still exist.
         return now.code() == HttpURLConnection.HTTP_NOT_FOUND && namespace == HttpURLConnection.HTTP_OK
                 ? hold(requests.post(LEASES, lease(node, "")).answer())
                 : NodeLease.UNKNOWN;
@@ -63,7 +64,10 @@ final class NodeRepairLock {
         };
     }
 
-    /** By the time that is written in it: its users compare clocks, and a holder that is wrongly believed to be gone would be rude. */
+    /**
+     * Returns whether another operator holds the Lease. Compares wall clocks, as the Lease's other users do, and allows
+     * twice the duration so as not to displace a live holder.
+     */
     private boolean heldByOther(JsonNode lease) {
         String other = lease.at("/spec/holderIdentity").asText();
         if (other.isEmpty() || other.equals(holder)) {
@@ -78,7 +82,7 @@ final class NodeRepairLock {
         }
     }
 
-    /** Without a version, a new one. */
+    /** Builds the Lease object; an empty version means a new Lease. */
     private Map<String, Object> lease(String node, String resourceVersion) {
         String now = wall.get().truncatedTo(ChronoUnit.MICROS).toString();
         Map<String, String> metadata = resourceVersion.isEmpty()

@@ -19,16 +19,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads a pod as it is on the API server into the operator's own fact. Its zone is its node's, and is not in here. Pure. */
+/** Converts a Pod into a {@link PodFact}. The zone is left empty, because it comes from the node. Pure. */
 final class PodReader {
     static final String AGENT_CONTAINER = "fusebox-agent";
-    /** Of the tokens with which agents ask for a certificate. */
+    /** The audience of the tokens with which agents request a certificate. */
     private static final String AUDIENCE = "fusebox.dev";
 
     private static final String PLAIN_TEXT = "--insecure";
     private static final String PEER_PORT = "fusebox-peers";
 
-    /** Set by a Deployment on its ReplicaSets and their pods; nobody else's ReplicaSet has it at the end of its name. */
+    /** Set by a Deployment on its ReplicaSets and their pods. Only such a ReplicaSet's name ends with this hash. */
     private static final String TEMPLATE_HASH = "pod-template-hash";
 
     private static final String LEADER_WORKER_SET = "leaderworkerset.sigs.k8s.io/name";
@@ -66,12 +66,12 @@ final class PodReader {
                 agent.filter(PodReader::restartsInPlace).isPresent());
     }
 
-    /** API servers that do not know such a rule, or have it switched off, drop it. */
+    /** Returns whether the agent has a RestartAllContainers rule. API servers without that feature drop the rule. */
     private static boolean restartsInPlace(Container agent) {
         return agent.getRestartPolicyRules().stream().anyMatch(rule -> "RestartAllContainers".equals(rule.getAction()));
     }
 
-    /** Whether the agent has a token to ask for one with, and is not told to do without. Agents go by the same. */
+    /** Returns whether the agent has a token for a certificate and no {@code --insecure}. Agents use the same rule. */
     private static boolean canHaveCertificate(Pod pod, Container agent) {
         Set<String> mounted =
                 agent.getVolumeMounts().stream().map(VolumeMount::getName).collect(Collectors.toSet());
@@ -106,8 +106,8 @@ final class PodReader {
     }
 
     /**
-     * Who looks after it. What a Deployment's ReplicaSet is called says which Deployment that is, so no more is read for it; its UID
-     * is then that of the ReplicaSet.
+     * Returns the pod's owner. A Deployment is derived from its ReplicaSet's name, without another request; the UID is
+     * then that of the ReplicaSet.
      */
     private static Owner owner(ObjectMeta metadata) {
         Map<String, String> labels = LabelsAndAnnotations.labels(metadata);

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what an owner allows. A field that is absent means its default. Pure. */
+/** Converts {@code spec.remediation} into a {@link RemediationPolicy}. Absent fields get their defaults. Pure. */
 final class PolicyReader {
     private static final Pattern PERCENT = Pattern.compile("(100|[1-9][0-9]?)%");
     private static final int MAX_UNHEALTHY = 1_000;
@@ -17,9 +17,9 @@ final class PolicyReader {
     private PolicyReader() {}
 
     /**
-     * What is allowed.
+     * Returns the policy.
      *
-     * @throws IllegalArgumentException if a value has no meaning; the message says what to change
+     * @throws IllegalArgumentException if a value is invalid; the message says what to change
      */
     static RemediationPolicy policy(@Nullable RemediationSpec spec) {
         RemediationPolicy standard = RemediationPolicy.DEFAULT;

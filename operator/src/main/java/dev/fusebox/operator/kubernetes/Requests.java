@@ -6,13 +6,13 @@ import dev.fusebox.operator.remediation.Answer;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
 
-/** Single requests to the API server: no retries behind anybody's back, and the status code as it came. */
+/** Sends single requests to the API server, without hidden retries, and returns the raw status code. */
 interface Requests {
     String MERGE_PATCH = "application/merge-patch+json";
     String JSON = "application/json";
 
     /**
-     * Sends a request, once, and waits for its answer, for a limited time.
+     * Sends a request once and waits for the response, with a timeout.
      *
      * @param path with query
      * @param type media type of the body
@@ -21,7 +21,7 @@ interface Requests {
     Reply send(String method, String path, String type, String body);
 
     /**
-     * An answer.
+     * A response.
      *
      * @param code HTTP status; 0 if none came
      * @param body its JSON, missing if it has none
@@ -35,14 +35,14 @@ interface Requests {
             return code >= HttpURLConnection.HTTP_OK && code < HttpURLConnection.HTTP_MULT_CHOICE;
         }
 
-        /** What it says about a change. */
+        /** Returns the outcome of a write, derived from the status code. */
         Answer answer() {
             if (good()) {
                 return Answer.DONE;
             }
             return switch (code) {
                 case HttpURLConnection.HTTP_NOT_FOUND -> Answer.ABSENT;
-                // A JSON patch whose test does not hold is unprocessable.
+                // A JSON patch with a failed test operation is answered with 422.
                 case HttpURLConnection.HTTP_CONFLICT, UNPROCESSABLE -> Answer.CONFLICT;
                 case TOO_MANY_REQUESTS -> Answer.REFUSED;
                 case HttpURLConnection.HTTP_FORBIDDEN, HttpURLConnection.HTTP_UNAUTHORIZED -> Answer.FORBIDDEN;

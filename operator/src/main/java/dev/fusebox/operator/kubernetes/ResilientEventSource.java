@@ -20,15 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An event source for objects that groups depend on. Its start waits for the first list, but not for ever: a fault or a missing right, at
- * the start or later, is told once and tried again, and the process goes on. It keeps footprints only.
+ * An event source for objects that groups depend on. Startup waits a limited time for the first list. An error or a
+ * missing right, at startup or later, is logged once and retried, and never ends the process. Only metadata is cached.
  *
- * <p>The SDK's own informer source is none for this: it takes the informer's exception handler for itself, and so tells no missing right.
+ * <p>The SDK's informer source does not fit: it installs its own exception handler, so it cannot report a missing
+ * right.
  */
 final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSource<T, FailureGroup> {
     private static final Logger LOG = LoggerFactory.getLogger(ResilientEventSource.class);
 
-    /** Objects in one answer: all pods of a large cluster at once would not fit. */
+    /** Objects per list page. All pods of a large cluster would not fit in memory at once. */
     static final long PAGE = 250;
 
     private static final long FIRST_LIST_SECONDS = 10;
@@ -43,13 +44,13 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
     private volatile boolean warned;
 
     /**
-     * Not started yet.
+     * Creates a source without starting it.
      *
-     * @param what a list of objects, such as all pods
-     * @param blank makes an empty one
+     * @param what the objects to watch, such as all pods
+     * @param blank creates an empty object
      * @param namespace empty for the whole cluster
-     * @param without what does not work while the right is missing, for people
-     * @param connected takes once per second whether changes are heard of
+     * @param without what does not work while the right is missing, for the log
+     * @param connected receives once per second whether the watch is connected
      */
     ResilientEventSource(
             Class<T> type,
@@ -82,7 +83,9 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
             onChange.accept(object);
         }
 
-        /** What was deleted and made again under its name while nobody watched comes as one update. */
+        /**
+         * Handles an update. An object that was deleted and recreated while the watch was down arrives as one update.
+         */
         @Override
         public void onUpdate(T before, T object) {
             if (!before.getMetadata().getUid().equals(object.getMetadata().getUid())) {
@@ -118,13 +121,13 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
         informer.close();
     }
 
-    /** Healthy once all objects have been seen; where a right is missing nobody needs to wait for that. */
+    /** Returns healthy once the cache has synced; unknown if a right is missing, so that readiness does not wait. */
     @Override
     public Status getStatus() {
         return informer.hasSynced() ? Status.HEALTHY : answered.getCount() == 0 ? Status.UNKNOWN : Status.UNHEALTHY;
     }
 
-    /** The hub has the facts. */
+    /** Returns nothing, because the hub keeps the facts. */
     @Override
     public Set<T> getSecondaryResources(FailureGroup group) {
         return Set.of();
@@ -132,7 +135,7 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
 
     private boolean onWatchError(Throwable fault, String without) {
         if (denied(fault)) {
-            // The answer to a watch that is refused does not say so; but it comes after a list that was not.
+            // The error does not name the refused verb. If a list has succeeded, it was the watch.
             boolean watch = !Objects.requireNonNullElse(informer.lastSyncResourceVersion(), "")
                     .isEmpty();
             rights.denied(needs.get(watch ? 1 : 0), without);

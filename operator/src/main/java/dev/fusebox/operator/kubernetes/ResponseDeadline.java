@@ -11,10 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * An end for answers of the API server, but for watches. The client's own time-out ends with an answer's headers: for a body that never
- * comes it waits for ever (fabric8io/kubernetes-client, issues 6909 and 7299), and with it whoever called. Thread-safe.
+ * Sets a deadline for the body of every API server response, except watches. The client's own timeout ends with the
+ * headers, so a body that never arrives would block the caller for ever (fabric8io/kubernetes-client, issues 6909 and
+ * 7299). Thread-safe.
  *
- * @param after from the headers to the end of the body
+ * @param after time allowed from the headers to the end of the body
  */
 public record ResponseDeadline(Duration after) implements Interceptor {
     @Override

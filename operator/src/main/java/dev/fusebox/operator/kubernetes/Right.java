@@ -1,14 +1,14 @@
 package dev.fusebox.operator.kubernetes;
 
 /**
- * Something that the API server must allow this process to do.
+ * An RBAC permission that the operator needs.
  *
  * @param verb such as list
  * @param resource such as nodes, or leases.coordination.k8s.io
  * @param namespace empty for the whole cluster
  */
 public record Right(String verb, String resource, String namespace) {
-    /** Verb and resource, for people. */
+    /** Returns the verb, resource and namespace, for display. */
     public String text() {
         return verb + " " + resource + (namespace.isEmpty() ? "" : " in namespace " + namespace);
     }

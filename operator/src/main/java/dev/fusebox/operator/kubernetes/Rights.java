@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rights that turned out to be missing: one log line for each when it shows, and one when it was given. What needs a missing right is
- * tried again quietly; nothing ends because of it. Thread-safe.
+ * Tracks the rights that the API server denied. Logs one line when a right is first denied, and one when it is granted.
+ * Callers retry silently; a missing right never ends the process. Thread-safe.
  */
 public final class Rights {
     private static final Logger LOG = LoggerFactory.getLogger(Rights.class);
@@ -19,15 +19,15 @@ public final class Rights {
     private final Consumer<List<Right>> changed;
 
     /**
-     * None is missing yet.
+     * Creates a tracker with no missing rights.
      *
-     * @param changed takes what is missing after each change; must not block
+     * @param changed receives the missing rights after each change; must not block
      */
     public Rights(Consumer<List<Right>> changed) {
         this.changed = changed;
     }
 
-    /** The API server said no. */
+    /** Records that the API server denied the right. */
     public void denied(Right right, String without) {
         if (missing.add(right)) {
             LOG.error("right missing: the operator's service account may not {}; without it {}", right.text(), without);
@@ -35,7 +35,7 @@ public final class Rights {
         }
     }
 
-    /** It said yes. */
+    /** Records that the API server granted the right. */
     public void granted(Right right) {
         if (missing.remove(right)) {
             LOG.info("right given: {}", right.text());
@@ -43,7 +43,7 @@ public final class Rights {
         }
     }
 
-    /** Those that are missing, in a fixed order; empty is good. */
+    /** Returns the missing rights, sorted. */
     public List<Right> missing() {
         return missing.stream().sorted(Comparator.comparing(Right::text)).toList();
     }

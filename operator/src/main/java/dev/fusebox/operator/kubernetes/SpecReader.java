@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** Reads a FailureGroup object into the operator's own facts. The API server has validated it; this does not rely on that. Pure. */
+/** Converts a FailureGroup into a {@link GroupSpec}, without relying on the API server's validation. Pure. */
 final class SpecReader {
-    /** Of the resume annotation, whose value may be anything: so much is looked at. */
+    /** The resume annotation may have any value; only this many characters are used. */
     private static final int MAX_RESUME = 256;
 
     private SpecReader() {}
 
     /**
-     * What is wanted.
+     * Returns the group's spec.
      *
-     * @throws IllegalArgumentException if it contradicts itself; the message says what to change
+     * @throws IllegalArgumentException if the spec is invalid; the message says what to change
      */
     static GroupSpec spec(FailureGroup object) {
         FailureGroupSpec spec = object.getSpec();
@@ -63,7 +63,7 @@ final class SpecReader {
         return token.substring(0, Math.min(MAX_RESUME, token.length()));
     }
 
-    /** The constant of the same name: what is {@code DryRun} in an object is {@code DRY_RUN} here and between operator and agents. */
+    /** Returns the matching constant: {@code DryRun} in the CRD is {@code DRY_RUN} here and in the wire format. */
     static <E extends Enum<E>> E named(Class<E> type, Enum<?> written) {
         return Enum.valueOf(
                 type, written.name().replaceAll("(?<=[a-z])(?=[A-Z])", "_").toUpperCase(Locale.ROOT));

@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a status back, for an operator that begins with it. Absent parts are what they are in a new group. Pure. */
+/** Reads a stored status, from which a new leader continues. Absent parts get the values of a new group. Pure. */
 final class StatusReader {
     private StatusReader() {}
 
     /**
-     * What a status says.
+     * Returns the state restored from a status.
      *
-     * @param nowNanos monotonic: the age of a case counts anew
+     * @param nowNanos monotonic; the age of each case restarts from here
      */
     static RestoredStatus stored(Optional<FailureGroupStatus> status, long nowNanos) {
         return new RestoredStatus(life(status), incidents(status), cases(status, nowNanos));
     }
 
-    /** Epoch and fuse. */
+    /** Returns the epoch and fuse. */
     static GroupState.Life life(Optional<FailureGroupStatus> status) {
         Fuse fuse = status.map(s -> s.fuse)
                 .map(f -> SpecReader.named(Fuse.class, f))
@@ -45,7 +45,7 @@ final class StatusReader {
                 .toList();
     }
 
-    /** Without voters it is no ground for an action until the agents vote again. */
+    /** Restores a case. Without voters it justifies no action until the agents vote again. */
     private static Case openCase(SuspectStatus suspect, long currentEpoch, long nowNanos) {
         List<Vote> voters = suspect.voters == null
                 ? List.of()
@@ -65,7 +65,7 @@ final class StatusReader {
                 voters);
     }
 
-    /** Those that are written are those that count. */
+    /** Restores a vote with weight 1, because only votes that count are stored. */
     private static Vote vote(SuspectStatus.Voter written) {
         return new Vote(text(written.podUID), text(written.nodeName), text(written.zone), 1, false, false);
     }

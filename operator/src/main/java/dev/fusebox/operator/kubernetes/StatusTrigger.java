@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The hub as an event source: each word of it about a group makes the SDK look at that group. What becomes of the objects goes the other
- * way: the hub hears which groups end, and people what changed in a status, once it stands on the API server.
+ * The event source by which the hub triggers the reconciliation of a group. It also handles changes of FailureGroups:
+ * it reports deletions to the hub, and emits events for a status change once that is persisted.
  */
 final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> implements ResourceEventAware<FailureGroup> {
     private final Hub hub;
@@ -27,7 +27,7 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
         this.events = events;
     }
 
-    /** {@code namespace/name}, as the hub names groups. */
+    /** Returns {@code namespace/name}, the hub's key for the group. */
     static String key(FailureGroup group) {
         return group.getMetadata().getNamespace() + "/" + group.getMetadata().getName();
     }
@@ -37,7 +37,7 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
         propagateEvent(new ResourceID(key.substring(slash + 1), key.substring(0, slash)));
     }
 
-    /** What was deleted and made again under its name while nobody watched comes as one update. */
+    /** Handles an update. A group that was deleted and recreated while the watch was down arrives as one update. */
     @Override
     public void onResourceUpdated(FailureGroup now, FailureGroup before) {
         ObjectMeta metadata = now.getMetadata();
@@ -47,7 +47,7 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
         } else if (leads.getAsBoolean()) {
             Optional<FailureGroupStatus> old = Optional.ofNullable(before.getStatus());
             Optional.ofNullable(now.getStatus()).stream()
-                    // A status without counts is by somebody else's hand.
+                    // A status without counts was not composed from the hub's state.
                     .filter(status -> status.members != null)
                     .flatMap(status -> EventComposer.between(old, status).stream())
                     .forEach(event ->

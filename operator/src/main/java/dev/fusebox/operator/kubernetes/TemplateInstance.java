@@ -12,20 +12,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The object that a remediation template describes for one node, as medik8s' NodeHealthCheck makes it: kind without its ending Template,
- * named after the node.
+ * The object created from a remediation template for one node. As with medik8s' NodeHealthCheck, its kind is the
+ * template's without the suffix Template, and its name is the node's.
  *
  * @param scope path of the API group in the namespace of templates
  * @param kind of the object
- * @param template its name
+ * @param template the template's name
  */
 record TemplateInstance(Requests requests, String scope, String apiVersion, String kind, String template, String node) {
-    /** On the object: the id of the action that it was made for. One without it is somebody else's. */
+    /** The label with the id of the action that created the object. An object without it is not from Fusebox. */
     static final String LABEL = "fusebox.dev/action";
 
     private static final Pattern TEMPLATE = Pattern.compile("([^/]+/[^/]+)/([^/]+)Template/([^/]+)");
 
-    /** Empty if {@code template}, as {@code group/version/kind/name}, names no template. */
+    /** Parses {@code template} as {@code group/version/kind/name}. Returns empty if it names no template. */
     static Optional<TemplateInstance> of(Requests requests, String namespace, String template, String node) {
         Matcher parts = TEMPLATE.matcher(template);
         return parts.matches()
@@ -39,7 +39,7 @@ record TemplateInstance(Requests requests, String scope, String apiVersion, Stri
                 : Optional.empty();
     }
 
-    /** As definitions of custom resources have it, almost without exception. */
+    /** Returns the collection's path. Assumes that the plural is the kind plus "s", as in almost all CRDs. */
     private String objects(String ofKind) {
         return scope + ofKind.toLowerCase(Locale.ROOT) + "s";
     }
@@ -64,7 +64,7 @@ record TemplateInstance(Requests requests, String scope, String apiVersion, Stri
                 .answer();
     }
 
-    /** DONE if there is none of ours any more, or its end has begun. */
+    /** Deletes the object if Fusebox created it. Returns DONE if there is no such object or its deletion has begun. */
     Answer remove() {
         Reply now = requests.get(path());
         if (now.code() == HttpURLConnection.HTTP_NOT_FOUND

@@ -18,21 +18,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** All that is watched besides FailureGroups, and handed to the hub: pods, nodes, and the Leases that kubelets renew. */
+/** The watches that feed the hub with pods, nodes and node Leases. */
 record Watches(KubernetesClient client, Rights rights, Hub hub) {
     private static final String LEASES = "kube-node-lease";
 
-    /** What a kubelet writes by default. */
+    /** The kubelet's default Lease duration. */
     private static final int DEFAULT_DURATION_SECONDS = 40;
 
     /**
-     * One source for each.
+     * Returns one event source per watch.
      *
-     * @param namespaces of pods, as the SDK names them
+     * @param namespaces the namespaces in which to watch pods, in the SDK's notation
      */
     List<EventSource<?, FailureGroup>> sources(Set<String> namespaces) {
         ResilientEventSource<Node> nodes = nodes();
-        // Pods come with their zones.
+        // Nodes are loaded first, so that pods have their zones from the start.
         nodes.setEventSourcePriority(EventSourceStartPriority.RESOURCE_STATE_LOADER);
         List<EventSource<?, FailureGroup>> all = new ArrayList<>(List.of(nodes, leases()));
         if (InformerConfiguration.allNamespacesWatched(namespaces)) {
@@ -69,7 +69,7 @@ record Watches(KubernetesClient client, Rights rights, Hub hub) {
                 connected -> {});
     }
 
-    /** The second heartbeat, which does not run over the pods' network. */
+    /** Watches the node Leases: a second heartbeat, independent of the pod network. */
     private ResilientEventSource<Lease> leases() {
         return new ResilientEventSource<>(
                 Lease.class,

@@ -3,21 +3,22 @@ package dev.fusebox.operator.leader;
 import java.util.Optional;
 
 /**
- * Decides from what is seen of the Lease whether to claim it, and until when an own claim is good. Pure but for its own memory; time is
- * an argument, monotonic nanoseconds of this process; the times written in a Lease are another host's, and are not looked at.
+ * Decides from the observed Lease whether to claim it, and how long this replica's claim is valid. Does no I/O. Time is
+ * an argument, in monotonic nanoseconds of this process; the timestamps in a Lease come from another host and are
+ * ignored.
  *
- * <p>Why there are never two leaders, clocks at whatever rates within {@link #DURATION_NANOS} to {@link #VALID_NANOS}: a claim is good
- * for VALID after the request that wrote it was begun; a rival takes it at the earliest DURATION after it saw that write. Not
- * thread-safe.
+ * <p>A claim is valid for {@link #VALID_NANOS} from the start of the request that wrote it. A rival takes over no
+ * earlier than {@link #DURATION_NANOS} after it saw that write. So there are never two leaders, as long as clock rates
+ * differ by less than the ratio of the two. Not thread-safe.
  */
 final class Election {
-    /** So long a rival must see the Lease unchanged. */
+    /** How long a rival must see the Lease unchanged before it takes over. */
     static final long DURATION_NANOS = 15_000_000_000L;
 
-    /** So long an own write is good. */
+    /** How long a claim is valid after its write began. */
     static final long VALID_NANOS = 10_000_000_000L;
 
-    /** A holder that did not renew for so long is not worth sending agents to: it renews every 2 s. */
+    /** Agents are not redirected to a holder that has not renewed for this long. A live one renews every 2 s. */
     static final long ALIVE_NANOS = 5_000_000_000L;
 
     private final String self;
@@ -30,17 +31,17 @@ final class Election {
     private long highestTerm;
 
     /**
-     * Knows nothing yet.
+     * Creates an election that has not seen the Lease yet.
      *
-     * @param self unique among all processes that ever run at the same time
-     * @param address host:port at which this replica takes agents
+     * @param self an identity that is unique among concurrent processes
+     * @param address host:port at which this replica accepts agents
      */
     Election(String self, String address) {
         this.self = self;
         this.address = address;
     }
 
-    /** This is how the Lease is. */
+    /** Records the Lease as just read. */
     void observe(Optional<LeaseRecord> claim, long nowNanos) {
         boolean same = claim.map(LeaseRecord::version).equals(seen.map(LeaseRecord::version));
         if (!same || seen.isEmpty()) {
@@ -49,13 +50,12 @@ final class Election {
         seen = claim;
         observed = true;
         highestTerm = Math.max(highestTerm, claim.map(LeaseRecord::term).orElse(0L));
-        // A claim that was replaced is over, also if nobody holds the Lease now. One that is newer and still its own is
-        // a write whose
-        // answer was lost: it adds no time.
+        // A replaced claim is over, even if the Lease is free now. A newer version of this replica's claim comes from a
+        // write with a lost response, and does not extend the validity.
         own = own.flatMap(mine -> claim.filter(c -> c.holder().equals(self) && c.term() == mine.term()));
     }
 
-    /** What to write now; empty: nothing, another may hold it. */
+    /** Returns the claim to write now; empty if another replica may hold the Lease. */
     Optional<LeaseRecord> claim(long nowNanos) {
         if (own.isPresent()) {
             return own;
@@ -67,20 +67,20 @@ final class Election {
         return free ? Optional.of(new LeaseRecord(self, address, highestTerm + 1, "")) : Optional.empty();
     }
 
-    /** Whether the Lease was ever read. */
+    /** Returns whether the Lease was ever read. */
     boolean observed() {
         return observed;
     }
 
-    /** The version that a write must replace. */
+    /** Returns the version that a write must replace. */
     Optional<String> versionToReplace() {
         return seen.map(LeaseRecord::version);
     }
 
     /**
-     * An own claim was written.
+     * Records that this replica's claim was written.
      *
-     * @param begunNanos when the request was begun
+     * @param begunNanos when the request started
      */
     void wrote(LeaseRecord written, long begunNanos, long nowNanos) {
         observe(Optional.of(written), nowNanos);
@@ -88,12 +88,12 @@ final class Election {
         validUntilNanos = begunNanos + VALID_NANOS;
     }
 
-    /** The claim that is this replica's as far as it knows, good or not. */
+    /** Returns this replica's claim, even if it has expired. */
     Optional<LeaseRecord> own() {
         return own;
     }
 
-    /** Whether the own claim is good. */
+    /** Returns whether this replica's claim is valid. */
     boolean leads(long nowNanos) {
         return own.isPresent() && validUntilNanos - nowNanos > 0;
     }
@@ -102,12 +102,12 @@ final class Election {
         return validUntilNanos;
     }
 
-    /** What the Lease looks like when it is given back. */
+    /** Returns the record that releases the Lease. */
     LeaseRecord release(LeaseRecord mine) {
         return new LeaseRecord("", "", mine.term(), "");
     }
 
-    /** Where agents should go instead, if that is known. */
+    /** Returns the address of another replica that holds the Lease and renewed it recently. */
     Optional<String> leaderAddress(long nowNanos) {
         return seen.filter(c -> !c.released() && !c.holder().equals(self))
                 .filter(c -> nowNanos - changedNanos < ALIVE_NANOS)

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The Lease {@value #NAME} in the operator's namespace; the wall clock's times in it are for people. */
+/** The Lease {@value #NAME} in the operator's namespace. Its wall-clock timestamps are for display only. */
 final class KubernetesLease implements LeaseStore {
     static final String NAME = "fusebox-operator";
     static final String ADDRESS = "fusebox.dev/agents-address";

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands for election until it is closed: one look at the Lease, or one renewal, every 2 s. When closed it gives the Lease back, so that
- * the next replica need not wait; close it after everything that writes.
+ * Takes part in the leader election until closed: reads or renews the Lease every 2 s. Closing releases the Lease, so
+ * that the next replica need not wait; close the candidate after everything that writes.
  */
 public final class LeaderCandidate implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderCandidate.class);
@@ -28,7 +28,7 @@ public final class LeaderCandidate implements AutoCloseable {
     private long leadingSinceNanos;
 
     /**
-     * A candidate that does not stand yet.
+     * Creates a candidate without starting it.
      *
      * @param clock monotonic nanoseconds
      */
@@ -48,12 +48,12 @@ public final class LeaderCandidate implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("election").daemon().unstarted(this::run);
     }
 
-    /** Begins to stand. */
+    /** Starts the election thread. */
     public void start() {
         thread.start();
     }
 
-    /** Whether the Lease names this replica, by a read of its own; empty if that is not known. Any thread. */
+    /** Returns whether this replica holds the Lease, by a fresh read; empty if the read fails. Thread-safe. */
     public Optional<Boolean> holdsLease() {
         try {
             return Optional.of(leadership.isLeader()
@@ -63,7 +63,7 @@ public final class LeaderCandidate implements AutoCloseable {
         }
     }
 
-    /** One look, or one renewal, and what follows. */
+    /** Reads, claims or renews the Lease once, and updates the role. */
     void round() {
         try {
             attempt();

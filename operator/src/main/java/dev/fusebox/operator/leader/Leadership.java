@@ -4,26 +4,26 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Whether this replica may write. It stops to be true by the clock alone, so that a loop that hangs, or a process that was paused, does
- * not go on. Thread-safe.
+ * Says whether this replica may write. Leadership expires by the clock alone, so it also ends if the election thread
+ * hangs or the process was paused. Thread-safe.
  */
 public final class Leadership {
     private final LongSupplier clock;
     private volatile State state = new State(Role.UNDECIDED, 0, 0, 0, Optional.empty());
 
     /**
-     * One consistent view.
+     * A consistent snapshot.
      *
-     * @param validUntilNanos from then on it is not the leader, unless it renewed
+     * @param validUntilNanos when the leadership expires unless it is renewed
      */
     private record State(Role role, long term, long sinceNanos, long validUntilNanos, Optional<String> leaderAddress) {}
 
-    /** Nothing is known yet. */
+    /** Creates a leadership in the role UNDECIDED. */
     public Leadership(LongSupplier clock) {
         this.clock = clock;
     }
 
-    /** The leadership of a replica that is alone, and knows it. */
+    /** Returns a permanent leadership, for a single replica without an election. */
     public static Leadership alone(LongSupplier clock) {
         Leadership alone = new Leadership(clock);
         alone.state =
@@ -31,28 +31,28 @@ public final class Leadership {
         return alone;
     }
 
-    /** Whether this replica leads at this moment. To be asked right before each write. */
+    /** Returns whether this replica leads now. Call right before each write. */
     public boolean isLeader() {
         State now = state;
         return now.role == Role.LEADING && now.validUntilNanos - clock.getAsLong() > 0;
     }
 
-    /** What it is. */
+    /** Returns this replica's role. */
     public Role role() {
         return state.role;
     }
 
-    /** The number under which it leads or led last; greater than those of all leaders before it, 0 if it never did. */
+    /** Returns this replica's current or last term, which exceeds those of all earlier leaders; 0 if it never led. */
     public long term() {
         return state.term;
     }
 
-    /** Since when it leads without interruption, monotonic; means something only while it leads. */
+    /** Returns the monotonic time since which this replica has led without interruption. Valid only while it leads. */
     public long sinceNanos() {
         return state.sinceNanos;
     }
 
-    /** host:port at which the replica that leads takes agents, if it is another and known to live. */
+    /** Returns the host:port at which the leader accepts agents, if it is another replica and known to be alive. */
     public Optional<String> leaderAddress() {
         return state.leaderAddress;
     }

@@ -1,16 +1,16 @@
 package dev.fusebox.operator.leader;
 
-/** Hears of changes, one after the other, on the election's thread; must not block. */
+/** Is notified of role changes, in order, on the election thread; must not block. */
 public interface LeadershipListener {
-    /** This replica leads, under a number that no leader had before: it knows nothing yet but what is stored. */
+    /** Called when this replica begins a new term. It must start from the stored state. */
     void leading(long term);
 
-    /** It still holds the Lease as far as it knows, but could not renew it: nothing may be written. */
+    /** Called when the Lease was not renewed in time, but no other holder is known. Nothing may be written. */
     void suspended();
 
-    /** It leads again under the same number: nobody else did in between. */
+    /** Called when this replica leads again in the same term; no other replica led in between. */
     void resumed();
 
-    /** Another leads, or may. */
+    /** Called when another replica leads or may lead. */
     void following();
 }

@@ -1,11 +1,11 @@
 package dev.fusebox.operator.leader;
 
 /**
- * What stands in the Lease.
+ * The content of the Lease.
  *
- * @param holder who holds it; empty if it was released
- * @param address host:port at which the holder takes agents
- * @param term how often it changed hands: the number of the holder
+ * @param holder the holder's identity; empty if the Lease was released
+ * @param address host:port at which the holder accepts agents
+ * @param term the holder's term: how often the Lease has been acquired
  * @param version changes with each write
  */
 record LeaseRecord(String holder, String address, long term, String version) {

@@ -2,20 +2,20 @@ package dev.fusebox.operator.leader;
 
 import java.util.Optional;
 
-/** Where the Lease is kept. Every call is one request with a deadline, without retries. */
+/** Stores the Lease. Every call is one request with a deadline, without retries. */
 interface LeaseStore {
-    /** The Lease as it is now; empty if there is none. */
+    /** Returns the current Lease; empty if there is none. */
     Optional<LeaseRecord> read() throws Unavailable;
 
     /**
-     * Writes it, if it is still at that version.
+     * Writes the Lease if it still has the given version.
      *
-     * @param over the version that is replaced; empty to create it
-     * @return as it is now; empty if somebody else was faster
+     * @param over the version to replace; empty to create the Lease
+     * @return the written Lease; empty on a conflict
      */
     Optional<LeaseRecord> write(LeaseRecord claim, Optional<String> over) throws Unavailable;
 
-    /** No answer, or none that helps. */
+    /** The request timed out or failed. */
     final class Unavailable extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -11,15 +11,15 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /**
- * Who this replica is.
+ * The identity and address of this replica.
  *
- * @param identity the pod's name: the kubelet never runs two of one pod, so that a container that was restarted may take its Lease back
- *     at once; outside a pod unique for each process
+ * @param identity the pod's name, or outside a pod a name unique to the process. The kubelet never runs a pod twice, so
+ *     a restarted container may reclaim its Lease at once
  * @param namespace of the operator
- * @param address host:port at which it takes agents
+ * @param address host:port at which the replica accepts agents
  */
 public record Replica(String identity, String namespace, String address) {
-    /** As the environment says; {@code POD_NAME}, {@code POD_NAMESPACE}, {@code POD_IP} come from the pod's own fields. */
+    /** Reads {@code POD_NAME}, {@code POD_NAMESPACE} and {@code POD_IP}, which the downward API sets. */
     public static Replica of(Map<String, String> environment, int agentsPort) {
         String host = environment.getOrDefault("POD_IP", ownAddress());
         return new Replica(
@@ -30,7 +30,7 @@ public record Replica(String identity, String namespace, String address) {
                 (host.contains(":") ? "[" + host + "]" : host) + ":" + agentsPort);
     }
 
-    /** A candidate with that name; it does not stand yet. */
+    /** Creates this replica's candidate without starting it. */
     public LeaderCandidate candidate(
             KubernetesClient client,
             Rights rights,

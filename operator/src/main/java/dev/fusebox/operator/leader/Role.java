@@ -1,13 +1,13 @@
 package dev.fusebox.operator.leader;
 
-/** What this replica is, by what it knows. */
+/** This replica's role in the leader election, as far as it knows. */
 public enum Role {
     /** Nothing is known yet: the API server has not answered since the start. */
     UNDECIDED,
     /** Holds the Lease, and renewed it in time. */
     LEADING,
-    /** Held the Lease and could not renew it in time; nobody else is known to hold it. Writes nothing, keeps its agents. */
+    /** Could not renew the Lease in time, and knows of no other holder. Writes nothing, but keeps its agents. */
     SUSPENDED,
-    /** Another holds it, or may. */
+    /** Another replica holds or may hold the Lease. */
     FOLLOWING
 }

@@ -1,6 +1,9 @@
 /**
- * Which of the replicas acts: a Lease in the operator's namespace, judged by each replica's own monotonic clock. What was decided by one
- * that was paused in between is fenced where it is written: by the version that it read, and by its term in orders to agents.
+ * Leader election through a Lease in the operator's namespace. Each replica measures the Lease's age with its own
+ * monotonic clock. fabric8's {@code LeaderElector} is not used because it compares the renewal time from the holder's
+ * wall clock with its own wall clock, so clock skew between nodes could produce two leaders. The late writes of a
+ * paused leader are fenced at the receiver: by the resource version on the API server, and by the term in orders to
+ * agents.
  */
 @NullMarked
 package dev.fusebox.operator.leader;

@@ -6,7 +6,7 @@ public enum ConditionStatus {
     FALSE,
     UNKNOWN;
 
-    /** As Kubernetes writes it. */
+    /** Parses a status as Kubernetes writes it. */
     public static ConditionStatus of(String status) {
         return switch (status) {
             case "True" -> TRUE;
@@ -15,7 +15,7 @@ public enum ConditionStatus {
         };
     }
 
-    /** As Kubernetes writes it. */
+    /** Returns the status as Kubernetes writes it. */
     public String text() {
         return switch (this) {
             case TRUE -> "True";

@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A FailureGroup as its owner wants it.
+ * The validated spec of a FailureGroup.
  *
  * @param namespace of the group and its pods
  * @param name of the group
  * @param uid of the FailureGroup object
  * @param generation of the spec
- * @param selector all must hold
- * @param minMembers below it no epoch forms
- * @param detection handed to the agents as it is
+ * @param selector the requirements that a pod must all meet
+ * @param minMembers the fewest members with which an epoch forms
+ * @param detection passed to the agents unchanged
  * @param fate what a burn does to the members
  * @param burnOnLeave whether a planned leave burns
- * @param reformsAutomatically or waits for a person
+ * @param reformsAutomatically whether the next epoch begins without waiting for a person
  * @param remediation what the operator may do
- * @param application how agents look at the application, handed to them as it is
- * @param resume value of the annotation {@link #RESUME}, empty if there is none: it means nothing by itself, a new one resumes a group
- *     that waits for a person
+ * @param application how agents check the application; passed to them unchanged
+ * @param resume the opaque value of the annotation {@link #RESUME}, or empty. A new value resumes a group that waits
+ *     for a person
  */
 public record GroupSpec(
         String namespace,
@@ -38,10 +38,10 @@ public record GroupSpec(
         RemediationPolicy remediation,
         Optional<ApplicationCheck> application,
         String resume) {
-    /** The largest group. */
+    /** The maximum size of a group. */
     public static final int MAX_MEMBERS = 1_000;
 
-    /** Annotation with which a person tells a group that waits to go on. */
+    /** The annotation with which a user resumes a waiting group. */
     public static final String RESUME = "fusebox.dev/resume";
 
     public GroupSpec {
@@ -69,12 +69,12 @@ public record GroupSpec(
         }
     }
 
-    /** The group's name between operator and agents. */
+    /** Returns {@code namespace/name}, by which the operator and the agents identify the group. */
     public String key() {
         return namespace + "/" + name;
     }
 
-    /** The same group, as long as nobody knows what may be done to it: nothing. */
+    /** Returns a copy that allows no repairs, for use while the stored spec is invalid. */
     public GroupSpec withoutRemediation() {
         return new GroupSpec(
                 namespace,
@@ -92,7 +92,7 @@ public record GroupSpec(
                 resume);
     }
 
-    /** Whether that pod belongs. */
+    /** Returns whether the pod is in the group's namespace and matches its selector. */
     public boolean selects(PodFact pod) {
         return pod.namespace().equals(namespace)
                 && !selector.isEmpty()

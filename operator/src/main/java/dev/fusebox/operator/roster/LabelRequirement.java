@@ -17,7 +17,7 @@ public record LabelRequirement(String key, Operator operator, List<String> value
         values = List.copyOf(values);
     }
 
-    /** Whether these labels fulfil it. */
+    /** Returns whether the labels meet this requirement. */
     public boolean matches(Map<String, String> labels) {
         boolean present = labels.containsKey(key);
         return switch (operator) {

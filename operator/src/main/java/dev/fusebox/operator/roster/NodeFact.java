@@ -1,13 +1,14 @@
 package dev.fusebox.operator.roster;
 
 /**
- * What matters about a node. Its Lease is not in here: that is a matter of when the operator saw it change.
+ * The fields of a node that the operator uses. Its Lease is tracked separately, by the time at which the operator saw
+ * it change.
  *
  * @param ready its condition Ready
  * @param controlPlane whether it carries a control plane's role
  * @param excluded whether it opted out of remediation
- * @param maintenance whether a taint or condition says that somebody works on it
- * @param unschedulable whether it is cordoned, by anybody
+ * @param maintenance whether it is being deleted, or a taint, annotation or condition indicates maintenance
+ * @param unschedulable whether it is cordoned, by Fusebox or otherwise
  * @param marker the value of {@link #MARKER}, else of {@link #REMEDIATED}; empty if it has neither
  */
 public record NodeFact(
@@ -23,9 +24,9 @@ public record NodeFact(
     /** Label or annotation with which a pod or node opts out. */
     public static final String EXCLUDE = "fusebox.dev/exclude-from-remediation";
 
-    /** Annotation on a node that says which action of ours cordoned or tainted it. */
+    /** The node annotation that names the Fusebox action that cordoned or tainted the node. */
     public static final String MARKER = "fusebox.dev/cordoned-by";
 
-    /** Annotation on a node that says which action of ours had it remediated, a space, and by which template. */
+    /** The node annotation that names the Fusebox action and the template that remediate it, separated by a space. */
     public static final String REMEDIATED = "fusebox.dev/remediated-by";
 }

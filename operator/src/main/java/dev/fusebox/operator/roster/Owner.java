@@ -1,9 +1,9 @@
 package dev.fusebox.operator.roster;
 
 /**
- * Who looks after a pod: its controlling owner, or the top of the chain where that is known.
+ * A pod's controlling owner, or the top of the owner chain if that is known.
  *
- * @param kind such as StatefulSet; empty if nobody does
+ * @param kind such as StatefulSet; empty if the pod has no owner
  */
 public record Owner(String apiVersion, String kind, String name, String uid) {
     public Owner {
@@ -13,16 +13,16 @@ public record Owner(String apiVersion, String kind, String name, String uid) {
         uid = uid.intern();
     }
 
-    /** A pod that nobody replaces. */
+    /** Stands for no owner; such a pod is never replaced. */
     public static final Owner NONE = new Owner("", "", "", "");
 
-    /** Whether it restarts its own group of pods as a whole: a second hand in that would only disturb. */
+    /** Returns whether the owner restarts its pods as a group by itself, so that Fusebox must not interfere. */
     public boolean restartsItsOwnGroup() {
         return (kind.equals("LeaderWorkerSet") && apiVersion.startsWith("leaderworkerset.x-k8s.io/"))
                 || (kind.equals("JobSet") && apiVersion.startsWith("jobset.x-k8s.io/"));
     }
 
-    /** Whether there is one. */
+    /** Returns whether the pod has an owner. */
     public boolean present() {
         return !kind.isEmpty();
     }

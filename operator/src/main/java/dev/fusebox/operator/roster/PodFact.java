@@ -4,21 +4,21 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What matters about a pod.
+ * The fields of a pod that the operator uses.
  *
  * @param address IP of the pod, empty before it has one
- * @param peerPort where its agent listens for peers: as its container says, until the agent itself does
- * @param peerTls whether it takes TLS there: its spec lets it have a certificate, until the agent itself says whether it has one
+ * @param peerPort the agent's port for peers: from the container spec, until the agent reports it
+ * @param peerTls whether that port accepts TLS: inferred from the pod spec, until the agent reports it
  * @param injected whether it has an agent container
  * @param ending whether its deletion has begun
- * @param evicted whether that was by the Eviction API, as when somebody drains its node
- * @param finished whether it has ended: all its containers but sidecars, and none comes back
+ * @param evicted whether it is deleted through the Eviction API, as in a node drain
+ * @param finished whether all containers except sidecars have ended and none will restart
  * @param running whether its containers have been started
  * @param ready its condition Ready
- * @param containers what its containers show
- * @param owner who replaces it
+ * @param containers the state of its containers
+ * @param owner the controller that replaces it
  * @param excluded whether it opted out of remediation
- * @param restartsInPlace whether its agent can have all its containers restarted: its spec has the rule for that
+ * @param restartsInPlace whether its spec has the rule by which the agent restarts all containers
  */
 public record PodFact(
         String uid,
@@ -41,24 +41,24 @@ public record PodFact(
         boolean excluded,
         boolean restartsInPlace) {
     /**
-     * What the containers of a pod show.
+     * The state of a pod's containers.
      *
-     * @param terminated whether the application's has ended and is not running again
-     * @param comingBack whether any has ended, the agent's own too, and its kubelet starts it again by itself
-     * @param restarts of the application's
-     * @param failure how the pod ended if it has, and that was no success, such as {@code Evicted}; else empty
-     * @param mayFinish whether one of the pod's may come to an end with its work done, and is not started again then
+     * @param terminated whether the application's container has ended and is not running again
+     * @param comingBack whether any container, including the agent, has ended and will be restarted by the kubelet
+     * @param restarts the restart count of the application's container
+     * @param failure why the pod failed, such as {@code Evicted}; empty if it has not failed
+     * @param mayFinish whether a container can complete successfully without being restarted
      */
     public record Containers(boolean terminated, boolean comingBack, int restarts, String failure, boolean mayFinish) {
-        /** All run since the beginning, and shall for ever. */
+        /** Containers that are running, have never restarted, and are not meant to finish. */
         public static final Containers RUNNING = new Containers(false, false, 0, "", false);
     }
 
-    /** Where agents listen for peers if nothing else is said. */
+    /** The default port on which agents listen for peers. */
     public static final int DEFAULT_PEER_PORT = 7946;
 
     public PodFact {
-        // Most pods of a cluster are nobody's members, and alike: what they have in common is kept once.
+        // Most pods of a cluster are in no group and resemble each other, so common strings are stored once.
         labels = labels.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(label -> label.getKey().intern(), label -> label.getValue()
                         .intern()));
@@ -66,12 +66,12 @@ public record PodFact(
         node = node.intern();
     }
 
-    /** The same pod in that zone. */
+    /** Returns a copy with that zone. */
     public PodFact withZone(String where) {
         return with(where, address, peerPort, peerTls);
     }
 
-    /** The same pod, with its agent listening there. */
+    /** Returns a copy with that peer endpoint. */
     public PodFact listening(String host, int port, boolean tls) {
         return with(zone, host, port, tls);
     }
@@ -99,17 +99,17 @@ public record PodFact(
                 restartsInPlace);
     }
 
-    /** Whether it is there and is meant to stay. */
+    /** Returns whether the pod is neither terminating nor finished. */
     public boolean live() {
         return !ending && !finished;
     }
 
-    /** How it ended if it has, and that was no success; else empty. */
+    /** Returns why the pod failed; empty if it has not failed. */
     public String failure() {
         return containers.failure();
     }
 
-    /** host:port of its agent's endpoint for peers. */
+    /** Returns the host:port at which the agent listens for peers. */
     public String peerAddress() {
         return (address.contains(":") ? "[" + address + "]" : address) + ":" + peerPort;
     }

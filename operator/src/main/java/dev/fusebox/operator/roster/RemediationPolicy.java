@@ -5,19 +5,20 @@ import java.util.List;
 /**
  * What the owner of a group allows, with defaults filled in: {@code spec.remediation}.
  *
- * @param mode how far the operator goes
- * @param podAction what it may do to a pod
- * @param patienceSeconds that a pod's kubelet has to mend it
- * @param nodeAction what it may do to a node
- * @param template the {@code RemediationTemplate} to instantiate, {@code apiVersion/kind/name}; empty unless nodeAction is REMEDIATION_TEMPLATE
- * @param maxUnhealthy of the members; above it no action
+ * @param mode whether repairs are off, only reported, or carried out
+ * @param podAction the action allowed on a pod
+ * @param patienceSeconds how long the kubelet gets to recover a pod first
+ * @param nodeAction the action allowed on a node
+ * @param template the {@code RemediationTemplate} to instantiate, {@code apiVersion/kind/name}; empty unless nodeAction
+ *     is REMEDIATION_TEMPLATE
+ * @param maxUnhealthy the limit on unhealthy members, above which no action is taken
  * @param restartDelayMilliseconds before a local restart
  * @param actOnPeersOnly whether strong evidence of peers is enough when Kubernetes sees nothing
  * @param maxActions per window, then Stalled
  * @param windowSeconds length of that window
  * @param minIntervalSeconds between two actions of this group
  * @param stormCooldownSeconds without new actions after a storm
- * @param healthyDelaySeconds that a node must be well before our cordon is undone
+ * @param healthyDelaySeconds how long a node must be healthy before Fusebox undoes its cordon
  * @param pauseRequests reasons; any stops new actions
  */
 public record RemediationPolicy(
@@ -35,7 +36,7 @@ public record RemediationPolicy(
         int stormCooldownSeconds,
         int healthyDelaySeconds,
         List<String> pauseRequests) {
-    /** What a new group has: nothing is touched. */
+    /** The default policy, which changes nothing in the cluster. */
     public static final RemediationPolicy DEFAULT = new RemediationPolicy(
             Mode.OBSERVE,
             PodAction.RESTART,
@@ -56,7 +57,7 @@ public record RemediationPolicy(
         pauseRequests = List.copyOf(pauseRequests);
     }
 
-    /** How far the operator goes. */
+    /** Whether repairs are off, only reported, or carried out. */
     public enum Mode {
         OBSERVE,
         DRY_RUN,
@@ -81,7 +82,7 @@ public record RemediationPolicy(
 
     /** A number, or a percentage. */
     public record CountOrPercent(int value, boolean percent) {
-        /** Of that many, rounded down, at least 1. */
+        /** Returns the count, or the percentage of {@code total} rounded down; at least 1. */
         public int of(int total) {
             return Math.max(1, percent ? (int) ((long) total * value / 100) : value);
         }

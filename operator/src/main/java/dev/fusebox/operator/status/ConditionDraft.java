@@ -3,12 +3,12 @@ package dev.fusebox.operator.status;
 import io.fabric8.kubernetes.api.model.Condition;
 
 /**
- * A condition before it has its time.
+ * A condition without its transition time.
  *
- * @param about the one member that the message is about, which then begins with it; empty if it is about the group
+ * @param about the member that the message is about and begins with; empty if the message is about the group
  */
 record ConditionDraft(String type, String status, String reason, String message, String about) {
-    /** What the API server takes of a message. */
+    /** The longest message that the API server accepts. */
     static final int MAX_MESSAGE = 1_024;
 
     ConditionDraft {
@@ -27,14 +27,15 @@ record ConditionDraft(String type, String status, String reason, String message,
         return new ConditionDraft(type, "Unknown", reason, message, "");
     }
 
-    /** What speaks against a member. */
+    /** Creates a False condition about one member. */
     static ConditionDraft against(String member, String type, String reason, String message) {
         return new ConditionDraft(type, "False", reason, member + ": " + message, member);
     }
 
     /**
-     * Whether the standing condition may keep its message. What a rule says about a member carries figures that move with every look;
-     * those of the first time stay while reason and member do, for a status is written for what happened and not for the passing of time.
+     * Returns whether the existing condition may keep its message. A rule's message contains figures that change with
+     * every evaluation. The first message is kept while reason and member stay the same, so that time alone causes no
+     * status write.
      */
     boolean repeats(Condition existing) {
         return !about.isEmpty()

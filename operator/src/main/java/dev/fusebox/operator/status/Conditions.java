@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The eight conditions of a group; all of them from the first status on. */
+/** Computes the eight conditions of a group. Every status has all of them. */
 final class Conditions {
     private static final int DEFAULT_MIN_MEMBERS = new FailureGroupSpec().minMembers;
 
@@ -29,7 +29,7 @@ final class Conditions {
         return conditions(drafts(state), state.generation(), before, now);
     }
 
-    /** All eight, without their times. */
+    /** Returns all eight conditions, without transition times. */
     static List<ConditionDraft> drafts(GroupState state) {
         return List.of(
                 ready(state),
@@ -101,8 +101,8 @@ final class Conditions {
     }
 
     /**
-     * Above its default minMembers is the owner's word that so many are enough. The default says nothing of the kind: a job of six needs
-     * six.
+     * Returns Ready for an intact group. A minMembers above the default declares that this many members are enough.
+     * With the default, all selected pods are needed: a job of six needs six.
      */
     private static ConditionDraft intact(GroupState state) {
         int there = state.healthy();
@@ -116,7 +116,7 @@ final class Conditions {
                 : ConditionDraft.no(Reason.READY, Reason.MEMBERS_MISSING, message);
     }
 
-    /** Why the others do not, with their names. */
+    /** Returns the names of the pods that are not healthy members, grouped by reason. */
     private static String absent(GroupState state) {
         Set<String> healthy = state.healthyMembers();
         Map<String, String> failed =
@@ -169,7 +169,7 @@ final class Conditions {
                         "every pod has an agent" + withoutCertificate(state));
     }
 
-    /** On the way from plain text to certificates; where nobody has one there is nothing to wait for. */
+    /** Names the pods that lack a certificate during a migration to TLS. Empty if all pods or none have one. */
     private static String withoutCertificate(GroupState state) {
         List<String> plain = state.selected().stream()
                 .filter(pod -> !pod.peerTls())

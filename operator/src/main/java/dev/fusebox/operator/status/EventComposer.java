@@ -13,11 +13,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The events between two statuses of one group: one per transition, none for anything else. Pure. */
+/** Composes events for users from health events and from status changes: one per transition. Pure. */
 public final class EventComposer {
     private EventComposer() {}
 
-    /** What happened to a member. */
+    /** Returns the event to show for a health event. */
     public static GroupEvent of(HealthEvent event) {
         return switch (event) {
             case HealthEvent.Suspected s -> new GroupEvent(true, "MemberSuspected", s.name() + " is suspected");
@@ -81,12 +81,12 @@ public final class EventComposer {
         return text.isEmpty() ? "" : ", " + text;
     }
 
-    /** What happened from the one to the other. */
+    /** Returns the events for the change from one status to the next. */
     public static List<GroupEvent> between(Optional<FailureGroupStatus> before, FailureGroupStatus after) {
         FailureGroupStatus old = before.orElseGet(FailureGroupStatus::new);
         List<GroupEvent> events = new ArrayList<>();
         boolean newLife = !Objects.equals(old.epoch, after.epoch) || old.fuse != after.fuse;
-        // A burn while the API server was away may be over when it is written.
+        // After an outage of the API server, the group may be intact again by the time its burn is written.
         after.incidents.stream()
                 .limit(1)
                 .filter(newest -> old.incidents.stream().noneMatch(i -> i.id.equals(newest.id)))
@@ -109,7 +109,7 @@ public final class EventComposer {
                 || stalled.getReason().equals(RuleReason.LINEAGE_EXHAUSTED.text());
     }
 
-    /** The condition, if that is so in the later status and was not in the earlier one. */
+    /** Returns the condition if it matches in the later status and did not match in the earlier one. */
     private static Optional<Condition> began(
             FailureGroupStatus old, FailureGroupStatus after, String type, Predicate<Condition> so) {
         boolean before = condition(old, type).filter(so).isPresent();

@@ -3,17 +3,17 @@ package dev.fusebox.operator.status;
 import java.util.Optional;
 
 /**
- * Something that people should see in {@code kubectl describe}.
+ * An event for users, shown by {@code kubectl describe}.
  *
  * @param warning whether it is a Warning, or Normal
  * @param reason stable, CamelCase
- * @param target whose description shows it too, if something was done to one
+ * @param target the pod or node that was acted on, which gets the event too
  */
 public record GroupEvent(boolean warning, String reason, String message, Optional<Target> target) {
-    /** A Pod of the group's namespace, or a Node; exactly that one. */
+    /** A Pod in the group's namespace, or a Node, identified by its UID. */
     public record Target(String kind, String name, String uid) {}
 
-    /** One that is about the group alone. */
+    /** Creates an event about the group only. */
     public GroupEvent(boolean warning, String reason, String message) {
         this(warning, reason, message, Optional.empty());
     }

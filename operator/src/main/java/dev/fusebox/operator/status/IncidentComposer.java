@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Burns as a status shows them: each as a sentence, the answer to why. The newest also has its figures, for whoever leads next goes on with
- * them; what the others say stands.
+ * Composes the incidents of a status, each with a sentence that explains the burn. The newest also has its figures,
+ * from which the next leader continues. The sentences of older ones no longer change.
  */
 final class IncidentComposer {
     private static final int MAX_INCIDENTS = 5;
@@ -56,7 +56,7 @@ final class IncidentComposer {
         incident.action = done.map(RemediationView.Done::action)
                 .or(() -> existing.map(s -> s.action))
                 .orElse(NO_ACTION);
-        // What was done is never taken back by a rule that forbids more.
+        // The result of a completed action takes precedence over a rule that blocks further ones.
         incident.result = done.map(RemediationView.Done::result)
                 .or(() -> existing.filter(s -> !NO_ACTION.equals(s.action)).map(s -> s.result))
                 .or(() -> forbidden(burn, state))
@@ -77,7 +77,7 @@ final class IncidentComposer {
         return incident;
     }
 
-    /** By which rule, for the first open case of that epoch. */
+    /** Returns the reason that blocks the repair of the epoch's first open case. */
     private static Optional<String> forbidden(Incident burn, GroupState state) {
         List<String> uids = state.toJudge().stream()
                 .filter(c -> c.epoch() == burn.epoch())
@@ -87,7 +87,7 @@ final class IncidentComposer {
                 .filter(d -> uids.stream().limit(1).anyMatch(d.caseUid()::equals))
                 .flatMap(d -> d.blockedBy().stream())
                 .map(RuleOutcome::why)
-                // What is said of the node comes first, and of the pod last, which is what people ask about.
+                // The node's decision comes first and the pod's last. Users ask about the pod, so prefer that.
                 .reduce((ofNode, ofPod) -> ofPod == RuleReason.NO_ACTION_CONFIGURED ? ofNode : ofPod)
                 .map(RuleReason::text);
     }

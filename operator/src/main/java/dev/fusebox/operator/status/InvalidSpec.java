@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The status of a group whose spec contradicts itself. The API server refuses such a spec; one that was stored under an older definition
- * may still come. What was known stays, nothing new is done. Pure.
+ * Composes the status of a group with an invalid spec. The API server refuses such a spec, but one may have been stored
+ * under an older CRD. The rest of the status is kept, and no new action is taken. Pure.
  */
 public final class InvalidSpec {
     private InvalidSpec() {}
 
-    /** The status that says what to change. */
+    /** Returns a status with conditions that say what to change. */
     public static FailureGroupStatus status(
             String message, long generation, Optional<FailureGroupStatus> before, Instant now) {
         FailureGroupStatus status = before.map(StatusComposer::summary).orElseGet(FailureGroupStatus::new);

@@ -32,7 +32,9 @@ final class RemediationConditions {
                 : ConditionDraft.no(Reason.STORM_ACTIVE, Reason.NO_STORM, "no storm of failures");
     }
 
-    /** Whether an action may begin: the settings first, then the rules about each case, then what would forbid it whoever fails. */
+    /**
+     * Returns RemediationAllowed. Checks the settings, then the rules for each case, then those that block all cases.
+     */
     static ConditionDraft allowed(GroupState state) {
         RemediationView view = state.remediation();
         if (view.policy().mode() == Mode.OBSERVE) {
@@ -61,7 +63,7 @@ final class RemediationConditions {
                         "mode Enforce; the rules are asked when a member fails");
     }
 
-    /** The first rule that stands against acting in the first such case, unless another case may be acted on. */
+    /** Returns the first rule that blocks the first case with an action; empty if any case may be acted on. */
     private static Optional<ConditionDraft> blocked(GroupState state) {
         List<Decision> due = state.remediation().decisions().stream()
                 .filter(d -> !(d.action() instanceof Action.None))

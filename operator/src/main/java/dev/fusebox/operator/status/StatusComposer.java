@@ -10,17 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Computes a FailureGroup's status from the group's state. Pure: times that stand are taken from the status before.
- */
+/** Computes a FailureGroup's status from the group's state. Pure; existing timestamps come from the previous status. */
 public final class StatusComposer {
     private StatusComposer() {}
 
     /**
-     * The status of that state.
+     * Returns the status for the state.
      *
-     * @param before the status that stands, for the times in it
-     * @param now wall clock, for what is new
+     * @param before the stored status, for its timestamps
+     * @param now wall-clock time, for new timestamps
      */
     public static FailureGroupStatus compose(GroupState state, Optional<FailureGroupStatus> before, Instant now) {
         FailureGroupStatus status = new FailureGroupStatus();
@@ -49,7 +47,7 @@ public final class StatusComposer {
         return status;
     }
 
-    /** By type: 1 for True, 0 for False, -1 for Unknown. */
+    /** Returns the conditions by type: 1 for True, 0 for False, -1 for Unknown. */
     public static Map<String, Integer> conditions(GroupState state) {
         return Conditions.drafts(state).stream()
                 .collect(Collectors.toMap(ConditionDraft::type, draft -> switch (draft.status()) {
@@ -59,7 +57,7 @@ public final class StatusComposer {
                 }));
     }
 
-    /** Of a status as it is stored, the part that is composed here: version 0.1.0 wrote more. */
+    /** Returns the fields of a stored status that this class composes. Version 0.1.0 wrote additional ones. */
     public static FailureGroupStatus summary(FailureGroupStatus stored) {
         FailureGroupStatus summary = new FailureGroupStatus();
         summary.observedGeneration = stored.observedGeneration;

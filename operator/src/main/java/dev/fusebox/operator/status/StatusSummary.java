@@ -5,12 +5,13 @@ import dev.fusebox.operator.health.RemediationView;
 import java.util.List;
 
 /**
- * What people wait for in a status: the columns of {@code kubectl get}, what conditions say in a word, and what was done. All else is
- * detail, such as who exactly is missing: written alone, it repeats the line that a watcher has just read.
+ * The parts of a status that users wait for: the columns of {@code kubectl get}, each condition's status and reason,
+ * and completed actions. The rest is detail, such as the names of missing members: writing only that would repeat the
+ * same line in {@code kubectl get --watch}.
  */
 public record StatusSummary(
         long generation, int selected, int healthy, List<RemediationView.Done> done, List<String> conditions) {
-    /** Of that state. */
+    /** Returns the summary of the state. */
     public static StatusSummary of(GroupState state) {
         return new StatusSummary(
                 state.generation(),

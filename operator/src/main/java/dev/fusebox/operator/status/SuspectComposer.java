@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Open cases as a status shows them. */
+/** Composes {@code status.suspects} from the open cases. */
 final class SuspectComposer {
     private static final int MAX_SUSPECTS = 32;
 
@@ -48,7 +48,10 @@ final class SuspectComposer {
         return suspect;
     }
 
-    /** Not what was never a ground for action, and not what a breaker's closing has made void: the next leader would not know. */
+    /**
+     * Returns whether the case's votes may be stored. Votes that are uncorroborated, or invalid since a breaker closed,
+     * are left out, because the next leader would treat them as valid.
+     */
     private static boolean isGround(Case open, Optional<Decision> decision) {
         return !open.uncorroborated()
                 && decision.filter(SuspectComposer::isVoid).isEmpty();

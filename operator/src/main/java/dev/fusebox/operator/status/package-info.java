@@ -1,4 +1,4 @@
-/** What people see: status, conditions and events, computed from a group's state and written only when it changed. */
+/** Computes status, conditions and events from a group's state. They are written only when they change. */
 @NullMarked
 package dev.fusebox.operator.status;
 

@@ -8,7 +8,7 @@ import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whom a group controller believes when members speak against each other. */
+/** Tests which reports a group controller counts when members report each other as failed. */
 class AccusationsTest {
     @Test
     void whoIsAccusedByMoreThanItAccusesIsNotBelieved() {
@@ -40,13 +40,13 @@ class AccusationsTest {
         VirtualCluster cluster = VirtualCluster.intact(4);
         List.of(0, 1, 2).forEach(subject -> cluster.accuse(3, subject, 1));
         cluster.run(100);
-        // The fuse is burnt: nobody is back merely because the group is intact.
+        // The fuse is burnt, so no member counts as recovered merely because the group is intact.
         for (int i = 0; i < 4; i++) {
             cluster.report(i, 1, FuseState.BURNT);
         }
         List.of(0, 1, 2).forEach(observer -> cluster.accuse(observer, 3, 1));
         cluster.run(100);
-        // Whoever hears of the smaller side's votes repeats them, without a verdict of its own.
+        // Members that receive the smaller side's votes repeat them, without a verdict of their own.
         List.of(0, 1, 2).forEach(observer -> List.of(0, 1, 2).forEach(subject -> {
             if (!observer.equals(subject)) {
                 cluster.suspects(observer, subject, 1);

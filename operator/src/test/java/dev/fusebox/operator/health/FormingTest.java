@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A group that forms waits for its members, says for whom, and nothing burns. */
+/** A forming group waits for its members, names them, and does not burn. */
 class FormingTest {
     private static final int FIVE_MINUTES = 300_000;
 
@@ -214,7 +214,7 @@ class FormingTest {
         assertThat(cluster.state().waitingFor()).isEqualTo("cart-2 (1 of 3)");
     }
 
-    /** It was there when the epoch was made, and is gone for good; who comes in its place makes up the number. */
+    /** A member of the first revision is gone for good; its replacement counts towards minMembers. */
     @Test
     void whoJoinsMeanwhileCountsAmongThoseWhoAreEnough() {
         VirtualCluster cluster = forming(2, 2);

@@ -456,7 +456,7 @@ class GroupControllerTest {
                 .containsExactlyInAnyOrder("uid-0 uid-1 NODE_GONE", "uid-1 uid-1 NODE_GONE", "uid-2 uid-1 NODE_GONE");
     }
 
-    /** A node was lost, and with it the leader: the others know who failed. */
+    /** A node was lost together with the leader; the surviving members report which member failed. */
     @Test
     void aNewLeaderDoesNotWaitForThoseThatFailed() {
         VirtualCluster cluster = new VirtualCluster(new GroupState.Life(7, Fuse.INTACT)).pods(4);

@@ -234,7 +234,7 @@ class PodReplacementsTest {
         assertThat(large.state().replacements()).hasSize(32);
     }
 
-    /** Decided about the first so many members: none of them is replaced for that reason, or, without one, only by way of trial. */
+    /** Decides that the first {@code members} members are not replaced: for the given reason, or else as a dry run. */
     private void decided(int members, boolean dryRun, Optional<RuleReason> against) {
         decided(members, true, dryRun, against);
     }

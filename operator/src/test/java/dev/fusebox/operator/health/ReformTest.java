@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** With whom, and when, a group forms anew after a burn. */
+/** Tests when, and with which members, a group forms again after a burn. */
 class ReformTest {
     @Test
     void whoIsProbedInVainIsNotWaitedForInTheNextEpochAndIsInTheOneAfterItIsReached() {
@@ -61,7 +61,9 @@ class ReformTest {
         assertThat(cluster.state().epoch()).isEqualTo(2);
     }
 
-    /** It died with epoch 1 intact, and attached again four seconds later: where its peers look for it nobody is. */
+    /**
+     * Returns a cluster in which a member died in intact epoch 1 and reattached 4 s later; peers use its old address.
+     */
     private static VirtualCluster returned() {
         VirtualCluster cluster = killed();
         List.of(0, 2).forEach(observer -> {

@@ -89,7 +89,7 @@ class RestartRulesTest {
                 .containsExactly(false, false, false, true);
     }
 
-    /** Of workers whose kubelets do not start them again once their work is done. */
+    /** Returns a burnt group of workers that the kubelet does not restart after they complete. */
     private static VirtualCluster burntByOneThatMayHaveFinished() {
         VirtualCluster cluster = new VirtualCluster().pods(3);
         cluster.pods.replaceAll((uid, pod) -> TestingPod.like(pod)

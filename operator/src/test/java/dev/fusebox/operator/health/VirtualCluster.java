@@ -70,7 +70,7 @@ final class VirtualCluster {
                         .fact());
     }
 
-    /** Its kubelet says that the application's container was started anew so often. */
+    /** Sets the restart count of the application's container. */
     void restarted(int number, int times) {
         PodFact.Containers containers = new PodFact.Containers(false, false, times, "", false);
         pods.computeIfPresent(

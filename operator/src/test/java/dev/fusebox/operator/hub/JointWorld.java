@@ -27,9 +27,9 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * A cluster of which it is known who lives: nodes with one member each, kubelets that renew Leases, agents that say what they see or lie,
- * and two operators over the model of an API server. Decisions come from the real judgement and are carried out by the real remediation.
- * One virtual second is one step; whatever is done to somebody who lives is noted.
+ * A simulated cluster that knows which members are really alive: nodes with one member each, kubelets that renew
+ * Leases, agents that report truthfully or lie, and two operators on a model of the API server. The real rules decide,
+ * and the real repair code acts. One step is one virtual second. Every action against a live member is recorded.
  */
 final class JointWorld {
     private static final long SECOND = 1_000_000_000L;
@@ -46,9 +46,9 @@ final class JointWorld {
     final List<String> nodes = new ArrayList<>();
     final Set<String> down = new HashSet<>();
     final Set<String> silent = new HashSet<>();
-    /** Nodes that live, and whose kubelets do not get through to the API server. */
+    /** Live nodes on which the kubelet cannot reach the API server. */
     final Set<String> unrenewed = new HashSet<>();
-    /** Members that are accused, each with the nodes whose members accuse it. */
+    /** Members that are reported as failed, each with the nodes of its reporters. */
     final Map<String, Set<String>> accused = new HashMap<>();
 
     private final Map<String, Long> healing = new HashMap<>();
@@ -62,7 +62,7 @@ final class JointWorld {
     boolean apiAway;
     double faults;
     double pauses;
-    /** After so many requests the owner switches to mode Observe, and no watch tells of it. */
+    /** After this many requests the owner switches to mode Observe, and no watch delivers the change. */
     int observeAfter = Integer.MAX_VALUE - LAST_REQUESTS;
 
     int requests;
@@ -110,7 +110,7 @@ final class JointWorld {
         this(size, "{'mode':'Enforce','podAction':'Evict','nodeAction':'Cordon'}", random);
     }
 
-    /** A cluster whose group has that remediation. */
+    /** Creates a cluster with one group that has these remediation settings. */
     JointWorld(int size, String remediation, SplittableRandom random) {
         this.random = random;
         this.server = new ModelCluster(remediation, this::happened);
@@ -218,7 +218,7 @@ final class JointWorld {
         return Instant.parse("2026-01-01T00:00:00Z").plusNanos(now);
     }
 
-    /** The node comes back so many seconds from now, whatever is being done then. */
+    /** Schedules the node's recovery, regardless of any repair in progress at that time. */
     void healIn(String node, int seconds) {
         healing.put(node, now + seconds * SECOND);
     }
@@ -244,7 +244,7 @@ final class JointWorld {
             takeOver(leader);
         }
         renew();
-        // Who does not lead watches as well.
+        // Followers watch too.
         replicas.values().forEach(this::look);
         Replica replica = replica(active);
         listen(replica);
@@ -437,7 +437,7 @@ final class JointWorld {
         }
     }
 
-    /** Whoever acts stands still for two minutes in the middle of it; the other one leads meanwhile. */
+    /** Pauses the acting replica for two minutes in the middle of an action, while the other replica leads. */
     private void pause() {
         paused = true;
         String sleeper = active;

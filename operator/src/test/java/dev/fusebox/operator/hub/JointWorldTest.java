@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The judgement and the hands together, on the model: nobody who lives is touched, and nothing is done twice, whatever goes wrong. So many
- * seeds of each kind as {@code -Dfusebox.joint.seeds} says.
+ * Tests the repair rules and actions together on the model: under any fault, no live member is acted on and nothing is
+ * done twice. {@code -Dfusebox.joint.seeds} sets the number of seeds of each kind.
  */
 class JointWorldTest {
     private static final int SEEDS = Integer.getInteger("fusebox.joint.seeds", 20);
@@ -202,7 +202,7 @@ class JointWorldTest {
                 world.pass(LONG_SECONDS);
             }
             case STORM -> {
-                // Half of the nodes and more are without network for a while, and nobody is dead.
+                // More than half of the nodes lose their network for a while, but none is dead.
                 Set<String> half = some(world, "", (world.nodes.size() + 2) / 2, random);
                 half.forEach(n -> world.accuse(n, world.others(n)));
                 world.silent.addAll(half);

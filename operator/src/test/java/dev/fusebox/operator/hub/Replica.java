@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 final class Replica {
     final ClusterFacts facts = new ClusterFacts();
     final AgentStates agentStates = new AgentStates();
-    /** Whose streams it has. */
+    /** The agents attached to this replica. */
     final Set<String> attached = new HashSet<>();
 
     private final Remedies remedies;

@@ -40,7 +40,7 @@ class IdentityServiceTest {
     private static final ByteString KEY =
             ByteString.copyFrom(Credential.newKeys().getPublic().getEncoded());
 
-    /** No API server is there: nobody gets a certificate, and the reason says how far a request came. */
+    /** A client without an API server: no certificate is issued, and the error shows how far a request got. */
     private final KubernetesClient client = new KubernetesClientBuilder()
             .withConfig(new ConfigBuilder()
                     .withMasterUrl("http://127.0.0.1:1")

@@ -26,7 +26,7 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Agents that show who they are, and others. */
+/** Tests the gateway with agents that present a certificate and agents that do not. */
 @Timeout(60)
 class CertifiedAgentsTest {
     private static final Duration DAY = Duration.ofDays(1);

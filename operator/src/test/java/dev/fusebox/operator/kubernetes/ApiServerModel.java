@@ -39,7 +39,7 @@ final class ApiServerModel implements Requests {
         watchers.add(watcher);
     }
 
-    /** Lets so many pods of that namespace be evicted, as a PodDisruptionBudget would. */
+    /** Allows this many evictions in the namespace, as a PodDisruptionBudget would. */
     void budget(String namespace, int disruptions) {
         disruptionsAllowed.put(namespace, disruptions);
     }

@@ -182,8 +182,7 @@ abstract class ConformanceScript {
         return Map.of("apiVersion", "v1", "kind", "ConfigMap", "metadata", metadata, "data", Map.of("value", value));
     }
 
-    /** Nobody schedules it, so that it needs no node. */
-    /** A real one compares with its own clock. */
+    /** Returns the current time. A real API server compares timestamps with its own clock. */
     Instant now() {
         return Instant.parse("2026-01-01T00:00:00Z");
     }
@@ -196,6 +195,7 @@ abstract class ConformanceScript {
         return answer;
     }
 
+    /** Returns a pod that is never scheduled, so that it needs no node. */
     private static Map<String, Object> pod(String name) {
         return Map.of(
                 "apiVersion",

@@ -147,7 +147,7 @@ class CordonTest {
         assertThat(api.ledger().found()).contains("two");
     }
 
-    /** Who is never asked. */
+    /** A stub that is never called. */
     private record Nobody() implements Bench {
         @Override
         public Optional<Decision> again(Proposal proposal, GroupSpec spec, Sighting seen) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Who owns which fields by server-side apply; lists count as one field. Not thread-safe. */
+/** Tracks field ownership under server-side apply; a list counts as one field. Not thread-safe. */
 final class Fields {
     private final Map<String, Map<String, Set<String>>> owned = new HashMap<>();
 

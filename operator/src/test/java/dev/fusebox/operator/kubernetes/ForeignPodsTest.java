@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.api.Test;
 
-/** Pods that belong to nobody's group are most of a cluster: what is kept of them is little. */
+/** Most pods of a cluster are in no group, so the operator must keep little of each. */
 class ForeignPodsTest {
     private static final int PODS = 20_000;
     private static final int MEGABYTE = 1 << 20;

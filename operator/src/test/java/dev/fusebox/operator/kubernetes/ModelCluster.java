@@ -48,7 +48,7 @@ public final class ModelCluster {
     public record Effect(String what, String name, String uid) {}
 
     /**
-     * A cluster without nodes, in which nobody leads.
+     * Creates a cluster without nodes and without a leader.
      *
      * @param remediation of the group, as JSON with single quotes
      */
@@ -95,7 +95,7 @@ public final class ModelCluster {
                         + "'},'spec':{},'status':{'conditions':[{'type':'Ready','status':'True'}]}}");
     }
 
-    /** Somebody else cordons that node. */
+    /** Cordons the node as another actor would. */
     void cordon(String node) {
         server.send("PATCH", NODES + "/" + node, Requests.MERGE_PATCH, "{\"spec\":{\"unschedulable\":true}}");
     }
@@ -109,12 +109,12 @@ public final class ModelCluster {
                 "{\"metadata\":{\"annotations\":{\"" + NodeFact.MARKER + "\":\"" + marker + "\"}}}");
     }
 
-    /** Somebody else has that node remediated. */
+    /** Starts a remediation of the node as another operator would. */
     void fence(String node) {
         make(FENCES, "{'metadata':{'name':'" + node + "'}}");
     }
 
-    /** Whether that node is being remediated, by anybody. */
+    /** Returns whether any operator is remediating the node. */
     public boolean fenced(String node) {
         return !server.stored(FENCES + "/" + node).isMissingNode();
     }
@@ -132,7 +132,7 @@ public final class ModelCluster {
         return uid(PODS + "/" + name);
     }
 
-    /** The kubelet of that pod's node writes its status anew. */
+    /** Updates the pod's status as its kubelet would. */
     public void touch(String pod) {
         server.send(
                 "PATCH",
@@ -180,7 +180,7 @@ public final class ModelCluster {
         server.send("PATCH", LEADER, Requests.MERGE_PATCH, "{\"spec\":{\"holderIdentity\":\"" + name + "\"}}");
     }
 
-    /** Who holds it. */
+    /** Returns the holder of the leader's Lease. */
     public String leader() {
         return server.stored(LEADER).at("/spec/holderIdentity").asText();
     }

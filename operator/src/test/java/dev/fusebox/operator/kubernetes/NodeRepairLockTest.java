@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whose turn it is on a node, by the Lease that those who repair nodes share. */
+/** Tests mutual exclusion on a node through the Lease that repair operators share. */
 class NodeRepairLockTest {
     private static final String NAMESPACE = "/api/v1/namespaces/medik8s-leases";
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");

@@ -75,7 +75,7 @@ public final class TestingApi implements AutoCloseable {
                 .build();
     }
 
-    /** Puts an object at that path, and tells whoever watches. */
+    /** Stores an object at that path and notifies the watchers. */
     public synchronized void put(String path, String yaml) throws IOException {
         store(path, Serialization.unmarshal(yaml, GenericKubernetesResource.class));
     }

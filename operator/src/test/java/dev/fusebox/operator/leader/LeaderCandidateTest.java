@@ -12,7 +12,7 @@ class LeaderCandidateTest {
     private final TestingReplica a = new TestingReplica("a", lease, 1_000_000_000L);
     private final TestingReplica b = new TestingReplica("b", lease, -777_000_000_000L);
 
-    /** Both look once, every two seconds, for so long. */
+    /** Runs a round on both replicas every two seconds, for the given time. */
     private void live(int seconds) {
         for (int second = 0; second < seconds; second += 2) {
             a.passes(2);

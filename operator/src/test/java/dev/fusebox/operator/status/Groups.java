@@ -102,7 +102,7 @@ final class Groups {
                 state.remediation());
     }
 
-    /** Burnt in epoch 1 by a, whose case is open. */
+    /** Returns a group that member a burnt in epoch 1, with the case still open. */
     static GroupState burnt(RemediationView view) {
         return state(1, Fuse.BURNT, List.of(A, B), List.of(CASE), view);
     }

@@ -61,7 +61,7 @@ class WhyTest {
         assertThat(undecided.action).isNull();
     }
 
-    /** Whoever leads next may go on with the case on these grounds, and on no others. */
+    /** The next leader may continue the case with these votes only. */
     @Test
     void aSuspectShowsWhoseVotesCount() {
         Case open = voted(false, voter("b", 1, false), voter("muted", 0, false), voter("doubted", 1, true));
