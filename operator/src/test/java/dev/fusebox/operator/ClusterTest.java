@@ -21,6 +21,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,13 +33,15 @@ class ClusterTest {
     private static final String GROUP = "/apis/fusebox.dev/v1alpha1/namespaces/shop/failuregroups/cart";
     private static final String STATUS = "patch " + GROUP + "/status";
     private static final long HANG_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** For each roster that an agent was sent: its epoch, and the one that was on the API server then. */
     private final Queue<long[]> rosters = new ConcurrentLinkedQueue<>();
 
+    private final AtomicInteger reconcilesBegun = new AtomicInteger();
+
     private volatile Optional<GroupReconciler> reconciler = Optional.empty();
     private volatile boolean leads = true;
-    private volatile int asked;
     private TestingApi api;
     private KubernetesClient client;
     private EventQueue events;
@@ -65,8 +69,13 @@ class ClusterTest {
         cluster = new Cluster(client, Set.of("shop"), groups);
     }
 
+    /** Also counts reconciles, which begin with this call. The cleanup and the watch call it too, and do not count. */
     private boolean leads() {
-        asked++;
+        StackWalker.StackFrame caller = StackWalker.getInstance()
+                .walk(frames -> frames.skip(1).findFirst().orElseThrow());
+        if (caller.getMethodName().equals("reconcile")) {
+            reconcilesBegun.incrementAndGet();
+        }
         return leads;
     }
 
@@ -117,8 +126,8 @@ class ClusterTest {
         burnt("u1", "", "epoch: " + epoch + ", fuse: Burnt");
     }
 
-    /** Adds two pods to the group and attaches their agents. */
-    private void members() throws IOException {
+    /** Adds two pods to the group. */
+    private void addPods() throws IOException {
         for (String uid : new String[] {"p1", "p2"}) {
             api.put("/api/v1/namespaces/shop/pods/" + uid, """
                     apiVersion: v1
@@ -127,6 +136,11 @@ class ClusterTest {
                     spec: {nodeName: n1, containers: [{name: fusebox-agent}]}
                     status: {phase: Running, podIP: 10.0.0.1}
                     """.formatted(uid));
+        }
+    }
+
+    private void attachAgents() {
+        for (String uid : new String[] {"p1", "p2"}) {
             hub.attached(AgentHello.newBuilder()
                     .setMember(uid)
                     .setNamespace("shop")
@@ -159,7 +173,17 @@ class ClusterTest {
         long end = System.nanoTime() + HANG_NANOS;
         while (!so.getAsBoolean()) {
             assertThat(System.nanoTime()).as("in vain").isLessThan(end);
-            Thread.onSpinWait();
+            // Spinning would compete with the API server for its lock.
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    /** Waits for one whole reconcile, with its write. Those of a group never overlap, so a second start proves that. */
+    private void reconcileOnce() {
+        for (int start = 0; start < 2; start++) {
+            int before = reconcilesBegun.get();
+            groups.reconcileAll();
+            await(() -> reconcilesBegun.get() > before);
         }
     }
 
@@ -211,7 +235,8 @@ class ClusterTest {
     void anAgentHearsOfAnEpochWhenItsNumberStandsOnTheApiServer() throws Exception {
         group("generation: 1");
         lead();
-        members();
+        addPods();
+        attachAgents();
         await(() -> rosters.size() >= 2);
         assertThat(rosters).allSatisfy(r -> assertThat(r[0]).isEqualTo(1).isLessThanOrEqualTo(r[1]));
     }
@@ -221,9 +246,10 @@ class ClusterTest {
         group("generation: 1");
         lead();
         await(() -> stored("observedGeneration").isPresent());
-        members();
+        addPods();
         await(() -> hub.all().stream().anyMatch(g -> g.selected().size() == 2));
         api.silent = true;
+        attachAgents();
         await(() -> rosters.size() >= 2);
     }
 
@@ -254,11 +280,8 @@ class ClusterTest {
         burnt(3);
         cluster.start();
         hub.lead();
-        int before = asked;
         burnt(4);
-        await(() -> asked > before);
-        groups.reconcileAll();
-        await(() -> asked > before + 1);
+        reconcileOnce();
         assertThat(api.requests).noneMatch(r -> r.startsWith("patch"));
     }
 
@@ -275,8 +298,7 @@ class ClusterTest {
         });
         lead();
         await(() -> writes() > 0 && storedEpoch() == 9);
-        int before = asked;
-        await(() -> asked > before);
+        reconcileOnce();
         assertThat(storedEpoch()).isEqualTo(9);
         assertThat(stored("observedGeneration")).isEmpty();
     }
@@ -290,9 +312,7 @@ class ClusterTest {
         long before = writes();
         burnt(8);
         await(() -> storedEpoch() == 3);
-        int looks = asked;
-        groups.reconcileAll();
-        await(() -> asked > looks + 1);
+        reconcileOnce();
         assertThat(writes()).isEqualTo(before + 1);
     }
 
