@@ -9,6 +9,7 @@ import dev.fusebox.lab.rings.RingsCommand;
 import dev.fusebox.lab.sim.SimCommand;
 import dev.fusebox.lab.sim.swarm.SwarmCommand;
 import dev.fusebox.lab.table.TableCommand;
+import dev.fusebox.lab.text.BadInput;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

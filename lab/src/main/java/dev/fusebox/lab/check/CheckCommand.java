@@ -2,7 +2,7 @@ package dev.fusebox.lab.check;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.fusebox.lab.BadInput;
+import dev.fusebox.lab.text.BadInput;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -79,19 +79,19 @@ public final class CheckCommand implements Callable<Integer> {
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
         boolean violated = false;
-        for (Bounds bounds : from.map(f -> List.of(chosen(f))).orElseGet(() -> Bounds.usual(members))) {
+        for (SearchBounds bounds : from.map(f -> List.of(chosen(f))).orElseGet(() -> SearchBounds.usual(members))) {
             long began = System.nanoTime();
-            Findings findings = search(new FuseModel(bounds, new RealFuseTable(Groups.rosters(bounds))));
+            SearchResult result = search(new FuseModel(bounds, new RealFuseTable(ModelGroup.rosters(bounds))));
             double seconds = (System.nanoTime() - began) / 1e9;
-            out.println(json ? toJson(bounds, findings, seconds) : toText(bounds, findings, seconds));
+            out.println(json ? toJson(bounds, result, seconds) : toText(bounds, result, seconds));
             out.flush();
-            violated |= findings.violation().isPresent();
+            violated |= result.violation().isPresent();
         }
         return violated ? VIOLATED : 0;
     }
 
-    private Bounds chosen(String begin) {
-        return new Bounds(
+    private SearchBounds chosen(String begin) {
+        return new SearchBounds(
                 members, epochs, formed(begin), faults, crashes, stalls, signals, cuts, renewals, removals, inFlight);
     }
 
@@ -103,7 +103,7 @@ public final class CheckCommand implements Callable<Integer> {
         };
     }
 
-    private Findings search(Model model) {
+    private SearchResult search(Model model) {
         PrintWriter err = spec.commandLine().getErr();
         boolean shown = System.console() != null && !json;
         return new Search(model, maxStates, states -> {
@@ -115,7 +115,7 @@ public final class CheckCommand implements Callable<Integer> {
                 .run();
     }
 
-    private static String toText(Bounds bounds, Findings f, double seconds) {
+    private static String toText(SearchBounds bounds, SearchResult f, double seconds) {
         StringBuilder text = new StringBuilder();
         f.violation().ifPresent(v -> {
             text.append("violated: ").append(v.rule()).append('\n');
@@ -124,7 +124,7 @@ public final class CheckCommand implements Callable<Integer> {
         text.append(String.format(
                 Locale.ROOT,
                 "%s:%n%d states, %d transitions, depth %d, %.1f s%s",
-                bounds.words(),
+                bounds.description(),
                 f.states(),
                 f.transitions(),
                 f.depth(),
@@ -139,9 +139,9 @@ public final class CheckCommand implements Callable<Integer> {
         return text.toString();
     }
 
-    private static String toJson(Bounds bounds, Findings f, double seconds) {
+    private static String toJson(SearchBounds bounds, SearchResult f, double seconds) {
         ObjectNode root = new ObjectMapper().createObjectNode();
-        root.put("bounds", bounds.words())
+        root.put("bounds", bounds.description())
                 .put("states", f.states())
                 .put("transitions", f.transitions())
                 .put("depth", f.depth())

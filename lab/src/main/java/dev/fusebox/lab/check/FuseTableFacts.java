@@ -29,21 +29,21 @@ record FuseTableFacts(
         shown = List.copyOf(shown);
     }
 
-    static FuseTableFacts of(FuseTable book, FuseTableRules rules, Bounds bounds) {
-        Optional<EpochFuse> page = book.page(Groups.NAME);
+    static FuseTableFacts of(FuseTable table, FuseTableRules rules, SearchBounds bounds) {
+        Optional<EpochFuse> page = table.page(ModelGroup.NAME);
         int acknowledged = 0;
         Integer[] shown = new Integer[bounds.members()];
         for (int j = 0; j < bounds.members(); j++) {
             int peer = j;
             acknowledged |=
-                    page.filter(p -> p.hasAcknowledged(Groups.member(peer))).isPresent() ? 1 << j : 0;
-            shown[j] =
-                    EpochBits.shown(rules.show(book, Groups.member(j), false, 0).epochs());
+                    page.filter(p -> p.hasAcknowledged(ModelGroup.member(peer))).isPresent() ? 1 << j : 0;
+            shown[j] = EpochBits.shown(
+                    rules.show(table, ModelGroup.member(j), false, 0).epochs());
         }
         return new FuseTableFacts(
                 page.map(p -> (int) p.groupEpoch().epoch()).orElse(0),
                 page.map(EpochFuse::state),
-                book.inDoubt(),
+                table.inDoubt(),
                 page.map(p -> p.doubt().nonce()).orElse(0L),
                 acknowledged,
                 List.of(shown),

@@ -14,16 +14,16 @@ sealed interface FuseTableInput {
     record GroupRemoved() implements FuseTableInput {}
 
     /** A peer shows its epochs. */
-    record Shown(MemberId from, Session session, EpochAdvertisement list) implements FuseTableInput {}
+    record AdvertisementReceived(MemberId from, Session session, EpochAdvertisement list) implements FuseTableInput {}
 
     /** A peer's burn arrives. */
-    record BurnHeard(MemberId from, int epoch) implements FuseTableInput {}
+    record BurnReceived(MemberId from, int epoch) implements FuseTableInput {}
 
     /** A signal, a verdict, isolation. */
     record Burn(int epoch) implements FuseTableInput {}
 
     /** Peers without a word are waited for no longer. */
-    record PatienceOver(int epoch) implements FuseTableInput {}
+    record DoubtTimedOut(int epoch) implements FuseTableInput {}
 
     /** The agent stood still, and noticed. */
     record Stalled(long nonce) implements FuseTableInput {}
@@ -32,5 +32,5 @@ sealed interface FuseTableInput {
     record Restarted(PersistedEpochs kept, long nonce) implements FuseTableInput {}
 
     /** A timer. */
-    record Woken() implements FuseTableInput {}
+    record TimerFired() implements FuseTableInput {}
 }

@@ -22,5 +22,5 @@ interface FuseTableRules {
     Outcome apply(MemberId self, FuseTable before, FuseTableInput input);
 
     /** What it shows to that peer. */
-    EpochAdvertisement show(FuseTable book, MemberId to, boolean reply, long nonce);
+    EpochAdvertisement show(FuseTable table, MemberId to, boolean reply, long nonce);
 }

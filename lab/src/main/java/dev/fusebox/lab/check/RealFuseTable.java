@@ -20,7 +20,7 @@ final class RealFuseTable implements FuseTableRules {
     private static final long NOW_NANOS = 0;
 
     /** Which cause it was changes nothing but what people read: one for all keeps the number of states down. */
-    private static final Cause ANY_CAUSE = Cause.of(Cause.Kind.SIGNAL, List.of(), Groups.ANYBODY, "");
+    private static final Cause ANY_CAUSE = Cause.of(Cause.Kind.SIGNAL, List.of(), ModelGroup.ANY_MEMBER, "");
 
     private final List<Roster> rosters;
 
@@ -36,52 +36,53 @@ final class RealFuseTable implements FuseTableRules {
     @Override
     public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {
         boolean starts = input instanceof FuseTableInput.Restarted;
-        FuseTable book = starts ? new FuseTable(self) : before.copy();
-        List<FuseEffect> effects = new ArrayList<>(take(book, self, input));
-        advance(book, self, effects);
-        if (book.page(Groups.NAME).isEmpty()) {
-            book.retainPeers(Set.of());
+        FuseTable table = starts ? new FuseTable(self) : before.copy();
+        List<FuseEffect> effects = new ArrayList<>(dispatch(table, self, input));
+        advance(table, self, effects);
+        if (table.page(ModelGroup.NAME).isEmpty()) {
+            table.retainPeers(Set.of());
         }
         return new Outcome(
-                book.copy(cause -> ANY_CAUSE),
+                table.copy(cause -> ANY_CAUSE),
                 effects.stream().map(RealFuseTable::withAnyCause).toList());
     }
 
     @Override
-    public EpochAdvertisement show(FuseTable book, MemberId to, boolean reply, long nonce) {
-        return book.advertise(to, reply, nonce).list();
+    public EpochAdvertisement show(FuseTable table, MemberId to, boolean reply, long nonce) {
+        return table.advertise(to, reply, nonce).list();
     }
 
-    private List<FuseEffect> take(FuseTable book, MemberId self, FuseTableInput input) {
+    private List<FuseEffect> dispatch(FuseTable table, MemberId self, FuseTableInput input) {
         return switch (input) {
-            case FuseTableInput.RosterReceived roster -> book.rosterReceived(roster(roster.epoch()), NOW_NANOS);
-            case FuseTableInput.GroupRemoved removed -> book.groupRemoved(Groups.NAME);
-            case FuseTableInput.Shown shown -> book.onAdvertisement(shown.from(), shown.session(), shown.list(), NOW_NANOS);
-            case FuseTableInput.BurnHeard burn ->
-                book.burnHeard(burn.from(), Groups.epoch(burn.epoch()), ANY_CAUSE, NOW_NANOS);
-            case FuseTableInput.Burn burn -> book.burn(Groups.epoch(burn.epoch()), ANY_CAUSE, NOW_NANOS);
-            case FuseTableInput.PatienceOver over -> {
-                book.settle(Groups.epoch(over.epoch()), others(self, over.epoch()), true);
+            case FuseTableInput.RosterReceived roster -> table.rosterReceived(roster(roster.epoch()), NOW_NANOS);
+            case FuseTableInput.GroupRemoved removed -> table.groupRemoved(ModelGroup.NAME);
+            case FuseTableInput.AdvertisementReceived shown ->
+                table.onAdvertisement(shown.from(), shown.session(), shown.list(), NOW_NANOS);
+            case FuseTableInput.BurnReceived burn ->
+                table.burnHeard(burn.from(), ModelGroup.epoch(burn.epoch()), ANY_CAUSE, NOW_NANOS);
+            case FuseTableInput.Burn burn -> table.burn(ModelGroup.epoch(burn.epoch()), ANY_CAUSE, NOW_NANOS);
+            case FuseTableInput.DoubtTimedOut over -> {
+                table.settle(ModelGroup.epoch(over.epoch()), others(self, over.epoch()), true);
                 yield List.of();
             }
             case FuseTableInput.Stalled stalled -> {
-                book.stalled(stalled::nonce);
+                table.stalled(stalled::nonce);
                 yield List.of();
             }
             case FuseTableInput.Restarted start -> {
-                book.restored(start.kept(), start::nonce, NOW_NANOS);
-                yield List.of(new FuseEffect.Persist(book.persisted()));
+                table.restored(start.kept(), start::nonce, NOW_NANOS);
+                yield List.of(new FuseEffect.Persist(table.persisted()));
             }
-            case FuseTableInput.Woken woken -> List.of();
+            case FuseTableInput.TimerFired woken -> List.of();
         };
     }
 
     /** What a member does after each input. */
-    private void advance(FuseTable book, MemberId self, List<FuseEffect> effects) {
-        Optional<GroupEpoch> epoch = book.page(Groups.NAME).map(EpochFuse::groupEpoch);
+    private void advance(FuseTable table, MemberId self, List<FuseEffect> effects) {
+        Optional<GroupEpoch> epoch = table.page(ModelGroup.NAME).map(EpochFuse::groupEpoch);
         epoch.ifPresent(e -> {
-            effects.addAll(book.form(e));
-            book.settle(e, others(self, (int) e.epoch()), false);
+            effects.addAll(table.form(e));
+            table.settle(e, others(self, (int) e.epoch()), false);
         });
     }
 

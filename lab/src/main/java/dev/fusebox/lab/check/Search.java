@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * Breadth-first search over all states of a model, so that a trace to a violation is a shortest one; then {@link Fairness} over those in
+ * Breadth-first search over all states of a model, so that a trace to a violation is a shortest one; then {@link LivenessCheck} over those in
  * which something must still happen.
  */
 final class Search {
@@ -17,10 +17,10 @@ final class Search {
     private final int maxStates;
     private final LongConsumer progress;
     private final StateStore states;
-    private final Ints parents = new Ints();
-    private final Ints steps = new Ints();
+    private final IntList parents = new IntList();
+    private final IntList steps = new IntList();
     private long transitions;
-    private Optional<Findings.Violation> violation = Optional.empty();
+    private Optional<SearchResult.Violation> violation = Optional.empty();
 
     /**
      * A search that has not begun.
@@ -35,7 +35,7 @@ final class Search {
         this.states = new StateStore(model.width());
     }
 
-    Findings run() {
+    SearchResult run() {
         reach(model.initial(), -1, -1);
         int depth = 0;
         int layerEnds = 1;
@@ -48,22 +48,22 @@ final class Search {
             if (next % PROGRESS_PERIOD == 0) {
                 progress.accept(states.size());
             }
-            model.expand(states.get(next), new Reaching(next));
+            model.expand(states.get(next), new SuccessorCollector(next));
         }
         boolean complete = next == states.size();
         int unsettled = 0;
         if (violation.isEmpty() && complete) {
-            Fairness fairness = new Fairness(model, states);
+            LivenessCheck fairness = new LivenessCheck(model, states);
             violation = fairness.trap().map(trap -> stuck(trap));
             unsettled = fairness.unsettled();
         }
-        return new Findings(states.size(), transitions, depth, unsettled, complete, violation);
+        return new SearchResult(states.size(), transitions, depth, unsettled, complete, violation);
     }
 
-    private final class Reaching implements Model.Steps {
+    private final class SuccessorCollector implements Model.Steps {
         private final int from;
 
-        Reaching(int from) {
+        SuccessorCollector(int from) {
             this.from = from;
         }
 
@@ -78,7 +78,7 @@ final class Search {
             if (violation.isEmpty()) {
                 List<String> trace = traceTo(from);
                 trace.add(model.describe(step, next));
-                violation = Optional.of(new Findings.Violation(rule, trace));
+                violation = Optional.of(new SearchResult.Violation(rule, trace));
             }
         }
     }
@@ -90,14 +90,14 @@ final class Search {
         }
     }
 
-    private Findings.Violation stuck(Fairness.Trap trap) {
+    private SearchResult.Violation stuck(LivenessCheck.Trap trap) {
         List<String> trace = traceTo(trap.state());
         trace.add(
                 trap.size() == 1
                         ? "and nothing more happens"
                         : "and so on for ever, among " + trap.size() + " states:");
         trap.steps().forEach(line -> trace.add("  " + line));
-        return new Findings.Violation("somebody is never told", trace);
+        return new SearchResult.Violation("somebody is never told", trace);
     }
 
     private List<String> traceTo(int state) {

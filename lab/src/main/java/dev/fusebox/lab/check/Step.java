@@ -27,11 +27,11 @@ record Step(Kind kind, int member, int peer, int epoch, int done) {
         CUT("and %2$s lose their link", true),
         HEAL("and %2$s have their link back", true);
 
-        private final String words;
+        private final String description;
         private final boolean fault;
 
-        Kind(String words, boolean fault) {
-            this.words = words;
+        Kind(String description, boolean fault) {
+            this.description = description;
             this.fault = fault;
         }
     }
@@ -74,7 +74,7 @@ record Step(Kind kind, int member, int peer, int epoch, int done) {
 
     @Override
     public String toString() {
-        String line = "m" + member + " " + String.format(kind.words, member, "m" + peer, epoch);
+        String line = "m" + member + " " + String.format(kind.description, member, "m" + peer, epoch);
         return done == 0 ? line : line + ", and dies after " + done + (done == 1 ? " effect" : " effects");
     }
 }

@@ -1,6 +1,6 @@
 package dev.fusebox.lab.cut;
 
-import dev.fusebox.lab.BadInput;
+import dev.fusebox.lab.text.BadInput;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -35,11 +35,11 @@ public final class CutCommand implements Runnable {
     @Override
     public void run() {
         PrintWriter out = spec.commandLine().getOut();
-        GlobalObserver onlooker = onlooker(out);
+        GlobalObserver observer = observer(out);
         CutReader lines = new CutReader(new InputStreamReader(System.in, StandardCharsets.UTF_8), "<stdin>");
         try {
             for (Optional<CutLine> line = lines.next(); line.isPresent(); line = lines.next()) {
-                onlooker.read(line.get());
+                observer.read(line.get());
                 out.flush();
             }
         } finally {
@@ -47,7 +47,7 @@ public final class CutCommand implements Runnable {
         }
     }
 
-    private GlobalObserver onlooker(PrintWriter out) {
+    private GlobalObserver observer(PrintWriter out) {
         if (high.isPresent() != low.isPresent()) {
             throw new BadInput("--high and --low go together");
         }

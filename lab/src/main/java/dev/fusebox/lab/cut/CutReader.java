@@ -2,7 +2,7 @@ package dev.fusebox.lab.cut;
 
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.time.Nanos;
-import dev.fusebox.lab.InputLines;
+import dev.fusebox.lab.text.InputLines;
 import java.io.Reader;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public final class CutReader {
             case "vouch/2" -> new CutLine.Vouch(observer(words[1]), subject(words[2]));
             case "withdraw/2" -> new CutLine.Withdraw(observer(words[1]), subject(words[2]));
             case "time/1" -> time(words[1]);
-            default -> throw lines.wrong("expected " + EXPECTED + ", not " + InputLines.quoted(text));
+            default -> throw lines.error("expected " + EXPECTED + ", not " + InputLines.quoted(text));
         };
     }
 
@@ -54,10 +54,10 @@ public final class CutReader {
         for (String observerName : names.split(",", -1)) {
             MemberId observer = member(observerName);
             if (observer.equals(subject)) {
-                throw lines.wrong("expected observers of " + subject + " other than itself");
+                throw lines.error("expected observers of " + subject + " other than itself");
             }
             if (!observers.add(observer)) {
-                throw lines.wrong("expected each observer of " + subject + " once, not " + observer + " twice");
+                throw lines.error("expected each observer of " + subject + " once, not " + observer + " twice");
             }
         }
         subjects.add(subject);
@@ -69,7 +69,7 @@ public final class CutReader {
     private MemberId subject(String word) {
         MemberId subject = member(word);
         if (!subjects.contains(subject)) {
-            throw lines.wrong("expected a subject of an 'observers' line above, not " + subject);
+            throw lines.error("expected a subject of an 'observers' line above, not " + subject);
         }
         return subject;
     }
@@ -77,14 +77,14 @@ public final class CutReader {
     private MemberId observer(String word) {
         MemberId observer = member(word);
         if (!known.contains(observer)) {
-            throw lines.wrong("expected an observer named in an 'observers' line above, not " + observer);
+            throw lines.error("expected an observer named in an 'observers' line above, not " + observer);
         }
         return observer;
     }
 
     private MemberId member(String word) {
         if (word.isEmpty() || word.length() > MemberId.MAX_LENGTH || word.contains(",")) {
-            throw lines.wrong("expected a member's name of 1 to " + MemberId.MAX_LENGTH
+            throw lines.error("expected a member's name of 1 to " + MemberId.MAX_LENGTH
                     + " characters without a comma, not " + InputLines.quoted(word));
         }
         return new MemberId(word);
@@ -92,12 +92,12 @@ public final class CutReader {
 
     private CutLine time(String word) {
         if (!word.matches("\\d{1,13}") || Long.parseLong(word) > InputLines.MAX_MILLIS) {
-            throw lines.wrong("expected a time in whole milliseconds, 0 to " + InputLines.MAX_MILLIS + ", not "
+            throw lines.error("expected a time in whole milliseconds, 0 to " + InputLines.MAX_MILLIS + ", not "
                     + InputLines.quoted(word));
         }
         long millis = Long.parseLong(word);
         if (millis < lastMillis) {
-            throw lines.falls(Long.toString(lastMillis), Long.toString(millis));
+            throw lines.timeWentBackwards(Long.toString(lastMillis), Long.toString(millis));
         }
         lastMillis = millis;
         return new CutLine.Time(Nanos.ofMillis(millis));

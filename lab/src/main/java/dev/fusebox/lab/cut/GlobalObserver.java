@@ -31,7 +31,7 @@ final class GlobalObserver {
     private static final GroupEpoch GROUP = new GroupEpoch("cut", 1);
     private static final long SUSPICION_TIMEOUT_NANOS = DetectionSettings.DEFAULTS.suspicionTimeoutNanos();
     /** A member says its vouch again and again. Here one line stands for all that it says within a second. */
-    private static final long SAID_AGAIN_NANOS = Nanos.ofMillis(1_000) - Votes.VOUCH_LIFE_NANOS;
+    private static final long VOUCH_REPEAT_NANOS = Nanos.ofMillis(1_000) - Votes.VOUCH_LIFE_NANOS;
 
     private final Function<Set<MemberId>, Quorum> quorumOf;
     private final Consumer<String> out;
@@ -44,12 +44,12 @@ final class GlobalObserver {
 
     /** What is said about one member, and since when it is that much. */
     private static final class Subject {
-        final Votes words = new Votes();
+        final Votes votes = new Votes();
         Set<MemberId> observers = Set.of();
         long quorumSinceNanos = Nanos.NEVER;
         long unansweredSinceNanos = Nanos.NEVER;
         boolean convicted;
-        Set<MemberId> blindTold = Set.of();
+        Set<MemberId> reportedVoters = Set.of();
     }
 
     /** With the protocol's own quorum. */
@@ -89,9 +89,9 @@ final class GlobalObserver {
     }
 
     private void state(MemberId observer, MemberId about, Evidence.Statement statement) {
-        long saidLastNanos = nowNanos + (statement instanceof Evidence.Vouch ? SAID_AGAIN_NANOS : 0);
+        long lastSentNanos = nowNanos + (statement instanceof Evidence.Vouch ? VOUCH_REPEAT_NANOS : 0);
         Evidence evidence = new Evidence(GROUP, observer, about, ++sequence, 0, statement);
-        Optional.ofNullable(subjects.get(about)).ifPresent(subject -> subject.words.record(evidence, saidLastNanos));
+        Optional.ofNullable(subjects.get(about)).ifPresent(subject -> subject.votes.record(evidence, lastSentNanos));
     }
 
     private void judge() {
@@ -101,12 +101,12 @@ final class GlobalObserver {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         subjects.forEach((id, subject) -> {
-            VoteCount count = subject.words.count(
+            VoteCount count = subject.votes.count(
                     subject.observers, quorumOf.apply(subject.observers), convicted, nodes, nowNanos);
             if (!subject.convicted) {
                 judge(id, subject, count);
             }
-            tellLink(id, subject, count);
+            reportLink(id, subject, count);
         });
         together.poll(nowNanos).ifPresent(set -> out.accept("verdict " + list(set)));
         next.at(together.nextDeadlineNanos());
@@ -116,7 +116,7 @@ final class GlobalObserver {
         boolean answered = !count.vouchers().isEmpty();
         subject.unansweredSinceNanos = since(subject.unansweredSinceNanos, count.atLeastLow() && !answered);
         subject.quorumSinceNanos = since(subject.quorumSinceNanos, count.atLeastHigh() && !answered);
-        VerdictInput situation = new VerdictInput(
+        VerdictInput input = new VerdictInput(
                 false,
                 false,
                 Optional.empty(),
@@ -124,10 +124,10 @@ final class GlobalObserver {
                 true,
                 count,
                 false,
-                stands(subject.quorumSinceNanos),
-                stands(subject.unansweredSinceNanos),
+                elapsedNanos(subject.quorumSinceNanos),
+                elapsedNanos(subject.unansweredSinceNanos),
                 SUSPICION_TIMEOUT_NANOS);
-        if (VerdictTable.judge(situation)
+        if (VerdictTable.judge(input)
                 .flatMap(VerdictTable.Ruling::verdict)
                 .equals(Optional.of(VerdictKind.UNREACHABLE))) {
             subject.convicted = true;
@@ -136,7 +136,7 @@ final class GlobalObserver {
             wakeAfter(subject.quorumSinceNanos, SUSPICION_TIMEOUT_NANOS);
             wakeAfter(subject.unansweredSinceNanos, SUSPICION_TIMEOUT_NANOS);
             wakeAfter(subject.unansweredSinceNanos, VerdictTable.UNSTABLE_TIMEOUT_NANOS);
-            next.at(subject.words.vouchEndsNanos(nowNanos));
+            next.at(subject.votes.vouchEndsNanos(nowNanos));
         }
     }
 
@@ -144,7 +144,7 @@ final class GlobalObserver {
         return stands ? Math.min(before, nowNanos) : Nanos.NEVER;
     }
 
-    private long stands(long sinceNanos) {
+    private long elapsedNanos(long sinceNanos) {
         return sinceNanos == Nanos.NEVER ? 0 : nowNanos - sinceNanos;
     }
 
@@ -154,11 +154,11 @@ final class GlobalObserver {
         }
     }
 
-    private void tellLink(MemberId id, Subject subject, VoteCount count) {
+    private void reportLink(MemberId id, Subject subject, VoteCount count) {
         boolean degraded = count.atLeastLow() && !count.vouchers().isEmpty() && !subject.convicted;
         Set<MemberId> blind = degraded ? voters(subject) : Set.of();
-        if (!blind.equals(subject.blindTold)) {
-            subject.blindTold = blind;
+        if (!blind.equals(subject.reportedVoters)) {
+            subject.reportedVoters = blind;
             if (degraded) {
                 out.accept("link " + id + " " + list(blind));
             }
@@ -166,7 +166,7 @@ final class GlobalObserver {
     }
 
     private static Set<MemberId> voters(Subject subject) {
-        Set<MemberId> voters = subject.words.voters();
+        Set<MemberId> voters = subject.votes.voters();
         voters.retainAll(subject.observers);
         return voters;
     }

@@ -30,10 +30,10 @@ public final class DetectorsCommand implements Runnable {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             ArrayNode all = JsonNodeFactory.instance.arrayNode();
-            Catalogue.all().forEach(d -> all.add(json(d)));
+            DetectorCatalogue.all().forEach(d -> all.add(json(d)));
             out.println(new ObjectMapper().valueToTree(all).toPrettyString());
         } else {
-            out.print(text(Catalogue.all()));
+            out.print(text(DetectorCatalogue.all()));
         }
         out.flush();
     }

@@ -1,8 +1,8 @@
 package dev.fusebox.lab.detectors;
 
-import dev.fusebox.lab.BadInput;
 import dev.fusebox.lab.detectors.Parameter.Choice;
 import dev.fusebox.lab.detectors.Parameter.Quantity;
+import dev.fusebox.lab.text.BadInput;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ final class ParameterValues {
         for (Map.Entry<String, String> entry : set.entrySet()) {
             if (has(detector, entry.getKey())) {
                 check(entry.getKey());
-            } else if (Catalogue.all().stream().anyMatch(d -> has(d, entry.getKey()))) {
+            } else if (DetectorCatalogue.all().stream().anyMatch(d -> has(d, entry.getKey()))) {
                 unused.add(entry.getKey());
             } else {
                 throw new BadInput("--set " + entry.getKey() + ": " + detector.name() + " has "

@@ -4,7 +4,7 @@ import dev.fusebox.core.detect.ChenEstimate;
 import dev.fusebox.core.detect.Detector;
 import dev.fusebox.core.detect.FixedTimeout;
 import dev.fusebox.core.detect.PhiAccrual;
-import dev.fusebox.lab.BadInput;
+import dev.fusebox.lab.text.BadInput;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
@@ -57,7 +57,7 @@ public record TraceDetector(double threshold, List<String> unused, LongFunction<
                         throw new BadInput(
                                 "--detector: expected " + String.join(" or ", NAMES) + ", not '" + name + "'");
                 };
-        return Catalogue.all().stream()
+        return DetectorCatalogue.all().stream()
                 .filter(d -> d.name().equals(full))
                 .findFirst()
                 .orElseThrow();
@@ -76,7 +76,7 @@ public record TraceDetector(double threshold, List<String> unused, LongFunction<
         PhiAccrual.Settings settings = new PhiAccrual.Settings(
                 values.number("threshold"),
                 values.count("windowSize"),
-                Curve.of(values.word("distribution")),
+                AlternativeDistribution.of(values.word("distribution")),
                 ParameterValues.nanos(first),
                 ParameterValues.nanos(floor),
                 values.nanos("acceptablePauseMillis"),

@@ -1,12 +1,12 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.BadInput;
 import dev.fusebox.lab.qos.conditions.Conditions;
 import dev.fusebox.lab.qos.conditions.Link;
+import dev.fusebox.lab.qos.conditions.SendSchedule;
 import dev.fusebox.lab.qos.conditions.Span;
-import dev.fusebox.lab.qos.conditions.Ticks;
 import dev.fusebox.lab.replay.TraceLine;
 import dev.fusebox.lab.replay.TraceReader;
+import dev.fusebox.lab.text.BadInput;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ record Arrivals(String key, String title, long intervalNanos, List<Beat> beats, 
 
     /** A subject under these conditions, watched for that long. */
     static Arrivals of(Conditions conditions, long intervalNanos, long durationNanos, RandomGenerator random) {
-        Ticks ticks = conditions.ticks(intervalNanos, durationNanos, random);
+        SendSchedule ticks = conditions.ticks(intervalNanos, durationNanos, random);
         Link link = conditions.link(random);
         List<Beat> beats = new ArrayList<>();
         long sequence = 0;

@@ -1,6 +1,6 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.Digits;
+import dev.fusebox.lab.text.Digits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +53,7 @@ record Chart(String title, String xLabel, String yLabel, String laneLabel, List<
                 svg text{font:11px system-ui,sans-serif;fill:#333;stroke:none}svg .title{font-weight:600;font-size:13px;fill:#111}
                 svg .label{font-size:12px}.grid{stroke:#e3e3e3;fill:none}.axis{stroke:#555;fill:none}.lane{fill:#f0f3f0;stroke:none}
                 polyline{fill:none;stroke-width:1.6;stroke-opacity:.75}.point{fill:#fff;stroke-width:1.4}.usual{stroke:#fff;stroke-width:.5}
-                """ + Marker.css();
+                """ + ChartMarker.css();
     }
 
     /** A file of its own, with style and legend. */
@@ -72,7 +72,7 @@ record Chart(String title, String xLabel, String yLabel, String laneLabel, List<
             double x = 14 + line.style() % columns * (WIDTH / columns);
             double y = HEIGHT + 4 + LEGEND_ROW * (line.style() / columns);
             file.append(String.format("<g class=\"c%d\">", line.style()))
-                    .append(Marker.of(line.style(), x + 6, y, false, escaped(line.label())))
+                    .append(ChartMarker.of(line.style(), x + 6, y, false, escaped(line.label())))
                     .append("</g>\n");
             text(file, x + 16, y + 4, "tick", "start", line.label());
         }
@@ -102,8 +102,8 @@ record Chart(String title, String xLabel, String yLabel, String laneLabel, List<
         double[] xs = all.stream().mapToDouble(Point::x).filter(x -> x > 0).toArray();
         double[] ys =
                 all.stream().filter(p -> !p.inLane()).mapToDouble(Point::y).toArray();
-        Scale x = scale(xs, LEFT, WIDTH - RIGHT);
-        Scale y = scale(ys, HEIGHT - BOTTOM - lanes() - LANE_GAP, TOP);
+        LogScale x = scale(xs, LEFT, WIDTH - RIGHT);
+        LogScale y = scale(ys, HEIGHT - BOTTOM - lanes() - LANE_GAP, TOP);
         text(svg, LEFT, 18, "title", "start", title);
         axes(svg, x, y);
         for (int i = 0; i < curves.size(); i++) {
@@ -115,13 +115,13 @@ record Chart(String title, String xLabel, String yLabel, String laneLabel, List<
         return LANE * curves.size();
     }
 
-    private static Scale scale(double[] values, double start, double end) {
+    private static LogScale scale(double[] values, double start, double end) {
         double least = Arrays.stream(values).min().orElse(1);
         double most = Arrays.stream(values).max().orElse(10);
-        return Scale.around(least, most, start, end);
+        return LogScale.around(least, most, start, end);
     }
 
-    private void axes(StringBuilder svg, Scale x, Scale y) {
+    private void axes(StringBuilder svg, LogScale x, LogScale y) {
         double bottom = HEIGHT - BOTTOM;
         for (double tick : x.ticks()) {
             rule(svg, "grid", x.at(tick), TOP, x.at(tick), bottom);
@@ -149,7 +149,7 @@ record Chart(String title, String xLabel, String yLabel, String laneLabel, List<
                 escaped(yLabel)));
     }
 
-    private static void line(StringBuilder svg, Line line, Scale x, Scale y, double lane) {
+    private static void line(StringBuilder svg, Line line, LogScale x, LogScale y, double lane) {
         StringBuilder points = new StringBuilder();
         for (Point point : line.points()) {
             if (!point.inLane()) {
@@ -161,7 +161,7 @@ record Chart(String title, String xLabel, String yLabel, String laneLabel, List<
                 line.style(), points.toString().strip()));
         for (Point point : line.points()) {
             double cy = point.inLane() ? lane : y.at(point.y());
-            svg.append(Marker.of(line.style(), x.at(point.x()), cy, point.marked(), escaped(point.tip())));
+            svg.append(ChartMarker.of(line.style(), x.at(point.x()), cy, point.marked(), escaped(point.tip())));
         }
         svg.append("</g>\n");
     }

@@ -1,12 +1,12 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.Digits;
-import dev.fusebox.lab.qos.group.Found;
+import dev.fusebox.lab.qos.group.DetectionCount;
 import dev.fusebox.lab.qos.group.GroupCurve;
 import dev.fusebox.lab.qos.group.GroupFigure;
 import dev.fusebox.lab.qos.metrics.Curve;
 import dev.fusebox.lab.qos.metrics.Figure;
-import dev.fusebox.lab.qos.metrics.Quality;
+import dev.fusebox.lab.qos.metrics.QosMetrics;
+import dev.fusebox.lab.text.Digits;
 import java.util.List;
 
 /** All points as lines of comma-separated values. Where there was no mistake, its recurrence and duration are left empty. */
@@ -22,8 +22,8 @@ final class Csv {
         StringBuilder csv = new StringBuilder(HEADER).append('\n');
         for (Figure figure : figures) {
             for (Curve curve : figure.curves()) {
-                for (Quality q : curve.points()) {
-                    csv.append(line(Level.PAIR, figure.key(), curve, q)).append('\n');
+                for (QosMetrics q : curve.points()) {
+                    csv.append(line(QosLevel.PAIR, figure.key(), curve, q)).append('\n');
                 }
             }
         }
@@ -31,12 +31,12 @@ final class Csv {
     }
 
     /** What is said in a group; two more columns: how many real failures there were, and how many were found. */
-    static String groups(Level level, List<GroupFigure> figures) {
+    static String groups(QosLevel level, List<GroupFigure> figures) {
         StringBuilder csv = new StringBuilder(HEADER).append(",failures,found\n");
         for (GroupFigure figure : figures) {
             for (GroupCurve curve : figure.curves()) {
                 for (int i = 0; i < curve.found().size(); i++) {
-                    Found found = curve.found().get(i);
+                    DetectionCount found = curve.found().get(i);
                     csv.append(line(
                                     level,
                                     figure.key(),
@@ -53,7 +53,7 @@ final class Csv {
         return csv.toString();
     }
 
-    private static String line(Level level, String conditions, Curve curve, Quality q) {
+    private static String line(QosLevel level, String conditions, Curve curve, QosMetrics q) {
         return String.join(
                 ",",
                 level.key(),

@@ -1,11 +1,11 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.qos.group.Found;
+import dev.fusebox.lab.qos.group.DetectionCount;
 import dev.fusebox.lab.qos.group.GroupCurve;
 import dev.fusebox.lab.qos.group.GroupFigure;
 import dev.fusebox.lab.qos.metrics.Curve;
 import dev.fusebox.lab.qos.metrics.Figure;
-import dev.fusebox.lab.qos.metrics.Quality;
+import dev.fusebox.lab.qos.metrics.QosMetrics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,11 +22,11 @@ final class GroupPage {
     private GroupPage() {}
 
     /** The figures with their references have one more curve than those measured, the last. */
-    static String of(Level level, List<GroupFigure> measured, List<Figure> withReference, String command) {
-        Page page = new Page(
-                level == Level.VERDICT ? "Verdicts: efficiency and accuracy" : "The fuse: efficiency and accuracy");
+    static String of(QosLevel level, List<GroupFigure> measured, List<Figure> withReference, String command) {
+        HtmlPage page = new HtmlPage(
+                level == QosLevel.VERDICT ? "Verdicts: efficiency and accuracy" : "The fuse: efficiency and accuracy");
         page.paragraph(COMMON);
-        page.paragraph(level == Level.VERDICT ? """
+        page.paragraph(level == QosLevel.VERDICT ? """
                           Here a verdict changes nothing (fate None). To the right: from a crash until a survivor has its verdict, the mean
                           over all survivors. Upwards: verdicts about members that had not failed, how long these stood, and how likely a
                           question of one member about another is answered wrongly.""" : """
@@ -39,19 +39,19 @@ final class GroupPage {
             page.heading(figure.title());
             page.legend(figure.curves().stream().map(Curve::label).toList());
             page.charts(Arrays.stream(TradeoffCharts.values())
-                    .map(d -> d.thresholds(figure, level.words()))
+                    .map(d -> d.thresholds(figure, level.labels()))
                     .toList());
             table(page, level, measured.get(i));
         }
         return page.end();
     }
 
-    private static void table(Page page, Level level, GroupFigure figure) {
+    private static void table(HtmlPage page, QosLevel level, GroupFigure figure) {
         List<List<String>> rows = new ArrayList<>();
         for (GroupCurve group : figure.curves()) {
             for (int i = 0; i < group.found().size(); i++) {
-                Quality q = group.curve().points().get(i);
-                Found found = group.found().get(i);
+                QosMetrics q = group.curve().points().get(i);
+                DetectionCount found = group.found().get(i);
                 List<String> row = new ArrayList<>(PairPage.row(group.curve().label(), q));
                 row.add(found.found() + " of " + found.causes());
                 if (q.threshold() == group.curve().usual()) {
@@ -65,7 +65,7 @@ final class GroupPage {
                         "set to",
                         "detection mean, ms",
                         "99 %, ms",
-                        level.words().mistakes() + " / h",
+                        level.labels().mistakes() + " / h",
                         "lasting, ms",
                         "query accuracy",
                         "failures found by all"),

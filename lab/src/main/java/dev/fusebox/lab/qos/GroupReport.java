@@ -13,9 +13,9 @@ import java.util.List;
  *
  * @param pairs what single observers suspect, for comparison
  */
-record GroupReport(Level level, GroupExperiment experiment, Experiment pairs) {
+record GroupReport(QosLevel level, GroupExperiment experiment, PairExperiment pairs) {
     /** Runs it and writes the files; the page. */
-    Path into(Folder folder, String command) {
+    Path into(OutputFolder folder, String command) {
         List<GroupFigure> measured = experiment.figures();
         List<Figure> figures = new ArrayList<>();
         for (int i = 0; i < measured.size(); i++) {
@@ -29,7 +29,7 @@ record GroupReport(Level level, GroupExperiment experiment, Experiment pairs) {
             folder.write(
                     level.key() + "-" + figure.key() + ".svg",
                     TradeoffCharts.RATE
-                            .thresholds(figure, level.words(), figure.shortTitle())
+                            .thresholds(figure, level.labels(), figure.shortTitle())
                             .file());
         }
         return folder.write(level.key() + ".html", GroupPage.of(level, measured, figures, command));

@@ -1,10 +1,10 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.Digits;
-import dev.fusebox.lab.qos.Level.Words;
+import dev.fusebox.lab.qos.QosLevel.ChartLabels;
 import dev.fusebox.lab.qos.metrics.Curve;
 import dev.fusebox.lab.qos.metrics.Figure;
-import dev.fusebox.lab.qos.metrics.Quality;
+import dev.fusebox.lab.qos.metrics.QosMetrics;
+import dev.fusebox.lab.text.Digits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,12 +12,12 @@ import java.util.Locale;
 
 /** The page about what single observers suspect. */
 final class PairPage {
-    private static final Words WORDS = Level.PAIR.words();
+    private static final ChartLabels LABELS = QosLevel.PAIR.labels();
 
     private PairPage() {}
 
     static String of(List<Figure> figures, List<Figure> intervals, String command) {
-        Page page = new Page("Failure detectors: efficiency and accuracy");
+        HtmlPage page = new HtmlPage("Failure detectors: efficiency and accuracy");
         page.paragraph("""
                 A failure detector can be quick or it can be right; its threshold is the dial between the two. Each curve is one detector as
                 its dial is turned: to the left it is quicker, further down it errs less, so the curve nearest to the lower left corner is
@@ -26,13 +26,13 @@ final class PairPage {
                 and GossipCounter ran in a network of %d members whose clocks and links are made of the same conditions. The metrics are
                 those of Chen, Toueg and Aguilera (2002): how long a crash at a random moment stays unnoticed; how often a live subject is
                 suspected; how long that lasts; how likely a question at a random moment is answered wrongly. This is what <em>one
-                observer</em> suspects: a verdict needs several of them.""".formatted(SmallNetwork.MEMBERS));
+                observer</em> suspects: a verdict needs several of them.""".formatted(CounterNetwork.MEMBERS));
         page.madeBy(command, "qos.csv");
         for (Figure figure : figures) {
             page.heading(figure.title());
             page.legend(figure.curves().stream().map(Curve::label).toList());
             page.charts(Arrays.stream(TradeoffCharts.values())
-                    .map(d -> d.thresholds(figure, WORDS))
+                    .map(d -> d.thresholds(figure, LABELS))
                     .toList());
             table(page, figure);
         }
@@ -40,10 +40,10 @@ final class PairPage {
         return page.end();
     }
 
-    private static void table(Page page, Figure figure) {
+    private static void table(HtmlPage page, Figure figure) {
         List<List<String>> rows = new ArrayList<>();
         for (Curve curve : figure.curves()) {
-            for (Quality q : curve.points()) {
+            for (QosMetrics q : curve.points()) {
                 if (q.threshold() == curve.usual()) {
                     rows.add(row(curve.label(), q));
                 }
@@ -62,14 +62,16 @@ final class PairPage {
     }
 
     /** The columns that tables of all levels share. */
-    static List<String> row(String label, Quality q) {
+    static List<String> row(String label, QosMetrics q) {
         return List.of(
                 label,
                 Digits.six(q.threshold()),
                 millis(q.detectionMeanNanos()),
                 millis(q.detectionP99Nanos()),
-                q.mistakes() == 0 ? "none in " + Page.rounded(q.hours()) + " h" : Page.rounded(q.mistakesPerHour()),
-                q.mistakes() == 0 ? "" : Page.rounded(q.durationMillis()),
+                q.mistakes() == 0
+                        ? "none in " + HtmlPage.rounded(q.hours()) + " h"
+                        : HtmlPage.rounded(q.mistakesPerHour()),
+                q.mistakes() == 0 ? "" : HtmlPage.rounded(q.durationMillis()),
                 String.format(Locale.ROOT, "%.6f", q.queryAccuracy()));
     }
 
@@ -78,7 +80,7 @@ final class PairPage {
     }
 
     /** The interval is the other dial: each curve is PhiAccrual at its usual threshold, each point an interval. */
-    private static void intervals(Page page, List<Figure> intervals) {
+    private static void intervals(HtmlPage page, List<Figure> intervals) {
         if (intervals.isEmpty()) {
             return;
         }
@@ -90,7 +92,7 @@ final class PairPage {
                 makes mistakes rarer and longer.""");
         page.legend(intervals.stream().map(Figure::title).toList());
         page.charts(List.of(
-                TradeoffCharts.RATE.intervals(intervals, WORDS),
-                TradeoffCharts.WRONG_ANSWERS.intervals(intervals, WORDS)));
+                TradeoffCharts.RATE.intervals(intervals, LABELS),
+                TradeoffCharts.WRONG_ANSWERS.intervals(intervals, LABELS)));
     }
 }

@@ -1,8 +1,8 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.BadInput;
 import dev.fusebox.lab.qos.metrics.Figure;
 import dev.fusebox.lab.replay.TraceReader;
+import dev.fusebox.lab.text.BadInput;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Single observers: every detector over generated and given traces. */
-record PairReport(Experiment experiment, List<Path> traces) {
+record PairReport(PairExperiment experiment, List<Path> traces) {
     /** Runs it and writes the files; the page. */
-    Path into(Folder folder, String command) {
+    Path into(OutputFolder folder, String command) {
         List<Figure> figures = new ArrayList<>();
         for (Path trace : traces) {
             figures.add(experiment.given(read(trace)));
@@ -27,7 +27,7 @@ record PairReport(Experiment experiment, List<Path> traces) {
             folder.write(
                     figure.key() + ".svg",
                     TradeoffCharts.RATE
-                            .thresholds(figure, Level.PAIR.words(), figure.shortTitle())
+                            .thresholds(figure, QosLevel.PAIR.labels(), figure.shortTitle())
                             .file());
         }
         return folder.write("index.html", PairPage.of(figures, intervals, command));

@@ -1,10 +1,10 @@
 package dev.fusebox.lab.qos;
 
 import dev.fusebox.core.roster.DetectorKind;
-import dev.fusebox.lab.BadInput;
 import dev.fusebox.lab.qos.conditions.Conditions;
 import dev.fusebox.lab.qos.group.GroupExperiment;
 import dev.fusebox.lab.qos.group.GroupLevel;
+import dev.fusebox.lab.text.BadInput;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,12 +80,12 @@ public final class QosCommand implements Runnable {
 
     @Override
     public void run() {
-        Level judged = Level.of(level);
+        QosLevel judged = QosLevel.of(level);
         double watched = hours.orElse(judged.usualHours());
         if (!(watched > 0.05 && watched <= MAX_HOURS)) {
             throw new BadInput("--hours: expected 0.05 to 240, not " + watched);
         }
-        Folder folder = new Folder(out);
+        OutputFolder folder = new OutputFolder(out);
         Path page = judged.group()
                 .map(group -> group(judged, group, watched).into(folder, command(judged, watched)))
                 .orElseGet(() -> pair(watched).into(folder, command(judged, watched)));
@@ -100,10 +100,11 @@ public final class QosCommand implements Runnable {
         }
         int crashes = between(4, watched * 4, 40);
         return new PairReport(
-                new Experiment(conditions(), nanos(watched), nanos(watched / 24), crashes, seed, progress()), traces);
+                new PairExperiment(conditions(), nanos(watched), nanos(watched / 24), crashes, seed, progress()),
+                traces);
     }
 
-    private GroupReport group(Level judged, GroupLevel group, double watched) {
+    private GroupReport group(QosLevel judged, GroupLevel group, double watched) {
         if (!traces.isEmpty()) {
             throw new BadInput("--trace: a trace has no group; leave out --level " + judged.key());
         }
@@ -118,11 +119,11 @@ public final class QosCommand implements Runnable {
                         between(2, watched * 40, 40),
                         seed,
                         progress()),
-                new Experiment(conditions(), nanos(reference), 0, 0, seed, step -> {}));
+                new PairExperiment(conditions(), nanos(reference), 0, 0, seed, step -> {}));
     }
 
-    private String command(Level judged, double watched) {
-        String chosen = judged == Level.PAIR ? "" : "--level " + judged.key() + " ";
+    private String command(QosLevel judged, double watched) {
+        String chosen = judged == QosLevel.PAIR ? "" : "--level " + judged.key() + " ";
         return "./fusebox lab qos " + chosen + only("--conditions", conditions) + only("--detector", detectors)
                 + "--hours " + watched + " --seed " + seed;
     }

@@ -1,12 +1,12 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.Digits;
 import dev.fusebox.lab.qos.Chart.Line;
 import dev.fusebox.lab.qos.Chart.Point;
-import dev.fusebox.lab.qos.Level.Words;
+import dev.fusebox.lab.qos.QosLevel.ChartLabels;
 import dev.fusebox.lab.qos.metrics.Curve;
 import dev.fusebox.lab.qos.metrics.Figure;
-import dev.fusebox.lab.qos.metrics.Quality;
+import dev.fusebox.lab.qos.metrics.QosMetrics;
+import dev.fusebox.lab.text.Digits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,16 +15,16 @@ import java.util.function.ToDoubleFunction;
 
 /** Charts of figures: mean detection time to the right, what it is paid with upwards. */
 enum TradeoffCharts {
-    RATE("Mistake rate", "none", Words::rate, Quality::mistakesPerHour),
+    RATE("Mistake rate", "none", ChartLabels::rate, QosMetrics::mistakesPerHour),
     WRONG_ANSWERS("Wrong answers", "0", w -> "1 - query accuracy", q -> 1 - q.queryAccuracy()),
-    DURATION("Mistake duration", "none", Words::duration, Quality::durationMillis);
+    DURATION("Mistake duration", "none", ChartLabels::duration, QosMetrics::durationMillis);
 
     private final String title;
     private final String lane;
-    private final Function<Words, String> label;
-    private final ToDoubleFunction<Quality> price;
+    private final Function<ChartLabels, String> label;
+    private final ToDoubleFunction<QosMetrics> price;
 
-    TradeoffCharts(String title, String lane, Function<Words, String> label, ToDoubleFunction<Quality> price) {
+    TradeoffCharts(String title, String lane, Function<ChartLabels, String> label, ToDoubleFunction<QosMetrics> price) {
         this.title = title;
         this.lane = lane;
         this.label = label;
@@ -32,12 +32,12 @@ enum TradeoffCharts {
     }
 
     /** A curve for each detector, a point for each threshold. */
-    Chart thresholds(Figure figure, Words words) {
-        return thresholds(figure, words, title);
+    Chart thresholds(Figure figure, ChartLabels labels) {
+        return thresholds(figure, labels, title);
     }
 
     /** The same under another title. */
-    Chart thresholds(Figure figure, Words words, String otherTitle) {
+    Chart thresholds(Figure figure, ChartLabels labels, String otherTitle) {
         List<Line> lines = new ArrayList<>();
         for (Curve curve : figure.curves()) {
             lines.add(new Line(
@@ -45,37 +45,37 @@ enum TradeoffCharts {
                     lines.size(),
                     curve.points().stream()
                             .filter(q -> !Double.isNaN(q.detectionMeanNanos()))
-                            .map(q -> point(curve, q, words))
+                            .map(q -> point(curve, q, labels))
                             .toList()));
         }
-        return new Chart(otherTitle, words.detection(), label.apply(words), lane, lines);
+        return new Chart(otherTitle, labels.detection(), label.apply(labels), lane, lines);
     }
 
     /** A curve for each of the figures, a point for each of its intervals. */
-    Chart intervals(List<Figure> figures, Words words) {
+    Chart intervals(List<Figure> figures, ChartLabels labels) {
         List<Line> lines = new ArrayList<>();
         for (Figure figure : figures) {
             lines.add(new Line(
                     figure.title(),
                     lines.size(),
                     figure.curves().stream()
-                            .map(c -> point(c, c.points().getFirst(), words))
+                            .map(c -> point(c, c.points().getFirst(), labels))
                             .toList()));
         }
-        return new Chart(title, words.detection(), label.apply(words), lane, lines);
+        return new Chart(title, labels.detection(), label.apply(labels), lane, lines);
     }
 
-    private Point point(Curve curve, Quality quality, Words words) {
+    private Point point(Curve curve, QosMetrics quality, ChartLabels labels) {
         String tip = String.format(
                 Locale.ROOT,
                 "%s, %s %s: detects in %.0f ms (99 %% within %.0f ms), %d %s in %.1f h",
                 curve.label(),
-                words.dial(),
+                labels.parameter(),
                 Digits.six(quality.threshold()),
                 quality.detectionMeanNanos() / 1e6,
                 quality.detectionP99Nanos() / 1e6,
                 quality.mistakes(),
-                words.mistakes(),
+                labels.mistakes(),
                 quality.hours());
         return new Point(
                 quality.detectionMeanNanos() / 1e6,

@@ -1,8 +1,8 @@
 package dev.fusebox.lab.replay;
 
 import dev.fusebox.core.detect.Detector;
-import dev.fusebox.lab.Digits;
 import dev.fusebox.lab.detectors.TraceDetector;
+import dev.fusebox.lab.text.Digits;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package dev.fusebox.lab.replay;
 
-import dev.fusebox.lab.InputLines;
+import dev.fusebox.lab.text.InputLines;
 import java.io.Reader;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -40,12 +40,12 @@ public final class TraceReader {
     private TraceLine parse(String text) {
         Matcher matcher = LINE.matcher(text);
         if (!matcher.matches()) {
-            throw lines.wrong("expected 'MILLIS beat [SEQUENCE]' or 'MILLIS level', not " + InputLines.quoted(text));
+            throw lines.error("expected 'MILLIS beat [SEQUENCE]' or 'MILLIS level', not " + InputLines.quoted(text));
         }
         String millis = matcher.group(1);
         long nanos = nanos(millis);
         if (nanos < lastNanos) {
-            throw lines.falls(lastMillis, millis);
+            throw lines.timeWentBackwards(lastMillis, millis);
         }
         lastNanos = nanos;
         lastMillis = millis;
@@ -56,7 +56,7 @@ public final class TraceReader {
 
     private long nanos(String millis) {
         if (!MILLIS.matcher(millis).matches() || new BigDecimal(millis).compareTo(MAX_MILLIS) > 0) {
-            throw lines.wrong(
+            throw lines.error(
                     "expected a time in milliseconds, 0 to " + MAX_MILLIS + ", not " + InputLines.quoted(millis));
         }
         return new BigDecimal(millis).movePointRight(6).longValueExact();
@@ -67,7 +67,7 @@ public final class TraceReader {
             return OptionalLong.empty();
         }
         if (!SEQUENCE.matcher(text.get()).matches()) {
-            throw lines.wrong("expected a sequence number of up to 18 digits, not " + InputLines.quoted(text.get()));
+            throw lines.error("expected a sequence number of up to 18 digits, not " + InputLines.quoted(text.get()));
         }
         return OptionalLong.of(Long.parseLong(text.get()));
     }

@@ -2,7 +2,7 @@ package dev.fusebox.lab.rings;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.fusebox.core.roster.Roster;
-import dev.fusebox.lab.BadInput;
+import dev.fusebox.lab.text.BadInput;
 import java.io.PrintWriter;
 import java.util.Optional;
 import picocli.CommandLine.Command;

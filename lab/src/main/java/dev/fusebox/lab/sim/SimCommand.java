@@ -1,6 +1,5 @@
 package dev.fusebox.lab.sim;
 
-import dev.fusebox.lab.BadInput;
 import dev.fusebox.lab.sim.report.JsonReport;
 import dev.fusebox.lab.sim.report.RunReport;
 import dev.fusebox.lab.sim.report.Summary;
@@ -8,6 +7,7 @@ import dev.fusebox.lab.sim.report.TextReport;
 import dev.fusebox.lab.sim.report.Timeline;
 import dev.fusebox.lab.sim.scenario.Scenario;
 import dev.fusebox.lab.sim.scenario.ScenarioFile;
+import dev.fusebox.lab.text.BadInput;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -53,13 +53,13 @@ public final class SimCommand implements Callable<Integer> {
             throw new BadInput("give --seed or --seeds, not both");
         }
         long one = seed.orElse(1L);
-        WholeRange chosen = seeds.map(text -> WholeRange.parse("--seeds", text)).orElse(new WholeRange(one, one));
+        LongRange chosen = seeds.map(text -> LongRange.parse("--seeds", text)).orElse(new LongRange(one, one));
         Scenario scenario = ScenarioFile.read(file);
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         Summary summary = new Summary();
         for (long s = chosen.from(); s <= chosen.to(); s++) {
-            RunReport report = timeline ? Run.of(scenario, s, new Timeline(out)) : Run.of(scenario, s);
+            RunReport report = timeline ? ScenarioRun.of(scenario, s, new Timeline(out)) : ScenarioRun.of(scenario, s);
             out.print(json ? JsonReport.line(report) + "\n" : TextReport.of(report));
             out.flush();
             if (!report.invariantsViolated().isEmpty()) {

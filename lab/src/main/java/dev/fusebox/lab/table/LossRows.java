@@ -1,6 +1,6 @@
 package dev.fusebox.lab.table;
 
-import static dev.fusebox.lab.table.Outcome.ms;
+import static dev.fusebox.lab.table.RunStatistics.ms;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +16,8 @@ final class LossRows {
                         "loss",
                         "10 % uniform loss of datagrams for 10 min, then a crash under that loss; 30 % for 3 min; n = 16",
                         "nobody removed; crash noticed p50 <= 1 s, p99 <= 2.5 s",
-                        effort -> loss(effort, "datagram", true)),
-                Row.of("loss-stream", "the same losses on streams", "", effort -> loss(effort, "stream", false)),
+                        runner -> loss(runner, "datagram", true)),
+                Row.of("loss-stream", "the same losses on streams", "", runner -> loss(runner, "stream", false)),
                 Row.of(
                         "pair-stream",
                         "n = 2 over a stream that loses 10 %: burns per hour with suspicionTimeoutMilliseconds 250 and 1000",
@@ -30,26 +30,26 @@ final class LossRows {
                         LossRows::late));
     }
 
-    private static Figure loss(Effort effort, String links, boolean bound) {
-        int seeds = Math.max(1, effort.seeds() / 10);
-        Outcome ten = effort.run("""
+    private static RowResult loss(ScenarioRunner runner, String links, boolean bound) {
+        int seeds = Math.max(1, runner.seeds() / 10);
+        RunStatistics ten = runner.run("""
                 members: 16
                 duration: 605s
                 network: {loss: 0.1, links: %s}
                 faults: [{at: 10min, crash: [m3]}]
                 """.formatted(links), seeds);
         // The ten minutes once more in short, so that the crash has enough samples.
-        Outcome crash = effort.run(
+        RunStatistics crash = runner.run(
                 "{members: 16, duration: 35s, network: {loss: 0.1, links: %s}, faults: [{at: 30s, crash: [m3]}]}"
                         .formatted(links));
-        Outcome thirty =
-                effort.run("{members: 16, duration: 3min, network: {loss: 0.3, links: %s}}".formatted(links), seeds);
+        RunStatistics thirty =
+                runner.run("{members: 16, duration: 3min, network: {loss: 0.3, links: %s}}".formatted(links), seeds);
         int removed = ten.falseVerdicts() + crash.falseVerdicts() + thirty.falseVerdicts();
         double p50 = crash.firstVerdict(0, 0.5);
         double p99 = crash.lastNotice(0, 0.99);
         boolean met = removed == 0 && p50 <= 1_000 && p99 <= 2_500 && thirty.told() == 0;
         met &= ten.clean() && crash.clean() && thirty.clean();
-        return new Figure(
+        return new RowResult(
                 "10 %%: false verdicts %d, crash first verdict p50 %s, last notice p99 %s, unnoticed %d%s; 30 %%: false verdicts %d, told %d%s"
                         .formatted(
                                 ten.falseVerdicts() + crash.falseVerdicts(),
@@ -63,17 +63,17 @@ final class LossRows {
                 met || !bound);
     }
 
-    private static Figure pair(Effort effort) {
+    private static RowResult pair(ScenarioRunner runner) {
         List<String> texts = new ArrayList<>();
         for (int timeout : List.of(250, 1_000)) {
-            Outcome o = effort.run("""
+            RunStatistics o = runner.run("""
                     members: 2
                     duration: 10min
                     network: {loss: 0.1, links: stream}
                     detection: {suspicionTimeoutMilliseconds: %d}
                     """.formatted(timeout));
             double hours = o.reports().size() / 6.0;
-            Outcome crash = effort.run("""
+            RunStatistics crash = runner.run("""
                     members: 2
                     duration: 20s
                     network: {links: stream}
@@ -87,18 +87,18 @@ final class LossRows {
                     o.told() / 2.0 / hours,
                     ms(crash.lastNotice(0, 0.5))));
         }
-        return new Figure(String.join("; ", texts), true);
+        return new RowResult(String.join("; ", texts), true);
     }
 
-    private static Figure late(Effort effort) {
-        double clean = effort.run("{members: 8, duration: 14s, faults: [{at: 10s, crash: [m3]}]}")
+    private static RowResult late(ScenarioRunner runner) {
+        double clean = runner.run("{members: 8, duration: 14s, faults: [{at: 10s, crash: [m3]}]}")
                 .firstVerdict(0, 0.5);
-        double late = effort.run("{members: 8, duration: 14s, faults: [{at: 10s, delay: {members: [m3], add: 15s}}]}")
+        double late = runner.run("{members: 8, duration: 14s, faults: [{at: 10s, delay: {members: [m3], add: 15s}}]}")
                 .firstVerdict(0, 0.5);
-        Outcome doubled = effort.run(
+        RunStatistics doubled = runner.run(
                 "{members: 8, duration: 14s, network: {duplicate: 0.2, reorder: 0.2}, faults: [{at: 10s, crash: [m3]}]}");
         double wild = doubled.firstVerdict(0, 0.5);
-        return new Figure(
+        return new RowResult(
                 "first verdict p50 clean %s, 15 s late %s, duplicated and overtaken %s%s"
                         .formatted(ms(clean), ms(late), ms(wild), doubled.violations()),
                 late <= 1.5 * clean && wild <= 1.5 * clean && doubled.clean());

@@ -10,9 +10,9 @@ import java.util.function.Function;
  * @param bound what must come of it; empty where a figure is only given
  * @param measured does it
  */
-record Row(String name, String scenario, String bound, Function<Effort, Figure> measured) {
+record Row(String name, String scenario, String bound, Function<ScenarioRunner, RowResult> measured) {
     /** A row whose scenarios are run one after the other. */
-    static Row of(String name, String scenario, String bound, Function<Effort, Figure> measured) {
+    static Row of(String name, String scenario, String bound, Function<ScenarioRunner, RowResult> measured) {
         return new Row(name, scenario, bound, measured);
     }
 }

@@ -1,6 +1,6 @@
 package dev.fusebox.lab.table;
 
-import dev.fusebox.lab.BadInput;
+import dev.fusebox.lab.text.BadInput;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,11 +66,11 @@ public final class TableCommand implements Callable<Integer> {
         out.flush();
         try (ExecutorService pool = Executors.newFixedThreadPool(workers)) {
             for (Row row : chosen) {
-                Effort effort = new Effort(seeds, largest, pool, done -> {
+                ScenarioRunner runner = new ScenarioRunner(seeds, largest, pool, done -> {
                     err.println(row.name() + ": " + done);
                     err.flush();
                 });
-                Figure figure = row.measured().apply(effort);
+                RowResult figure = row.measured().apply(runner);
                 met &= figure.met();
                 out.printf(
                         "| %s | %s | %s | %s | `./fusebox lab table %s --seeds %d --largest %d` |%n",
@@ -101,7 +101,12 @@ public final class TableCommand implements Callable<Integer> {
     }
 
     private static List<Row> rows() {
-        return Stream.of(DeathRows.rows(), LinkRows.rows(), LossRows.rows(), ConductRows.rows(), ReportedRows.rows())
+        return Stream.of(
+                        CrashRows.rows(),
+                        LinkRows.rows(),
+                        LossRows.rows(),
+                        MemberBehaviourRows.rows(),
+                        RealWorldRows.rows())
                 .flatMap(List::stream)
                 .toList();
     }

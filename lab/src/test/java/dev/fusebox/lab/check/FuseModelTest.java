@@ -17,9 +17,9 @@ class FuseModelTest {
         "3, false, 0", // three that form, with every message late or lost: nobody is told of a failure
     })
     void noRuleIsBrokenAndEveryoneIsTold(int members, boolean formed, int faults) {
-        Bounds bounds = Bounds.of(members, formed, faults);
-        FuseModel model = new FuseModel(bounds, new RealFuseTable(Groups.rosters(bounds)));
-        Findings found = new Search(model, 1_000_000, states -> {}).run();
+        SearchBounds bounds = SearchBounds.of(members, formed, faults);
+        FuseModel model = new FuseModel(bounds, new RealFuseTable(ModelGroup.rosters(bounds)));
+        SearchResult found = new Search(model, 1_000_000, states -> {}).run();
         assertThat(found.violation()).isEmpty();
         assertThat(found.complete()).isTrue();
         assertThat(found.unsettled() > 100)
@@ -29,29 +29,29 @@ class FuseModelTest {
 
     @Test
     void aStateIsTheSameAfterItWasPacked() {
-        World w = new World(4);
+        GroupState w = new GroupState(4);
         for (int i = 0; i < 4; i++) {
             w.up[i] = i % 2 == 0;
-            w.book[i] = 1_000 * i + 65;
+            w.table[i] = 1_000 * i + 65;
             w.disk[i] = 60_000 + i;
-            w.told[i] = i;
+            w.notified[i] = i;
             w.late[i] = i % 2 == 1;
             w.doubts[i] = 7 - i;
             w.life[i] = 1 + i;
             w.counter[i] = 4 - i;
             for (int j = 0; j < i; j++) {
                 w.queue[i][j] = 256 * i + j;
-                w.greeted[i][j] = 63 - i;
+                w.knownSession[i][j] = 63 - i;
                 w.burns[j][i] = i % 4;
                 w.cut(i, j, (i + j) % 2 == 0);
             }
         }
         w.used[5] = 3;
-        w.doomed = 2;
-        w.innocent = false;
+        w.mustBurn = 2;
+        w.noBurnCause = false;
         char[] packed = w.pack();
-        assertThat(World.unpack(packed, 4).pack()).isEqualTo(packed);
-        assertThat(World.unpack(packed, 4)).usingRecursiveComparison().isEqualTo(w);
+        assertThat(GroupState.unpack(packed, 4).pack()).isEqualTo(packed);
+        assertThat(GroupState.unpack(packed, 4)).usingRecursiveComparison().isEqualTo(w);
     }
 
     @Test
@@ -86,9 +86,9 @@ class FuseModelTest {
 
     @Test
     void aLaterEpochBesideAnEarlierOne() {
-        Bounds bounds = new Bounds(2, 2, true, 2, 1, 0, 1, 0, 0, 0, 1);
-        Findings found = new Search(
-                        new FuseModel(bounds, new RealFuseTable(Groups.rosters(bounds))), 1_000_000, states -> {})
+        SearchBounds bounds = new SearchBounds(2, 2, true, 2, 1, 0, 1, 0, 0, 0, 1);
+        SearchResult found = new Search(
+                        new FuseModel(bounds, new RealFuseTable(ModelGroup.rosters(bounds))), 1_000_000, states -> {})
                 .run();
         assertThat(found.violation()).isEmpty();
         assertThat(found.complete()).isTrue();

@@ -6,13 +6,13 @@ import org.junit.jupiter.api.Test;
 
 /** Graphs small enough to see what is right. */
 class SearchTest {
-    private static Findings search(TinyModel model) {
+    private static SearchResult search(TinyModel model) {
         return new Search(model, 1_000, states -> {}).run();
     }
 
     @Test
     void countsStatesStepsAndTheDepth() {
-        Findings found = search(
+        SearchResult found = search(
                 new TinyModel('A').edge(1, "AB").edge(1, "BC").edge(2, "AC").edge(1, "CA"));
         assertThat(found.states()).isEqualTo(3);
         assertThat(found.transitions()).isEqualTo(4);
@@ -29,7 +29,7 @@ class SearchTest {
                 .edge(1, "CD")
                 .edge(3, "BD")
                 .forbids('D');
-        Findings.Violation violation = search(model).violation().orElseThrow();
+        SearchResult.Violation violation = search(model).violation().orElseThrow();
         assertThat(violation.rule()).isEqualTo("never D");
         assertThat(violation.trace()).containsExactly("1 to B", "3 to D");
     }
@@ -42,7 +42,7 @@ class SearchTest {
 
     @Test
     void aRunMayNotEndUnsettled() {
-        Findings.Violation violation =
+        SearchResult.Violation violation =
                 search(new TinyModel('A').edge(1, "Ab")).violation().orElseThrow();
         assertThat(violation.rule()).isEqualTo("somebody is never told");
         assertThat(violation.trace()).containsExactly("1 to b", "and nothing more happens");

@@ -26,7 +26,7 @@ class DetectorsReferenceTest {
     @TestFactory
     Stream<DynamicTest> everyParameterHasItsRow() throws IOException {
         Map<String, List<String>> rows = rowsByDetector();
-        return Catalogue.all().stream().flatMap(d -> d.parameters().stream()
+        return DetectorCatalogue.all().stream().flatMap(d -> d.parameters().stream()
                 .filter(p -> !p.key().equals("intervalMillis"))
                 .map(p -> DynamicTest.dynamicTest(
                         d.name() + " " + p.key(), () -> assertThat(rows.getOrDefault(d.name(), List.of()))
@@ -36,7 +36,7 @@ class DetectorsReferenceTest {
     @TestFactory
     Stream<DynamicTest> everyDetectorSaysWhomItFollows() throws IOException {
         String page = Files.readString(PAGE);
-        return Catalogue.all().stream()
+        return DetectorCatalogue.all().stream()
                 .map(DetectorDescription::name)
                 .map(name ->
                         DynamicTest.dynamicTest(name, () -> assertThat(page).contains("| `" + name + "`")));

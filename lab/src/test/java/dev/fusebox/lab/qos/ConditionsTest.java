@@ -2,9 +2,9 @@ package dev.fusebox.lab.qos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.lab.BadInput;
 import dev.fusebox.lab.qos.conditions.Conditions;
 import dev.fusebox.lab.replay.TraceReader;
+import dev.fusebox.lab.text.BadInput;
 import java.io.StringReader;
 import java.util.SplittableRandom;
 import org.assertj.core.api.Assertions;

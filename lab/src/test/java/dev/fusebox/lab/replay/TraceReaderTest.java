@@ -3,7 +3,7 @@ package dev.fusebox.lab.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fusebox.lab.BadInput;
+import dev.fusebox.lab.text.BadInput;
 import java.io.StringReader;
 import java.util.Optional;
 import java.util.OptionalLong;

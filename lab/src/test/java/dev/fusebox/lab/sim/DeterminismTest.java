@@ -43,8 +43,8 @@ class DeterminismTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void random_scenarios_repeat(long seed) {
         assertThat(RandomScenario.of(seed)).isEqualTo(RandomScenario.of(seed));
-        assertThat(Run.of(RandomScenario.of(seed), seed).hash())
-                .isEqualTo(Run.of(RandomScenario.of(seed), seed).hash());
+        assertThat(ScenarioRun.of(RandomScenario.of(seed), seed).hash())
+                .isEqualTo(ScenarioRun.of(RandomScenario.of(seed), seed).hash());
     }
 
     /** Sets and maps of the platform iterate in another order in each process: nothing may depend on it. */

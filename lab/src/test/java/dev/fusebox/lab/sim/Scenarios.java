@@ -12,13 +12,13 @@ final class Scenarios {
 
     /** Runs the YAML with a seed. */
     static RunReport run(String yaml, long seed) {
-        return Run.of(ScenarioFile.parse("test.yaml", yaml), seed);
+        return ScenarioRun.of(ScenarioFile.parse("test.yaml", yaml), seed);
     }
 
     /** What is told in such a run, line by line. */
     static String timeline(String yaml, long seed) {
         StringWriter text = new StringWriter();
-        Run.of(ScenarioFile.parse("test.yaml", yaml), seed, new Timeline(new PrintWriter(text)));
+        ScenarioRun.of(ScenarioFile.parse("test.yaml", yaml), seed, new Timeline(new PrintWriter(text)));
         return text.toString();
     }
 }

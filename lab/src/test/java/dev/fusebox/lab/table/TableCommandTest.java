@@ -54,7 +54,7 @@ class TableCommandTest {
 
     @Test
     void a_figure_out_of_its_bound_is_not_met() {
-        Outcome nothing = new Outcome(List.of());
+        RunStatistics nothing = new RunStatistics(List.of());
 
         assertThat(nothing.firstVerdict(0, 0.5)).isNaN();
         assertThat(nothing.firstVerdict(0, 0.5) <= 650).isFalse();

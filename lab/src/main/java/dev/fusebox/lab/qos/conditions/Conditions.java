@@ -51,8 +51,8 @@ public enum Conditions {
     }
 
     /** A sender's clock: fixed delay with jitter, as the protocol has it, disturbed as these conditions say. */
-    public Ticks ticks(long intervalNanos, long durationNanos, RandomGenerator random) {
-        Ticks steady = last -> last + Math.round(intervalNanos * (1 + JITTER * (2 * random.nextDouble() - 1)));
+    public SendSchedule ticks(long intervalNanos, long durationNanos, RandomGenerator random) {
+        SendSchedule steady = last -> last + Math.round(intervalNanos * (1 + JITTER * (2 * random.nextDouble() - 1)));
         return switch (this) {
             case QUIET, LOSSY, BURSTY -> steady;
             case PAUSES -> pauses(random).disturb(steady);
@@ -77,7 +77,7 @@ public enum Conditions {
      * When a whole process stands still, in a run of this length: it neither sends nor hears nor thinks. What {@link #ticks} says of one
      * that only sends. The outage is one member's, and not among these.
      */
-    public List<Span> standsStill(long durationNanos, RandomGenerator random) {
+    public List<Span> stalls(long durationNanos, RandomGenerator random) {
         return switch (this) {
             case QUIET, LOSSY, BURSTY, OUTAGE -> List.of();
             case PAUSES -> pauses(random).upTo(durationNanos);

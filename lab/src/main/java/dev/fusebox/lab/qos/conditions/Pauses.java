@@ -50,7 +50,7 @@ final class Pauses {
     }
 
     /** Ticks that fall into a span happen at its end. */
-    Ticks disturb(Ticks ticks) {
+    SendSchedule disturb(SendSchedule ticks) {
         return last -> {
             long due = ticks.next(last);
             Span pause = at(due);

@@ -20,27 +20,27 @@ final class FuseMeter implements LevelMeter {
     private static final long NONE = 0;
     private static final long NOT_WRONG = -1;
 
-    private final Optional<Cause> cause;
+    private final Optional<InjectedFailure> cause;
     private final long[] intactIn = new long[GroupRun.MEMBERS];
     private final Set<Long> everIntact = new HashSet<>();
     private final Set<Long> burnt = new HashSet<>();
-    private final Map<Integer, Long> told = new HashMap<>();
-    private long struckEpoch = NONE;
+    private final Map<Integer, Long> notifiedAtNanos = new HashMap<>();
+    private long failedEpoch = NONE;
     private long wrongSince = NOT_WRONG;
     private long mistakes;
     private double mistakeNanos;
     private double upNanos;
     private long endNanos;
 
-    FuseMeter(Optional<Cause> cause) {
+    FuseMeter(Optional<InjectedFailure> cause) {
         this.cause = cause;
     }
 
     @Override
     public void faultBegan(long atNanos, Fault fault) {
         if (cause.filter(c -> c.isBegunBy(atNanos, fault)).isPresent()) {
-            struckEpoch = Arrays.stream(intactIn).max().orElse(NONE);
-            rightAgain(atNanos);
+            failedEpoch = Arrays.stream(intactIn).max().orElse(NONE);
+            endMistake(atNanos);
         }
     }
 
@@ -52,24 +52,24 @@ final class FuseMeter implements LevelMeter {
                 intactIn[member] = epoch;
                 everIntact.add(epoch);
                 if (Arrays.stream(intactIn).allMatch(in -> in == epoch)) {
-                    rightAgain(atNanos);
+                    endMistake(atNanos);
                 }
             }
             case Notice.FuseBurnt burn -> {
                 intactIn[member] = intactIn[member] == epoch ? NONE : intactIn[member];
                 boolean explained = cause.filter(c -> c.explains(atNanos)).isPresent();
-                if (explained && epoch == struckEpoch) {
-                    told.putIfAbsent(member, atNanos);
+                if (explained && epoch == failedEpoch) {
+                    notifiedAtNanos.putIfAbsent(member, atNanos);
                 }
                 if (everIntact.contains(epoch) && burnt.add(epoch) && !explained) {
-                    wrong(atNanos);
+                    beginMistake(atNanos);
                 }
             }
             default -> {}
         }
     }
 
-    private void wrong(long atNanos) {
+    private void beginMistake(long atNanos) {
         if (atNanos < GroupRun.WARM_UP_NANOS) {
             return;
         }
@@ -77,7 +77,7 @@ final class FuseMeter implements LevelMeter {
         wrongSince = wrongSince == NOT_WRONG ? atNanos : wrongSince;
     }
 
-    private void rightAgain(long atNanos) {
+    private void endMistake(long atNanos) {
         if (wrongSince != NOT_WRONG) {
             mistakeNanos += atNanos - wrongSince;
             wrongSince = NOT_WRONG;
@@ -87,27 +87,28 @@ final class FuseMeter implements LevelMeter {
     @Override
     public void onEnd(long atNanos) {
         endNanos = atNanos;
-        rightAgain(atNanos);
+        endMistake(atNanos);
         long lost = cause.map(c -> c.within(GroupRun.WARM_UP_NANOS, atNanos)).orElse(0L);
         upNanos = Math.max(0, atNanos - GroupRun.WARM_UP_NANOS - lost);
     }
 
     @Override
     public boolean sawEnough() {
-        boolean crashed = struck() && cause.filter(Cause::isCrash).isPresent();
-        return crashed && noticed();
+        boolean crashed =
+                failureApplies() && cause.filter(InjectedFailure::isCrash).isPresent();
+        return crashed && detectedByAll();
     }
 
     @Override
-    public boolean struck() {
-        return struckEpoch != NONE;
+    public boolean failureApplies() {
+        return failedEpoch != NONE;
     }
 
     @Override
-    public boolean noticed() {
-        int dead = cause.map(Cause::member).orElse(-1);
+    public boolean detectedByAll() {
+        int dead = cause.map(InjectedFailure::member).orElse(-1);
         for (int member = 0; member < GroupRun.MEMBERS; member++) {
-            if (member != dead && !told.containsKey(member)) {
+            if (member != dead && !notifiedAtNanos.containsKey(member)) {
                 return false;
             }
         }
@@ -132,14 +133,14 @@ final class FuseMeter implements LevelMeter {
     /** The last member's; if the group was not intact when it was struck, there was nothing to be told. */
     @Override
     public void addTo(DetectionTimes times) {
-        int dead = cause.map(Cause::member).orElse(-1);
-        if (struck()) {
-            long last = told.entrySet().stream()
+        int dead = cause.map(InjectedFailure::member).orElse(-1);
+        if (failureApplies()) {
+            long last = notifiedAtNanos.entrySet().stream()
                     .filter(t -> t.getKey() != dead)
                     .mapToLong(Map.Entry::getValue)
                     .max()
                     .orElse(endNanos);
-            long found = noticed() ? last : endNanos;
+            long found = detectedByAll() ? last : endNanos;
             cause.ifPresent(c -> times.add(found - c.down().startNanos(), 1));
         }
     }

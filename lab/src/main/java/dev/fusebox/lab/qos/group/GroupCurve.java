@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param found in the order of the points
  */
-public record GroupCurve(Curve curve, List<Found> found) {
+public record GroupCurve(Curve curve, List<DetectionCount> found) {
     public GroupCurve {
         found = List.copyOf(found);
     }

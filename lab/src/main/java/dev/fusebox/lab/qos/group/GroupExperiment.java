@@ -5,7 +5,7 @@ import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.lab.qos.conditions.Conditions;
 import dev.fusebox.lab.qos.metrics.Curve;
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
-import dev.fusebox.lab.qos.metrics.Quality;
+import dev.fusebox.lab.qos.metrics.QosMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,15 +54,15 @@ public record GroupExperiment(
     }
 
     private GroupCurve over(GroupSweep sweep, Conditions under) {
-        List<Quality> points = new ArrayList<>();
-        List<Found> found = new ArrayList<>();
-        for (Setting setting : sweep.settings()) {
+        List<QosMetrics> points = new ArrayList<>();
+        List<DetectionCount> found = new ArrayList<>();
+        for (SweepPoint setting : sweep.settings()) {
             measure(setting, under, points, found);
         }
         return new GroupCurve(new Curve(sweep.label(), sweep.usual(), points), found);
     }
 
-    private void measure(Setting setting, Conditions under, List<Quality> points, List<Found> found) {
+    private void measure(SweepPoint setting, Conditions under, List<QosMetrics> points, List<DetectionCount> found) {
         List<LevelMeter> failures = new ArrayList<>();
         DetectionTimes times = new DetectionTimes();
         SplittableRandom random = new SplittableRandom(seed + 1);
@@ -74,16 +74,17 @@ public record GroupExperiment(
         GroupRun calm = GroupRun.calm(under, setting.detection(), level.fate(), calmNanos, seed);
         LevelMeter meter = run(calm);
         calm.cause().ifPresent(outage -> failures.add(meter));
-        points.add(new Quality(
-                setting.dial(),
+        points.add(new QosMetrics(
+                setting.parameter(),
                 times.isEmpty() ? Double.NaN : times.meanNanos(),
                 times.isEmpty() ? Double.NaN : times.quantileNanos(0.99),
                 meter.mistakes(),
                 meter.mistakeNanos(),
                 meter.upNanos()));
-        List<LevelMeter> struck = failures.stream().filter(LevelMeter::struck).toList();
-        found.add(new Found(
-                struck.size(), (int) struck.stream().filter(LevelMeter::noticed).count()));
+        List<LevelMeter> failureApplies =
+                failures.stream().filter(LevelMeter::failureApplies).toList();
+        found.add(new DetectionCount(failureApplies.size(), (int)
+                failureApplies.stream().filter(LevelMeter::detectedByAll).count()));
     }
 
     private LevelMeter crash(DetectionSettings detection, Conditions under, SplittableRandom random) {
@@ -91,12 +92,17 @@ public record GroupExperiment(
         long at = GroupRun.WARM_UP_NANOS + random.nextLong(SPREAD_NANOS);
         long end = at + LONGEST_NANOS + LONGEST_INTERVALS * detection.intervalNanos();
         return run(new GroupRun(
-                under, detection, level.fate(), end, Optional.of(Cause.crash(member, at)), random.nextLong()));
+                under,
+                detection,
+                level.fate(),
+                end,
+                Optional.of(InjectedFailure.crash(member, at)),
+                random.nextLong()));
     }
 
-    private LevelMeter run(GroupRun course) {
-        LevelMeter meter = level.meter(course.cause());
-        course.run(meter);
+    private LevelMeter run(GroupRun groupRun) {
+        LevelMeter meter = level.meter(groupRun.cause());
+        groupRun.run(meter);
         return meter;
     }
 }

@@ -12,9 +12,9 @@ public enum GroupLevel {
     FUSE(Fate.NOTIFY, FuseMeter::new);
 
     private final Fate fate;
-    private final Function<Optional<Cause>, LevelMeter> meters;
+    private final Function<Optional<InjectedFailure>, LevelMeter> meters;
 
-    GroupLevel(Fate fate, Function<Optional<Cause>, LevelMeter> meters) {
+    GroupLevel(Fate fate, Function<Optional<InjectedFailure>, LevelMeter> meters) {
         this.fate = fate;
         this.meters = meters;
     }
@@ -23,7 +23,7 @@ public enum GroupLevel {
         return fate;
     }
 
-    LevelMeter meter(Optional<Cause> cause) {
+    LevelMeter meter(Optional<InjectedFailure> cause) {
         return meters.apply(cause);
     }
 }

@@ -5,15 +5,15 @@ import dev.fusebox.core.roster.Fate;
 import dev.fusebox.lab.qos.conditions.Conditions;
 import dev.fusebox.lab.qos.conditions.Link;
 import dev.fusebox.lab.qos.conditions.Span;
-import dev.fusebox.lab.sim.engine.Purpose;
+import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
 import dev.fusebox.lab.sim.network.DirectionFault;
 import dev.fusebox.lab.sim.scenario.Fault;
 import dev.fusebox.lab.sim.scenario.NetworkSettings;
 import dev.fusebox.lab.sim.scenario.NetworkSettings.Links;
 import dev.fusebox.lab.sim.scenario.Scenario;
-import dev.fusebox.lab.sim.watch.Bounds;
 import dev.fusebox.lab.sim.watch.GroundTruth;
+import dev.fusebox.lab.sim.watch.TimeBounds;
 import dev.fusebox.lab.sim.world.Simulation;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,19 +33,19 @@ record GroupRun(
         DetectionSettings detection,
         Fate fate,
         long durationNanos,
-        Optional<Cause> cause,
+        Optional<InjectedFailure> cause,
         long seed) {
     static final int MEMBERS = 8;
 
     /** A group forms, and detectors learn; nothing counts before. */
     static final long WARM_UP_NANOS = 15_000_000_000L;
 
-    private static final NetworkSettings NOTHING_OF_ITS_OWN = new NetworkSettings(0, 0, 0, 0, 0, Links.DATAGRAM);
+    private static final NetworkSettings PERFECT_NETWORK = new NetworkSettings(0, 0, 0, 0, 0, Links.DATAGRAM);
 
     /** Nobody dies; under {@link Conditions#OUTAGE} the first member stands still for that long. */
     static GroupRun calm(Conditions conditions, DetectionSettings detection, Fate fate, long durationNanos, long seed) {
-        Optional<Cause> outage =
-                conditions.down(durationNanos).stream().findFirst().map(down -> new Cause(0, down));
+        Optional<InjectedFailure> outage =
+                conditions.down(durationNanos).stream().findFirst().map(down -> new InjectedFailure(0, down));
         return new GroupRun(conditions, detection, fate, durationNanos, outage, seed);
     }
 
@@ -55,9 +55,9 @@ record GroupRun(
                         scenario(),
                         seed,
                         new GroundTruth(MEMBERS),
-                        new Bounds(detection),
+                        new TimeBounds(detection),
                         List.of(meter),
-                        (from, to) -> way(conditions.link(stream(RandomStream.pair(from, to)))))
+                        (from, to) -> directionFault(conditions.link(stream(RandomStream.pair(from, to)))))
                 .run(meter::sawEnough);
     }
 
@@ -65,8 +65,8 @@ record GroupRun(
         List<Fault> faults = new ArrayList<>();
         cause.ifPresent(c -> faults.add(fails(c)));
         for (int member = 0; member < MEMBERS; member++) {
-            for (Span span : conditions.standsStill(durationNanos, stream(member))) {
-                faults.add(stands(faults.size(), member, span));
+            for (Span span : conditions.stalls(durationNanos, stream(member))) {
+                faults.add(pause(faults.size(), member, span));
             }
         }
         return new Scenario(
@@ -78,25 +78,25 @@ record GroupRun(
                 Scenario.TOGETHER_NANOS,
                 detection,
                 fate,
-                NOTHING_OF_ITS_OWN,
+                PERFECT_NETWORK,
                 faults);
     }
 
-    private Fault fails(Cause c) {
+    private Fault fails(InjectedFailure c) {
         return c.isCrash()
                 ? new Fault(0, "crash", c.down().startNanos(), Long.MAX_VALUE, new Fault.Crash(List.of(c.member())))
-                : stands(0, c.member(), c.down());
+                : pause(0, c.member(), c.down());
     }
 
-    private static Fault stands(int index, int member, Span span) {
+    private static Fault pause(int index, int member, Span span) {
         return new Fault(index, "pause", span.startNanos(), span.endNanos(), new Fault.Pause(List.of(member)));
     }
 
     private RandomStream stream(long entity) {
-        return new RandomStream(seed, entity, Purpose.SCENARIO);
+        return new RandomStream(seed, entity, RandomPurpose.SCENARIO);
     }
 
-    private static DirectionFault way(Link link) {
+    private static DirectionFault directionFault(Link link) {
         return new DirectionFault() {
             @Override
             public boolean loses(long nowNanos) {

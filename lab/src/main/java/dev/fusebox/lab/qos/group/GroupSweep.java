@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param usual the dial's place by default, or not a number
  * @param settings in the order of the dial
  */
-record GroupSweep(String label, double usual, List<Setting> settings) {
+record GroupSweep(String label, double usual, List<SweepPoint> settings) {
     private static final DetectionSettings DEFAULTS = DetectionSettings.DEFAULTS;
     private static final List<Integer> PHI_MILLI = List.of(1_000, 4_000, 8_000, 16_000, 40_000);
     private static final List<Integer> PHI_INTERVALS_MILLIS = List.of(100, 200, 500);
@@ -47,7 +47,7 @@ record GroupSweep(String label, double usual, List<Setting> settings) {
                 "PhiAccrual each " + intervalMillis + " ms",
                 intervalMillis == DEFAULTS.heartbeatIntervalMilliseconds() ? DEFAULTS.phiThreshold() : Double.NaN,
                 PHI_MILLI.stream()
-                        .map(phi -> new Setting(phi / 1_000.0, at(DetectorKind.PHI_ACCRUAL, intervalMillis, phi)))
+                        .map(phi -> new SweepPoint(phi / 1_000.0, at(DetectorKind.PHI_ACCRUAL, intervalMillis, phi)))
                         .toList());
     }
 
@@ -56,7 +56,7 @@ record GroupSweep(String label, double usual, List<Setting> settings) {
                 detector + " by timeout",
                 DEFAULTS.timeoutMilliseconds(),
                 timeoutsMillis.stream()
-                        .map(timeout -> new Setting(timeout, DEFAULTS.with(kind, timeout)))
+                        .map(timeout -> new SweepPoint(timeout, DEFAULTS.with(kind, timeout)))
                         .toList());
     }
 
@@ -65,7 +65,7 @@ record GroupSweep(String label, double usual, List<Setting> settings) {
                 detector + " by interval",
                 DEFAULTS.heartbeatIntervalMilliseconds(),
                 INTERVALS_MILLIS.stream()
-                        .map(millis -> new Setting(millis, at(kind, millis, DEFAULTS.phiThresholdMilli())))
+                        .map(millis -> new SweepPoint(millis, at(kind, millis, DEFAULTS.phiThresholdMilli())))
                         .toList());
     }
 

@@ -1,10 +1,10 @@
 package dev.fusebox.lab.qos.group;
 
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
-import dev.fusebox.lab.sim.watch.Watcher;
+import dev.fusebox.lab.sim.watch.RunListener;
 
 /** Watches one {@link GroupRun} and counts what is right and wrong at its level. */
-interface LevelMeter extends Watcher {
+interface LevelMeter extends RunListener {
     /** Whether the rest of the run can tell no more: there was a crash, and everybody knows. */
     boolean sawEnough();
 
@@ -18,10 +18,10 @@ interface LevelMeter extends Watcher {
     double upNanos();
 
     /** Whether the group was in a state to find anything when the cause came. */
-    boolean struck();
+    boolean failureApplies();
 
     /** Whether all that live found the cause that there was. */
-    boolean noticed();
+    boolean detectedByAll();
 
     /** How long the cause took to be found. Adds nothing if the group was in no state to find anything. */
     void addTo(DetectionTimes times);

@@ -5,7 +5,7 @@ import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
 import dev.fusebox.lab.sim.scenario.Fault;
-import dev.fusebox.lab.sim.watch.Names;
+import dev.fusebox.lab.sim.watch.MemberNames;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.Set;
  * not failed is a mistake; what a member says of itself is not counted here.
  */
 final class VerdictMeter implements LevelMeter {
-    private final Optional<Cause> cause;
+    private final Optional<InjectedFailure> cause;
     private final Map<Pair, Long> standing = new HashMap<>();
     private final Map<Integer, Long> found = new HashMap<>();
     private long mistakes;
@@ -26,7 +26,7 @@ final class VerdictMeter implements LevelMeter {
 
     private record Pair(int observer, int subject) {}
 
-    VerdictMeter(Optional<Cause> cause) {
+    VerdictMeter(Optional<InjectedFailure> cause) {
         this.cause = cause;
     }
 
@@ -48,12 +48,13 @@ final class VerdictMeter implements LevelMeter {
     public void onNotice(long atNanos, int member, Session session, Notice notice) {
         switch (notice) {
             case Notice.MemberFailed failed -> {
-                int subject = Names.number(failed.verdict().subject());
+                int subject = MemberNames.number(failed.verdict().subject());
                 if (failed.verdict().kind() != VerdictKind.LEFT && subject != member) {
                     failed(atNanos, member, subject);
                 }
             }
-            case Notice.MemberRecovered recovered -> over(new Pair(member, Names.number(recovered.subject())), atNanos);
+            case Notice.MemberRecovered recovered ->
+                over(new Pair(member, MemberNames.number(recovered.subject())), atNanos);
             default -> {}
         }
     }
@@ -93,16 +94,16 @@ final class VerdictMeter implements LevelMeter {
 
     @Override
     public boolean sawEnough() {
-        return noticed() && cause.filter(Cause::isCrash).isPresent();
+        return detectedByAll() && cause.filter(InjectedFailure::isCrash).isPresent();
     }
 
     @Override
-    public boolean struck() {
+    public boolean failureApplies() {
         return cause.isPresent();
     }
 
     @Override
-    public boolean noticed() {
+    public boolean detectedByAll() {
         return found.size() == GroupRun.MEMBERS - 1;
     }
 

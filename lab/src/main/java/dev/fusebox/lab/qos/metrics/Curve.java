@@ -9,7 +9,7 @@ import java.util.List;
  * @param usual the threshold that a group has by default
  * @param points in the order of the threshold
  */
-public record Curve(String label, double usual, List<Quality> points) {
+public record Curve(String label, double usual, List<QosMetrics> points) {
     public Curve {
         points = List.copyOf(points);
     }

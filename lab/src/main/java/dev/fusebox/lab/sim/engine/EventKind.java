@@ -15,11 +15,11 @@ public enum EventKind {
     /** Other's process has a stream with target; number: the connection. */
     CONNECTED,
     /** Target tries to connect to other again, or gives up; number: the connection. */
-    CONNECT_AGAIN,
+    CONNECT_RETRY,
     /** Other ended, or does not know, that connection with target; number: the connection. */
     RESET,
     /** Other's host took target's connection, and its process has not answered on it; number: the connection. */
-    TAKEN,
+    HOST_ACCEPTED,
     /** Other wants to connect to target, for a probe; number: the call. */
     PROBE_CONNECT,
     /** Other's host took target's connection for a probe; number: the call. */
@@ -33,9 +33,9 @@ public enum EventKind {
     /** Other's host refused target's probe; number: the call. */
     PROBE_REFUSED,
     /** Target tries to connect to other again for a probe, or gives up; number: the call. */
-    PROBE_AGAIN,
+    PROBE_RETRY,
     /** A lost part of a probe is sent again from target to other; number: the call. */
-    SEGMENT_AGAIN,
+    SEGMENT_RETRY,
     /** A fault begins, ends or turns; target: which; number: the step. */
     FAULT,
     /** A member starts; number: 1 if it keeps its state. */

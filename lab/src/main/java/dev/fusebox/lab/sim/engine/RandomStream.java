@@ -16,7 +16,7 @@ public final class RandomStream implements RandomGenerator {
      *
      * @param entity a number of a member, or {@link #pair} of two
      */
-    public RandomStream(long seed, long entity, Purpose purpose) {
+    public RandomStream(long seed, long entity, RandomPurpose purpose) {
         this.state = mix(mix(mix(seed + GOLDEN_GAMMA) ^ entity) + purpose.ordinal() * GOLDEN_GAMMA);
     }
 

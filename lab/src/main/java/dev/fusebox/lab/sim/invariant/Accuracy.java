@@ -8,12 +8,12 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.roster.Session;
-import dev.fusebox.lab.sim.watch.Bounds;
 import dev.fusebox.lab.sim.watch.GroundTruth;
 import dev.fusebox.lab.sim.watch.Invariant;
-import dev.fusebox.lab.sim.watch.Names;
+import dev.fusebox.lab.sim.watch.MemberNames;
+import dev.fusebox.lab.sim.watch.RunListener;
+import dev.fusebox.lab.sim.watch.TimeBounds;
 import dev.fusebox.lab.sim.watch.Violation;
-import dev.fusebox.lab.sim.watch.Watcher;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,15 +22,15 @@ import java.util.Map;
 import java.util.Set;
 
 /** No healthy member calls a healthy member Unreachable while fewer than H of its observers are faulty. */
-public final class Accuracy implements Invariant, Watcher {
+public final class Accuracy implements Invariant, RunListener {
     private final GroundTruth truth;
-    private final Bounds bounds;
+    private final TimeBounds bounds;
     private final boolean lossyPair;
     private final Map<Long, Roster> rosters = new HashMap<>();
     private final Map<Long, Set<MemberId>> convicted = new HashMap<>();
-    private final Set<Integer> forgetful = new HashSet<>();
+    private final Set<Integer> lostState = new HashSet<>();
     private final Set<Integer> started = new HashSet<>();
-    private final Map<Integer, Long> movedOn = new HashMap<>();
+    private final Map<Integer, Long> latestEpoch = new HashMap<>();
     private final List<Violation> violations = new ArrayList<>();
 
     /**
@@ -38,7 +38,7 @@ public final class Accuracy implements Invariant, Watcher {
      *
      * @param lossyPair two members over streams that lose segments: nobody can tell a long stall from a death, and no third can help
      */
-    public Accuracy(GroundTruth truth, Bounds bounds, boolean lossyPair) {
+    public Accuracy(GroundTruth truth, TimeBounds bounds, boolean lossyPair) {
         this.truth = truth;
         this.bounds = bounds;
         this.lossyPair = lossyPair;
@@ -63,15 +63,15 @@ public final class Accuracy implements Invariant, Watcher {
     public void started(long atNanos, int member, Session session) {
         // The first start of all, or a later one without what was on the disk: it knows no epoch.
         if (!started.add(member) && session.counter() == 1) {
-            forgetful.add(member);
+            lostState.add(member);
         }
     }
 
     @Override
     public void onNotice(long atNanos, int member, Session session, Notice notice) {
         if (notice instanceof Notice.RosterAcknowledged acknowledged) {
-            forgetful.remove(member);
-            movedOn.merge(member, acknowledged.groupEpoch().epoch(), Math::max);
+            lostState.remove(member);
+            latestEpoch.merge(member, acknowledged.groupEpoch().epoch(), Math::max);
         }
         if (!(notice instanceof Notice.MemberFailed failed) || failed.verdict().kind() != VerdictKind.UNREACHABLE) {
             return;
@@ -82,15 +82,15 @@ public final class Accuracy implements Invariant, Watcher {
         Set<MemberId> before = convicted.computeIfAbsent(epoch, e -> new HashSet<>());
         // Whoever has moved on to a later epoch, or has forgotten this one with its disk, is right to say nothing in
         // it.
-        boolean there =
-                !forgetful.contains(Names.number(subject)) && movedOn.getOrDefault(Names.number(subject), 0L) <= epoch;
-        boolean bothHealthy = there && healthy(member, atNanos) && healthy(Names.number(subject), atNanos);
+        boolean there = !lostState.contains(MemberNames.number(subject))
+                && latestEpoch.getOrDefault(MemberNames.number(subject), 0L) <= epoch;
+        boolean bothHealthy = there && healthy(member, atNanos) && healthy(MemberNames.number(subject), atNanos);
         if (roster != null && bothHealthy && !lossyPair && !excused(roster, before, subject, atNanos)) {
             violations.add(new Violation(
                     name(),
                     atNanos,
                     "%s, healthy, called %s Unreachable, which is healthy, in epoch %d with %d of %d votes"
-                            .formatted(Names.name(member), subject, epoch, failed.votes(), failed.observers())));
+                            .formatted(MemberNames.name(member), subject, epoch, failed.votes(), failed.observers())));
         }
         before.add(subject);
     }
@@ -114,8 +114,9 @@ public final class Accuracy implements Invariant, Watcher {
     private boolean enoughFaulty(MemberId subject, Set<MemberId> observers, Map<MemberId, String> nodes, long atNanos) {
         Quorum quorum = Quorum.of(observers, nodes);
         List<MemberId> faulty = observers.stream()
-                .filter(o -> !healthy(Names.number(o), atNanos)
-                        || truth.badLink(Names.number(o), Names.number(subject), atNanos - bounds.promiseNanos()))
+                .filter(o -> !healthy(MemberNames.number(o), atNanos)
+                        || truth.badLink(
+                                MemberNames.number(o), MemberNames.number(subject), atNanos - bounds.promiseNanos()))
                 .toList();
         int high = quorum.size() == 1 ? 1 : quorum.high();
         return quorum.count(faulty, nodes) >= high;

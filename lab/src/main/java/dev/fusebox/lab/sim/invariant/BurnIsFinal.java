@@ -5,21 +5,21 @@ import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.watch.Invariant;
-import dev.fusebox.lab.sim.watch.Names;
+import dev.fusebox.lab.sim.watch.MemberNames;
+import dev.fusebox.lab.sim.watch.RunListener;
 import dev.fusebox.lab.sim.watch.Violation;
-import dev.fusebox.lab.sim.watch.Watcher;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Nothing un-burns: after a member was told, neither a notice nor its view says again that the epoch, or one before it, holds. */
-public final class BurnIsFinal implements Invariant, Watcher {
-    private final Lineages lineages = new Lineages();
-    private final Map<Life, Long> burnt = new HashMap<>();
+public final class BurnIsFinal implements Invariant, RunListener {
+    private final StateGenerations generations = new StateGenerations();
+    private final Map<MemberGeneration, Long> burnt = new HashMap<>();
     private final List<Violation> violations = new ArrayList<>();
 
-    private record Life(int member, int lineage) {}
+    private record MemberGeneration(int member, int generation) {}
 
     @Override
     public String name() {
@@ -33,17 +33,17 @@ public final class BurnIsFinal implements Invariant, Watcher {
 
     @Override
     public void started(long atNanos, int member, Session session) {
-        lineages.started(member, session);
+        generations.started(member, session);
     }
 
     @Override
     public void onNotice(long atNanos, int member, Session session, Notice notice) {
         long epoch = notice.groupEpoch().epoch();
-        Life life = life(member);
+        MemberGeneration key = key(member);
         switch (notice) {
-            case Notice.FuseBurnt told -> burnt.merge(life, epoch, Math::max);
-            case Notice.FuseIntact intact -> check(atNanos, life, epoch, "said Intact");
-            case Notice.RosterAcknowledged acknowledged -> check(atNanos, life, epoch, "acknowledged a roster");
+            case Notice.FuseBurnt burn -> burnt.merge(key, epoch, Math::max);
+            case Notice.FuseIntact intact -> check(atNanos, key, epoch, "said Intact");
+            case Notice.RosterAcknowledged acknowledged -> check(atNanos, key, epoch, "acknowledged a roster");
             default -> {}
         }
     }
@@ -51,20 +51,21 @@ public final class BurnIsFinal implements Invariant, Watcher {
     @Override
     public void viewed(long atNanos, int member, Session session, GroupView view) {
         if (view.fuse() != FuseState.BURNT) {
-            check(atNanos, life(member), view.groupEpoch().epoch(), "showed " + view.fuse());
+            check(atNanos, key(member), view.groupEpoch().epoch(), "showed " + view.fuse());
         }
     }
 
-    private Life life(int member) {
-        return new Life(member, lineages.of(member));
+    private MemberGeneration key(int member) {
+        return new MemberGeneration(member, generations.of(member));
     }
 
-    private void check(long atNanos, Life life, long epoch, String what) {
-        if (epoch <= burnt.getOrDefault(life, 0L)) {
+    private void check(long atNanos, MemberGeneration key, long epoch, String what) {
+        if (epoch <= burnt.getOrDefault(key, 0L)) {
             violations.add(new Violation(
                     name(),
                     atNanos,
-                    Names.name(life.member) + " " + what + " for epoch " + epoch + " after it was told that it burnt"));
+                    MemberNames.name(key.member) + " " + what + " for epoch " + epoch
+                            + " after it was told that it burnt"));
         }
     }
 }

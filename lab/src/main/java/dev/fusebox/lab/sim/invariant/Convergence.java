@@ -6,9 +6,9 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.watch.GroundTruth;
 import dev.fusebox.lab.sim.watch.Invariant;
-import dev.fusebox.lab.sim.watch.Names;
+import dev.fusebox.lab.sim.watch.MemberNames;
+import dev.fusebox.lab.sim.watch.RunListener;
 import dev.fusebox.lab.sim.watch.Violation;
-import dev.fusebox.lab.sim.watch.Watcher;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** After so much calm the group is intact again, with exactly the live members in its roster, and each of them says so. */
-public final class Convergence implements Invariant, Watcher {
+public final class Convergence implements Invariant, RunListener {
     private final GroundTruth truth;
     private final long calmNanos;
     private final Map<Integer, GroupView> lastViews = new HashMap<>();
@@ -46,7 +46,7 @@ public final class Convergence implements Invariant, Watcher {
     public void rosterMade(long atNanos, Roster made) {
         epoch = made.groupEpoch().epoch();
         roster = new HashSet<>();
-        made.members().forEach(m -> roster.add(Names.number(m.id())));
+        made.members().forEach(m -> roster.add(MemberNames.number(m.id())));
     }
 
     @Override
@@ -86,7 +86,7 @@ public final class Convergence implements Invariant, Watcher {
                     name(),
                     atNanos,
                     "%s %s after %.1f s of calm"
-                            .formatted(Names.name(member), found, (atNanos - truth.calmSinceNanos()) / 1e9)));
+                            .formatted(MemberNames.name(member), found, (atNanos - truth.calmSinceNanos()) / 1e9)));
         }
     }
 }

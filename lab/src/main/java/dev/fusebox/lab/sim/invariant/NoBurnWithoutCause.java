@@ -4,27 +4,27 @@ import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.roster.Session;
-import dev.fusebox.lab.sim.watch.Bounds;
 import dev.fusebox.lab.sim.watch.GroundTruth;
 import dev.fusebox.lab.sim.watch.Invariant;
-import dev.fusebox.lab.sim.watch.Names;
+import dev.fusebox.lab.sim.watch.MemberNames;
+import dev.fusebox.lab.sim.watch.RunListener;
+import dev.fusebox.lab.sim.watch.TimeBounds;
 import dev.fusebox.lab.sim.watch.Violation;
-import dev.fusebox.lab.sim.watch.Watcher;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** A group without fault, signal or loss above 40 %, since shortly before the epoch began, is not told of a burn. */
-public final class NoBurnWithoutCause implements Invariant, Watcher {
+public final class NoBurnWithoutCause implements Invariant, RunListener {
     private final GroundTruth truth;
-    private final Bounds bounds;
+    private final TimeBounds bounds;
     private final Map<Long, Long> madeNanos = new HashMap<>();
     private final Map<Long, Roster> rosters = new HashMap<>();
     private final List<Violation> violations = new ArrayList<>();
 
     /** What comes within these bounds after a fault may come of it. */
-    public NoBurnWithoutCause(GroundTruth truth, Bounds bounds) {
+    public NoBurnWithoutCause(GroundTruth truth, TimeBounds bounds) {
         this.truth = truth;
         this.bounds = bounds;
     }
@@ -57,14 +57,14 @@ public final class NoBurnWithoutCause implements Invariant, Watcher {
                 || (roster != null
                         && roster.members().stream()
                                 .map(RosterMember::id)
-                                .anyMatch(m -> truth.faulty(Names.number(m), since, 0)));
+                                .anyMatch(m -> truth.faulty(MemberNames.number(m), since, 0)));
         if (!caused) {
             violations.add(new Violation(
                     name(),
                     atNanos,
                     "%s was told that epoch %d burnt (%s %s %s), and nothing was wrong"
                             .formatted(
-                                    Names.name(member),
+                                    MemberNames.name(member),
                                     epoch,
                                     burnt.cause().kind(),
                                     burnt.cause().subjects(),

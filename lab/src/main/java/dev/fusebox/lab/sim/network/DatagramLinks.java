@@ -4,25 +4,25 @@ import dev.fusebox.core.message.Message;
 import dev.fusebox.lab.sim.engine.EventKind;
 
 /** Each message for itself: what is lost is gone. */
-public record DatagramLinks(NetworkMedium air) implements LinkModel {
+public record DatagramLinks(NetworkMedium medium) implements LinkModel {
     private static final int HANDSHAKE_ATTEMPTS = 5;
-    private static final long HANDSHAKE_AGAIN_NANOS = 50_000_000L;
+    private static final long HANDSHAKE_RETRY_NANOS = 50_000_000L;
 
     @Override
     public void send(Link link, Message message) {
         if (message instanceof Message.Hello) {
-            introduce(link, message);
+            sendHello(link, message);
         } else {
-            air.sendDatagram(link, EventKind.MESSAGE, link.connection(), message);
+            medium.sendDatagram(link, EventKind.MESSAGE, link.connection(), message);
         }
     }
 
     /** The first word belongs to the handshake: it is sent again until it gets through, or nothing would follow. */
-    private void introduce(Link link, Message hello) {
+    private void sendHello(Link link, Message hello) {
         for (int attempt = 0; attempt < HANDSHAKE_ATTEMPTS; attempt++) {
-            if (!air.lost(link)) {
-                long at = air.nowNanos() + attempt * HANDSHAKE_AGAIN_NANOS + air.delayNanos(link);
-                air.deliver(link, EventKind.MESSAGE, link.connection(), hello, at);
+            if (!medium.lost(link)) {
+                long at = medium.nowNanos() + attempt * HANDSHAKE_RETRY_NANOS + medium.delayNanos(link);
+                medium.deliver(link, EventKind.MESSAGE, link.connection(), hello, at);
                 return;
             }
         }
@@ -35,8 +35,8 @@ public record DatagramLinks(NetworkMedium air) implements LinkModel {
 
     @Override
     public void send(Link link, Segment segment) {
-        if (air.nowNanos() < segment.deadlineNanos()) {
-            air.sendDatagram(link, segment.kind(), segment.number(), segment.content());
+        if (medium.nowNanos() < segment.deadlineNanos()) {
+            medium.sendDatagram(link, segment.kind(), segment.number(), segment.content());
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.fusebox.lab.sim.network;
 
 import dev.fusebox.core.message.Message;
-import dev.fusebox.lab.sim.engine.Purpose;
+import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
 import java.util.ArrayDeque;
 
@@ -14,7 +14,7 @@ public final class Link {
     final int to;
     final RandomStream lossDraws;
     final RandomStream delayDraws;
-    final DirectionFault way;
+    final DirectionFault directionFault;
 
     /** The connection that the sending end believes to have with the other. */
     private long connection = NONE;
@@ -25,7 +25,7 @@ public final class Link {
     private long dialledNanos;
 
     /** Whether the other end's host took that connection; its process has not answered yet. */
-    public boolean taken;
+    public boolean hostAccepted;
 
     long lastArrivalNanos;
     double loss;
@@ -39,12 +39,12 @@ public final class Link {
     long timeoutNanos;
     long unacknowledgedSinceNanos = Long.MAX_VALUE;
 
-    Link(long seed, int from, int to, DirectionFault way) {
+    Link(long seed, int from, int to, DirectionFault directionFault) {
         this.from = from;
         this.to = to;
-        this.way = way;
-        this.lossDraws = new RandomStream(seed, RandomStream.pair(from, to), Purpose.LOSS);
-        this.delayDraws = new RandomStream(seed, RandomStream.pair(from, to), Purpose.DELAY);
+        this.directionFault = directionFault;
+        this.lossDraws = new RandomStream(seed, RandomStream.pair(from, to), RandomPurpose.LOSS);
+        this.delayDraws = new RandomStream(seed, RandomStream.pair(from, to), RandomPurpose.DELAY);
     }
 
     /** The connection that the sending end believes to have. */
@@ -79,7 +79,7 @@ public final class Link {
     public void close() {
         connection = NONE;
         dialling = NONE;
-        taken = false;
+        hostAccepted = false;
         stalled.clear();
         stalling = false;
         headArrived = false;

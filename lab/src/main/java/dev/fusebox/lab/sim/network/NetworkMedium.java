@@ -17,7 +17,7 @@ public final class NetworkMedium {
     private final NetworkSettings settings;
     private final Impairments impairments;
     private final long seed;
-    private final DirectionFault.Map ways;
+    private final DirectionFault.Map directionFaults;
     private Link[][] links;
     private long worstDelayNanos;
 
@@ -34,12 +34,12 @@ public final class NetworkMedium {
             Impairments impairments,
             int members,
             long seed,
-            DirectionFault.Map ways) {
+            DirectionFault.Map directionFaults) {
         this.events = events;
         this.settings = settings;
         this.impairments = impairments;
         this.seed = seed;
-        this.ways = ways;
+        this.directionFaults = directionFaults;
         this.links = new Link[members][];
         this.worstDelayNanos = settings.delayNanos() + settings.jitterNanos();
     }
@@ -53,7 +53,7 @@ public final class NetworkMedium {
         }
         Link link = row[to];
         if (link == null) {
-            link = new Link(seed, from, to, ways.between(from, to));
+            link = new Link(seed, from, to, directionFaults.between(from, to));
             row[to] = link;
         }
         return link;
@@ -74,7 +74,7 @@ public final class NetworkMedium {
 
     boolean lost(Link link) {
         link.refresh(impairments);
-        return link.lossDraws.happens(link.loss) || link.way.loses(events.atNanos());
+        return link.lossDraws.happens(link.loss) || link.directionFault.loses(events.atNanos());
     }
 
     /** How long the way takes this time. */
@@ -82,7 +82,7 @@ public final class NetworkMedium {
         link.refresh(impairments);
         long delay = settings.delayNanos()
                 + link.delayDraws.upTo(settings.jitterNanos())
-                + link.way.addsNanos(events.atNanos())
+                + link.directionFault.addsNanos(events.atNanos())
                 + link.lateNanos;
         worstDelayNanos = Math.max(worstDelayNanos, delay);
         return delay;
@@ -144,6 +144,6 @@ public final class NetworkMedium {
 
     void sendAgainLater(Link link, Segment segment, long afterNanos) {
         events.add(
-                events.atNanos() + afterNanos, EventKind.SEGMENT_AGAIN, link.from, link.to, segment.number(), segment);
+                events.atNanos() + afterNanos, EventKind.SEGMENT_RETRY, link.from, link.to, segment.number(), segment);
     }
 }

@@ -16,7 +16,7 @@ public record Segment(EventKind kind, long number, Object content, long deadline
         return new Segment(kind, number, content, deadlineNanos, StreamLinks.TIMEOUT_NANOS);
     }
 
-    Segment again() {
+    Segment withBackoff() {
         return new Segment(kind, number, content, deadlineNanos, 2 * timeoutNanos);
     }
 }

@@ -18,18 +18,18 @@ public final class StreamLinks implements LinkModel {
     /** So many messages wait behind a lost segment at most: an agent's own queues are full by then. */
     public static final int MAX_STALLED = 2_048;
 
-    private final NetworkMedium air;
+    private final NetworkMedium medium;
     private int mostStalled;
     private long overflows;
 
     /** Over that network. */
-    public StreamLinks(NetworkMedium air) {
-        this.air = air;
+    public StreamLinks(NetworkMedium medium) {
+        this.medium = medium;
     }
 
     @Override
     public void send(Link link, Message message) {
-        if (!link.stalling && air.nowNanos() - link.unacknowledgedSinceNanos >= TIMEOUT_NANOS) {
+        if (!link.stalling && medium.nowNanos() - link.unacknowledgedSinceNanos >= TIMEOUT_NANOS) {
             stall(link, true);
         }
         if (link.stalling) {
@@ -52,15 +52,16 @@ public final class StreamLinks implements LinkModel {
         }
         if (!link.headArrived) {
             Message head = link.stalled.element();
-            if (!air.lost(link)) {
-                air.deliverInOrder(link, EventKind.MESSAGE, connection, head, air.nowNanos() + air.delayNanos(link));
+            if (!medium.lost(link)) {
+                medium.deliverInOrder(
+                        link, EventKind.MESSAGE, connection, head, medium.nowNanos() + medium.delayNanos(link));
                 link.stalled.remove();
                 link.headArrived = true;
             }
         }
-        if (!link.headArrived || air.lost(back(link))) {
+        if (!link.headArrived || medium.lost(back(link))) {
             link.timeoutNanos = Math.min(MAX_TIMEOUT_NANOS, 2 * link.timeoutNanos);
-            air.retransmitLater(link, link.timeoutNanos);
+            medium.retransmitLater(link, link.timeoutNanos);
             return;
         }
         link.stalling = false;
@@ -76,11 +77,11 @@ public final class StreamLinks implements LinkModel {
 
     @Override
     public void send(Link link, Segment segment) {
-        if (air.nowNanos() >= segment.deadlineNanos()) {
+        if (medium.nowNanos() >= segment.deadlineNanos()) {
             return;
         }
-        if (!air.send(link, segment.kind(), segment.number(), segment.content())) {
-            air.sendAgainLater(link, segment.again(), segment.timeoutNanos());
+        if (!medium.send(link, segment.kind(), segment.number(), segment.content())) {
+            medium.sendAgainLater(link, segment.withBackoff(), segment.timeoutNanos());
         }
     }
 
@@ -100,14 +101,15 @@ public final class StreamLinks implements LinkModel {
     }
 
     private boolean transmit(Link link, Message message) {
-        if (air.lost(link)) {
+        if (medium.lost(link)) {
             return false;
         }
-        air.deliverInOrder(link, EventKind.MESSAGE, link.connection(), message, air.nowNanos() + air.delayNanos(link));
-        if (!air.lost(back(link))) {
+        medium.deliverInOrder(
+                link, EventKind.MESSAGE, link.connection(), message, medium.nowNanos() + medium.delayNanos(link));
+        if (!medium.lost(back(link))) {
             link.unacknowledgedSinceNanos = Long.MAX_VALUE;
         } else {
-            link.unacknowledgedSinceNanos = Math.min(link.unacknowledgedSinceNanos, air.nowNanos());
+            link.unacknowledgedSinceNanos = Math.min(link.unacknowledgedSinceNanos, medium.nowNanos());
         }
         return true;
     }
@@ -116,10 +118,10 @@ public final class StreamLinks implements LinkModel {
         link.stalling = true;
         link.headArrived = headArrived;
         link.timeoutNanos = TIMEOUT_NANOS;
-        air.retransmitLater(link, TIMEOUT_NANOS);
+        medium.retransmitLater(link, TIMEOUT_NANOS);
     }
 
     private Link back(Link link) {
-        return air.link(link.to, link.from);
+        return medium.link(link.to, link.from);
     }
 }

@@ -8,8 +8,8 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.scenario.Fault;
 import dev.fusebox.lab.sim.watch.GroundTruth;
-import dev.fusebox.lab.sim.watch.Names;
-import dev.fusebox.lab.sim.watch.Watcher;
+import dev.fusebox.lab.sim.watch.MemberNames;
+import dev.fusebox.lab.sim.watch.RunListener;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,22 +19,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /** When each fault was suspected, judged, and told to the applications of the epoch that it met. */
-public final class FaultTimes implements Watcher {
+public final class FaultTimes implements RunListener {
     private final GroundTruth truth;
     private final Fate fate;
-    private final List<Record> records = new ArrayList<>();
-    private final Map<Long, Map<Integer, Long>> told = new HashMap<>();
+    private final List<FaultTiming> records = new ArrayList<>();
+    private final Map<Long, Map<Integer, Long>> notified = new HashMap<>();
     private long epoch;
     private Set<Integer> roster = Set.of();
 
-    private static final class Record {
+    private static final class FaultTiming {
         final Fault fault;
         final long epoch;
         final Set<Integer> survivors;
         long suspicionNanos = Long.MAX_VALUE;
         long verdictNanos = Long.MAX_VALUE;
 
-        Record(Fault fault, long epoch, Set<Integer> survivors) {
+        FaultTiming(Fault fault, long epoch, Set<Integer> survivors) {
             this.fault = fault;
             this.epoch = epoch;
             this.survivors = survivors;
@@ -55,7 +55,7 @@ public final class FaultTimes implements Watcher {
     public void rosterMade(long atNanos, Roster made) {
         epoch = made.groupEpoch().epoch();
         roster = new HashSet<>();
-        made.members().forEach(m -> roster.add(Names.number(m.id())));
+        made.members().forEach(m -> roster.add(MemberNames.number(m.id())));
     }
 
     @Override
@@ -67,15 +67,15 @@ public final class FaultTimes implements Watcher {
                 survivors.add(member);
             }
         }
-        records.add(new Record(fault, epoch, survivors));
+        records.add(new FaultTiming(fault, epoch, survivors));
     }
 
     @Override
     public void onNotice(long atNanos, int member, Session session, Notice notice) {
         switch (notice) {
             case Notice.MemberSuspected suspected -> {
-                int subject = Names.number(suspected.subject());
-                for (Record record : records) {
+                int subject = MemberNames.number(suspected.subject());
+                for (FaultTiming record : records) {
                     if (record.concerns(subject)) {
                         record.suspicionNanos = Math.min(record.suspicionNanos, atNanos);
                     }
@@ -84,14 +84,14 @@ public final class FaultTimes implements Watcher {
             case Notice.MemberFailed failed -> {
                 MemberId subject = failed.verdict().subject();
                 boolean counts = failed.verdict().kind() != VerdictKind.LEFT;
-                for (Record record : records) {
-                    if (counts && record.concerns(Names.number(subject))) {
+                for (FaultTiming record : records) {
+                    if (counts && record.concerns(MemberNames.number(subject))) {
                         record.verdictNanos = Math.min(record.verdictNanos, atNanos);
                     }
                 }
             }
             case Notice.FuseBurnt burnt ->
-                told.computeIfAbsent(burnt.groupEpoch().epoch(), e -> new HashMap<>())
+                notified.computeIfAbsent(burnt.groupEpoch().epoch(), e -> new HashMap<>())
                         .putIfAbsent(member, atNanos);
             default -> {}
         }
@@ -105,19 +105,19 @@ public final class FaultTimes implements Watcher {
                 .toList();
     }
 
-    private RunReport.FaultReport report(Record record) {
+    private RunReport.FaultReport report(FaultTiming record) {
         long at = record.fault.atNanos();
         return new RunReport.FaultReport(
                 record.fault.index(),
                 record.fault.kind(),
-                record.fault.action().members().stream().map(Names::name).toList(),
+                record.fault.action().members().stream().map(MemberNames::name).toList(),
                 since(record.suspicionNanos, at),
                 since(record.verdictNanos, at),
                 notice(record));
     }
 
-    private RunReport.NoticeTimes notice(Record record) {
-        Map<Integer, Long> when = told.getOrDefault(record.epoch, Map.of());
+    private RunReport.NoticeTimes notice(FaultTiming record) {
+        Map<Integer, Long> when = notified.getOrDefault(record.epoch, Map.of());
         boolean earlier = when.values().stream().anyMatch(t -> t < record.fault.atNanos());
         if (earlier || (when.isEmpty() && !mustBurn(record))) {
             return new RunReport.NoticeTimes(Optional.empty(), Optional.empty(), Optional.empty(), 0);
@@ -134,7 +134,7 @@ public final class FaultTimes implements Watcher {
                 percentile(times, 0.50), percentile(times, 0.99), percentile(times, 1), missing);
     }
 
-    private boolean mustBurn(Record record) {
+    private boolean mustBurn(FaultTiming record) {
         Fault.Action action = record.fault.action();
         return fate != Fate.NONE
                 && !record.survivors.isEmpty()

@@ -6,12 +6,12 @@ import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.scenario.Fault;
-import dev.fusebox.lab.sim.watch.Names;
-import dev.fusebox.lab.sim.watch.Watcher;
+import dev.fusebox.lab.sim.watch.MemberNames;
+import dev.fusebox.lab.sim.watch.RunListener;
 import java.io.PrintWriter;
 
 /** Prints what happens, one line each: milliseconds, who, what. Of messages only what may change a verdict or a fuse. */
-public final class Timeline implements Watcher.OfMessages {
+public final class Timeline implements RunListener.OfMessages {
     private final PrintWriter out;
 
     /** To that. */
@@ -30,17 +30,17 @@ public final class Timeline implements Watcher.OfMessages {
 
     @Override
     public void started(long atNanos, int member, Session session) {
-        line(atNanos, Names.name(member), "starts, session " + session.counter());
+        line(atNanos, MemberNames.name(member), "starts, session " + session.counter());
     }
 
     @Override
     public void stopped(long atNanos, int member) {
-        line(atNanos, Names.name(member), "stops");
+        line(atNanos, MemberNames.name(member), "stops");
     }
 
     @Override
     public void resumed(long atNanos, int member) {
-        line(atNanos, Names.name(member), "goes on");
+        line(atNanos, MemberNames.name(member), "goes on");
     }
 
     @Override
@@ -55,7 +55,7 @@ public final class Timeline implements Watcher.OfMessages {
 
     @Override
     public void onNotice(long atNanos, int member, Session session, Notice notice) {
-        line(atNanos, Names.name(member), notice.toString());
+        line(atNanos, MemberNames.name(member), notice.toString());
     }
 
     @Override
@@ -71,7 +71,10 @@ public final class Timeline implements Watcher.OfMessages {
                 if (reliable.payload() instanceof Evidence evidence) {
                     evidence(atNanos, member, from, evidence);
                 } else {
-                    line(atNanos, Names.name(member), "hears from " + Names.name(from) + " " + reliable.payload());
+                    line(
+                            atNanos,
+                            MemberNames.name(member),
+                            "hears from " + MemberNames.name(from) + " " + reliable.payload());
                 }
             }
             default -> {}
@@ -81,10 +84,10 @@ public final class Timeline implements Watcher.OfMessages {
     private void evidence(long atNanos, int member, int from, Evidence evidence) {
         line(
                 atNanos,
-                Names.name(member),
+                MemberNames.name(member),
                 "hears from %s: %s about %s, incarnation %d, number %d, %s"
                         .formatted(
-                                Names.name(from),
+                                MemberNames.name(from),
                                 evidence.observer(),
                                 evidence.subject(),
                                 evidence.incarnation(),

@@ -3,10 +3,10 @@ package dev.fusebox.lab.sim.report;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.network.MessageSize;
-import dev.fusebox.lab.sim.watch.Watcher;
+import dev.fusebox.lab.sim.watch.RunListener;
 
 /** Counts what members send, and how often they wake up, once the group had time to form. */
-public final class TrafficCount implements Watcher.OfMessages {
+public final class TrafficCount implements RunListener.OfMessages {
     private static final long FROM_NANOS = 5_000_000_000L;
 
     private final long[] messages;

@@ -1,7 +1,7 @@
 package dev.fusebox.lab.sim.scenario;
 
-import dev.fusebox.lab.BadInput;
 import dev.fusebox.lab.sim.scenario.Fault.Action;
+import dev.fusebox.lab.text.BadInput;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,13 +49,13 @@ final class FaultReader {
         Node at = map.require("at");
         long atNanos = map.duration(at, "at");
         if (atNanos >= durationNanos) {
-            throw source.wrong(at, "at must be before the end, " + Durations.text(durationNanos));
+            throw source.error(at, "at must be before the end, " + Durations.text(durationNanos));
         }
         long untilNanos = map.find("until")
                 .map(until -> {
                     long nanos = map.duration(until, "until");
                     if (nanos <= atNanos) {
-                        throw source.wrong(until, "until must be later than at, " + Durations.text(atNanos));
+                        throw source.error(until, "until must be later than at, " + Durations.text(atNanos));
                     }
                     return nanos;
                 })
@@ -66,7 +66,7 @@ final class FaultReader {
             Node value = map.find(candidate).orElse(node);
             if (value != node) {
                 if (!kind.isEmpty()) {
-                    throw source.wrong(value, "a fault is one thing: " + kind + " or " + candidate + ", not both");
+                    throw source.error(value, "a fault is one thing: " + kind + " or " + candidate + ", not both");
                 }
                 kind = candidate;
                 action = action(map, candidate, value);
@@ -74,7 +74,7 @@ final class FaultReader {
         }
         if (kind.isEmpty()) {
             map.end();
-            throw source.wrong(node, "a fault needs one of " + String.join(", ", KINDS));
+            throw source.error(node, "a fault needs one of " + String.join(", ", KINDS));
         }
         map.end();
         return new Fault(faults++, kind, atNanos, untilNanos, action);
@@ -115,7 +115,7 @@ final class FaultReader {
                 map.word(value, "operator", Map.of("down", true));
                 yield new Fault.OperatorDown();
             }
-            default -> throw source.wrong(value, "unknown fault " + kind);
+            default -> throw source.error(value, "unknown fault " + kind);
         };
     }
 
@@ -125,7 +125,7 @@ final class FaultReader {
         long stopped = inner.duration(inner.require("stopped"), "stopped");
         long running = inner.duration(inner.require("running"), "running");
         if (stopped == 0 || running == 0) {
-            throw source.wrong(value, "stopped and running must be longer than 0");
+            throw source.error(value, "stopped and running must be longer than 0");
         }
         inner.end();
         return new Fault.Blink(members, stopped, running);
@@ -153,7 +153,7 @@ final class FaultReader {
         long on = map.duration("on", 0);
         long off = map.duration("off", 0);
         if ((on == 0) != (off == 0)) {
-            throw source.wrong(value, "on and off go together, both longer than 0");
+            throw source.error(value, "on and off go together, both longer than 0");
         }
         return new Fault.Drop(members, incoming, probability, on, off);
     }
@@ -161,7 +161,7 @@ final class FaultReader {
     private Action link(YamlMapping map, Node value) {
         List<Integer> ends = members(map, value, "link");
         if (ends.size() != 2 || ends.get(0).equals(ends.get(1))) {
-            throw source.wrong(value, "link must name two members, as in [m3, m9]");
+            throw source.error(value, "link must name two members, as in [m3, m9]");
         }
         String direction = map.word("direction", Map.of("both", "both", "forward", "forward", "back", "back"), "both");
         return new Fault.Link(
@@ -178,12 +178,12 @@ final class FaultReader {
         for (List<Integer> set : sets) {
             for (int member : set) {
                 if (!seen.add(member)) {
-                    throw source.wrong(value, "m" + member + " stands in two sets of the partition");
+                    throw source.error(value, "m" + member + " stands in two sets of the partition");
                 }
             }
         }
         if (sets.size() < 2) {
-            throw source.wrong(value, "partition must name two sets or more, as in [[m0], [m1, m2]]");
+            throw source.error(value, "partition must name two sets or more, as in [[m0], [m1, m2]]");
         }
         return new Fault.Partition(sets);
     }
@@ -202,7 +202,7 @@ final class FaultReader {
         double rate = inner.number("rate", 1, 0.1, 10);
         long jump = inner.find("jump")
                 .map(n -> Durations.signed(inner.text(n, "jump"))
-                        .orElseThrow(() -> source.wrong(n, "jump must be a duration such as 30s or -5s")))
+                        .orElseThrow(() -> source.error(n, "jump must be a duration such as 30s or -5s")))
                 .orElse(0L);
         inner.end();
         return new Fault.Clock(members, rate, jump);
@@ -222,7 +222,7 @@ final class FaultReader {
         List<Integer> joining = map.list(value, "join", this::number);
         for (int member : joining) {
             if (member != everyone) {
-                throw source.wrong(value, "the next member to join is m" + everyone + ", not m" + member);
+                throw source.error(value, "the next member to join is m" + everyone + ", not m" + member);
             }
             everyone++;
         }
@@ -232,7 +232,7 @@ final class FaultReader {
     private List<Integer> members(YamlMapping map, Node value, String key) {
         List<Integer> members = map.list(value, key, this::member);
         if (members.isEmpty()) {
-            throw source.wrong(value, key + " must name a member");
+            throw source.error(value, key + " must name a member");
         }
         return members;
     }
@@ -248,13 +248,13 @@ final class FaultReader {
     private int number(Node node, String key) {
         String text = node instanceof org.snakeyaml.engine.v2.nodes.ScalarNode scalar ? scalar.getValue() : "";
         if (!text.matches("m(0|[1-9][0-9]{0,3})")) {
-            throw source.wrong(
+            throw source.error(
                     node, key + " must name members, m0 to m" + (everyone - 1) + ", not " + YamlSource.shown(text));
         }
         return Integer.parseInt(text.substring(1));
     }
 
     private BadInput unknown(Node node, int member) {
-        return source.wrong(node, "there is no m" + member + ", the members are m0 to m" + (everyone - 1));
+        return source.error(node, "there is no m" + member + ", the members are m0 to m" + (everyone - 1));
     }
 }

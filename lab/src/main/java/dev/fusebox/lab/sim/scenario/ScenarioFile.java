@@ -4,7 +4,7 @@ import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.Roster;
-import dev.fusebox.lab.BadInput;
+import dev.fusebox.lab.text.BadInput;
 import java.io.IOException;
 import java.nio.charset.MalformedInputException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ public final class ScenarioFile {
         YamlMapping top = new YamlMapping(source, root, "the scenario");
         int members = top.integer("members", 0, 2, Roster.MAX_MEMBERS);
         if (members == 0) {
-            throw source.wrong(root, "the scenario needs \"members\"");
+            throw source.error(root, "the scenario needs \"members\"");
         }
         int nodes = top.integer("nodes", members, 1, Roster.MAX_MEMBERS);
         int zones = top.integer("zones", 1, 1, Roster.MAX_MEMBERS);
@@ -92,7 +92,7 @@ public final class ScenarioFile {
     private long startWithin(YamlMapping top, Node node, long durationNanos) {
         long nanos = top.duration(node, "startWithin");
         if (nanos >= durationNanos) {
-            throw source.wrong(node, "startWithin must be shorter than the scenario, " + Durations.text(durationNanos));
+            throw source.error(node, "startWithin must be shorter than the scenario, " + Durations.text(durationNanos));
         }
         return nanos;
     }
@@ -104,12 +104,12 @@ public final class ScenarioFile {
             checkDepth(new Parse(settings).parseString(text));
             return new Compose(settings)
                     .composeString(text)
-                    .orElseThrow(() -> source.wrong(1, "the scenario needs \"members\""));
+                    .orElseThrow(() -> source.error(1, "the scenario needs \"members\""));
         } catch (MarkedYamlEngineException broken) {
             int line = broken.getProblemMark().map(m -> m.getLine() + 1).orElse(1);
-            throw source.wrong(line, "not YAML: " + broken.getProblem());
+            throw source.error(line, "not YAML: " + broken.getProblem());
         } catch (YamlEngineException broken) {
-            throw source.wrong(
+            throw source.error(
                     1,
                     "not YAML: "
                             + String.valueOf(broken.getMessage())
@@ -130,7 +130,7 @@ public final class ScenarioFile {
             }
             if (depth > DEEPEST) {
                 int line = event.getStartMark().map(Mark::getLine).orElse(0) + 1;
-                throw source.wrong(line, "nested more than " + DEEPEST + " levels deep");
+                throw source.error(line, "nested more than " + DEEPEST + " levels deep");
             }
         }
     }
@@ -175,7 +175,7 @@ public final class ScenarioFile {
             map.end();
             return settings;
         } catch (IllegalArgumentException outOfRange) {
-            throw source.wrong(node, String.valueOf(outOfRange.getMessage()));
+            throw source.error(node, String.valueOf(outOfRange.getMessage()));
         }
     }
 

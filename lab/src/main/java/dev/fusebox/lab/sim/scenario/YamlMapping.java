@@ -26,12 +26,12 @@ final class YamlMapping {
         this.node = node;
         this.what = what;
         if (!(node instanceof MappingNode mapping)) {
-            throw source.wrong(node, what + " must be a mapping of keys to values");
+            throw source.error(node, what + " must be a mapping of keys to values");
         }
         for (NodeTuple entry : mapping.getValue()) {
             String key = text(entry.getKeyNode(), "a key of " + what);
             if (entries.put(key, entry) != null) {
-                throw source.wrong(entry.getKeyNode(), YamlSource.shown(key) + " stands twice in " + what);
+                throw source.error(entry.getKeyNode(), YamlSource.shown(key) + " stands twice in " + what);
             }
         }
     }
@@ -48,7 +48,7 @@ final class YamlMapping {
     }
 
     Node require(String key) {
-        return find(key).orElseThrow(() -> source.wrong(node, what + " needs \"" + key + "\""));
+        return find(key).orElseThrow(() -> source.error(node, what + " needs \"" + key + "\""));
     }
 
     long duration(String key, long otherwise) {
@@ -58,7 +58,7 @@ final class YamlMapping {
     long duration(Node value, String key) {
         String text = text(value, key);
         return Durations.parse(text)
-                .orElseThrow(() -> source.wrong(
+                .orElseThrow(() -> source.error(
                         value, key + " must be a duration such as 200ms, 10s or 5min, not " + YamlSource.shown(text)));
     }
 
@@ -90,7 +90,7 @@ final class YamlMapping {
         T meaning = words.get(text);
         if (meaning == null) {
             String choice = String.join(" or ", words.keySet().stream().sorted().toList());
-            throw source.wrong(value, key + " must be " + choice + ", not " + YamlSource.shown(text));
+            throw source.error(value, key + " must be " + choice + ", not " + YamlSource.shown(text));
         }
         return meaning;
     }
@@ -98,7 +98,7 @@ final class YamlMapping {
     /** Each element of a list. */
     <T> List<T> list(Node value, String key, BiFunction<Node, String, T> element) {
         if (!(value instanceof SequenceNode sequence)) {
-            throw source.wrong(value, key + " must be a list");
+            throw source.error(value, key + " must be a list");
         }
         return sequence.getValue().stream().map(n -> element.apply(n, key)).toList();
     }
@@ -107,14 +107,14 @@ final class YamlMapping {
         if (value instanceof ScalarNode scalar) {
             return scalar.getValue();
         }
-        throw source.wrong(value, key + " must be a single value");
+        throw source.error(value, key + " must be a single value");
     }
 
     /** Everything must have been taken. */
     void end() {
         entries.forEach((key, entry) -> {
             String expected = known.isEmpty() ? "nothing" : String.join(", ", known);
-            throw source.wrong(
+            throw source.error(
                     entry.getKeyNode(),
                     "unknown key " + YamlSource.shown(key) + " in " + what + ", expected one of " + expected);
         });
@@ -136,7 +136,7 @@ final class YamlMapping {
         } catch (NumberFormatException notANumber) {
             // The same answer as for a number out of range.
         }
-        throw source.wrong(value, key + " must be " + expected + ", not " + YamlSource.shown(text));
+        throw source.error(value, key + " must be " + expected + ", not " + YamlSource.shown(text));
     }
 
     private static String plain(double number) {

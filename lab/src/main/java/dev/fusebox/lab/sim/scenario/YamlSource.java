@@ -1,6 +1,6 @@
 package dev.fusebox.lab.sim.scenario;
 
-import dev.fusebox.lab.BadInput;
+import dev.fusebox.lab.text.BadInput;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Node;
 
@@ -9,13 +9,13 @@ record YamlSource(String file) {
     private static final int LONGEST_SHOWN = 60;
 
     /** At that line, from 1. */
-    BadInput wrong(int line, String expected) {
+    BadInput error(int line, String expected) {
         return new BadInput(file + ":" + line + ": " + expected);
     }
 
     /** Where that node begins. */
-    BadInput wrong(Node node, String expected) {
-        return wrong(line(node), expected);
+    BadInput error(Node node, String expected) {
+        return error(line(node), expected);
     }
 
     /** What stands in the file, for a message: without line breaks, and not without end. */

@@ -2,7 +2,7 @@ package dev.fusebox.lab.sim.swarm;
 
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.Fate;
-import dev.fusebox.lab.sim.engine.Purpose;
+import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
 import dev.fusebox.lab.sim.scenario.Fault;
 import dev.fusebox.lab.sim.scenario.NetworkSettings;
@@ -34,7 +34,7 @@ public final class RandomScenario {
     private int everyone;
 
     private RandomScenario(long seed, int fewest, int most) {
-        this.random = new RandomStream(seed, 0, Purpose.SCENARIO);
+        this.random = new RandomStream(seed, 0, RandomPurpose.SCENARIO);
         this.members = fewest + random.nextInt(most - fewest + 1);
         this.everyone = members;
     }

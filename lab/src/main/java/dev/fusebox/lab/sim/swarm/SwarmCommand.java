@@ -1,12 +1,12 @@
 package dev.fusebox.lab.sim.swarm;
 
-import dev.fusebox.lab.BadInput;
-import dev.fusebox.lab.sim.Run;
-import dev.fusebox.lab.sim.WholeRange;
+import dev.fusebox.lab.sim.LongRange;
+import dev.fusebox.lab.sim.ScenarioRun;
 import dev.fusebox.lab.sim.report.RunReport;
 import dev.fusebox.lab.sim.report.TextReport;
 import dev.fusebox.lab.sim.report.Timeline;
 import dev.fusebox.lab.sim.scenario.Scenario;
+import dev.fusebox.lab.text.BadInput;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -59,8 +59,8 @@ public final class SwarmCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
-        WholeRange chosen = WholeRange.parse("--seeds", seeds);
-        WholeRange sizes = WholeRange.parse("--members", members);
+        LongRange chosen = LongRange.parse("--seeds", seeds);
+        LongRange sizes = LongRange.parse("--members", members);
         if (sizes.from() < 2 || sizes.to() > 1_000) {
             throw new BadInput("--members must be within 2..1000, not " + members);
         }
@@ -79,7 +79,7 @@ public final class SwarmCommand implements Callable<Integer> {
             List<Future<RunReport>> runs = new ArrayList<>();
             for (long s = chosen.from(); s <= chosen.to(); s++) {
                 long seed = s;
-                runs.add(pool.submit(() -> Run.of(scenario(seed, sizes), seed)));
+                runs.add(pool.submit(() -> ScenarioRun.of(scenario(seed, sizes), seed)));
             }
             for (Future<RunReport> run : runs) {
                 RunReport report = run.get();
@@ -88,7 +88,7 @@ public final class SwarmCommand implements Callable<Integer> {
                         + report.invariantsViolated().size());
                 if (!report.invariantsViolated().isEmpty()) {
                     violated++;
-                    tell(screen, report);
+                    printViolations(screen, report);
                 }
             }
         }
@@ -102,13 +102,13 @@ public final class SwarmCommand implements Callable<Integer> {
         return violated == 0 ? 0 : VIOLATED;
     }
 
-    private int explain(WholeRange chosen, WholeRange sizes) {
+    private int explain(LongRange chosen, LongRange sizes) {
         PrintWriter screen = spec.commandLine().getOut();
         boolean violated = false;
         for (long s = chosen.from(); s <= chosen.to(); s++) {
             Scenario scenario = scenario(s, sizes);
             screen.println(scenario);
-            RunReport report = Run.of(scenario, s, new Timeline(screen));
+            RunReport report = ScenarioRun.of(scenario, s, new Timeline(screen));
             screen.print(TextReport.of(report));
             violated |= !report.invariantsViolated().isEmpty();
         }
@@ -116,11 +116,11 @@ public final class SwarmCommand implements Callable<Integer> {
         return violated ? VIOLATED : 0;
     }
 
-    private static Scenario scenario(long seed, WholeRange sizes) {
+    private static Scenario scenario(long seed, LongRange sizes) {
         return RandomScenario.of(seed, (int) sizes.from(), (int) sizes.to());
     }
 
-    private void tell(PrintWriter screen, RunReport report) {
+    private void printViolations(PrintWriter screen, RunReport report) {
         boolean usual = members.equals(RandomScenario.FEWEST + ".." + RandomScenario.MOST);
         screen.println("seed " + report.seed() + " violates; to repeat: ./fusebox lab swarm --timeline --seeds "
                 + report.seed() + ".." + report.seed() + (usual ? "" : " --members " + members));

@@ -26,8 +26,8 @@ public final class GroundTruth {
 
     private final Process[] processes;
     private final long[] since;
-    private final int[] troubles;
-    private final long[] troubledUntil;
+    private final int[] activeFaults;
+    private final long[] faultyUntil;
     private final long[] behindNanos;
     private final Map<Set<Integer>, Long> badLinks = new HashMap<>();
     private int causes;
@@ -39,11 +39,11 @@ public final class GroundTruth {
     public GroundTruth(int members) {
         processes = new Process[members];
         since = new long[members];
-        troubles = new int[members];
-        troubledUntil = new long[members];
+        activeFaults = new int[members];
+        faultyUntil = new long[members];
         behindNanos = new long[members];
         Arrays.fill(processes, Process.ABSENT);
-        Arrays.fill(troubledUntil, NEVER);
+        Arrays.fill(faultyUntil, NEVER);
     }
 
     /** How many members there can be. */
@@ -72,8 +72,8 @@ public final class GroundTruth {
     }
 
     /** A process takes what came to it at that time: it had none to spare before. */
-    public void behind(int member, long cameNanos, long atNanos) {
-        behindNanos[member] = atNanos - cameNanos;
+    public void behind(int member, long arrivedNanos, long atNanos) {
+        behindNanos[member] = atNanos - arrivedNanos;
     }
 
     /** How long what a process takes now has waited for it. */
@@ -82,20 +82,20 @@ public final class GroundTruth {
     }
 
     /** Something that is wrong with that member begins. */
-    public void trouble(int member, long atNanos) {
-        troubles[member]++;
-        troubledUntil[member] = atNanos;
+    public void beginFault(int member, long atNanos) {
+        activeFaults[member]++;
+        faultyUntil[member] = atNanos;
     }
 
     /** It is over. */
-    public void relief(int member, long atNanos) {
-        troubles[member]--;
-        troubledUntil[member] = atNanos;
+    public void endFault(int member, long atNanos) {
+        activeFaults[member]--;
+        faultyUntil[member] = atNanos;
     }
 
     /** Whether something is wrong with that member, or was so lately. */
     public boolean faulty(int member, long atNanos, long memoryNanos) {
-        return troubles[member] > 0 || troubledUntil[member] >= atNanos - memoryNanos;
+        return activeFaults[member] > 0 || faultyUntil[member] >= atNanos - memoryNanos;
     }
 
     /** The link between two members becomes bad, in one direction or both. */
@@ -131,7 +131,7 @@ public final class GroundTruth {
     }
 
     /** Something is broken, or somebody came or went, and the group needs time afterwards. */
-    public void unrest(long atNanos) {
+    public void disturbed(long atNanos) {
         calmSince = atNanos;
     }
 

@@ -5,13 +5,13 @@ import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.lab.sim.engine.EventKind;
-import dev.fusebox.lab.sim.engine.Purpose;
+import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
 import dev.fusebox.lab.sim.network.Impairments;
 import dev.fusebox.lab.sim.scenario.Fault;
 import dev.fusebox.lab.sim.scenario.Scenario;
 import dev.fusebox.lab.sim.watch.GroundTruth;
-import dev.fusebox.lab.sim.watch.Watcher;
+import dev.fusebox.lab.sim.watch.RunListener;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,12 +33,12 @@ final class FaultInjector {
     private final Transport transport;
     private final Impairments impairments;
     private final SimOperator operator;
-    private final OperatorLine line;
+    private final OperatorStreams operatorStreams;
     private final Scenario scenario;
     private final String group;
-    private final FaultyMembers troubles;
+    private final FaultyMembers faultyMembers;
     private final long seed;
-    private final Map<Integer, List<Integer>> troubled = new HashMap<>();
+    private final Map<Integer, List<Integer>> faultyByFault = new HashMap<>();
     private final Map<Integer, Integer> freezes = new HashMap<>();
     private final TreeSet<Integer> active = new TreeSet<>();
     private final TreeSet<Integer> on = new TreeSet<>();
@@ -50,7 +50,7 @@ final class FaultInjector {
             Transport transport,
             Impairments impairments,
             SimOperator operator,
-            OperatorLine line,
+            OperatorStreams operatorStreams,
             Scenario scenario,
             String group,
             long seed) {
@@ -58,18 +58,18 @@ final class FaultInjector {
         this.transport = transport;
         this.impairments = impairments;
         this.operator = operator;
-        this.line = line;
+        this.operatorStreams = operatorStreams;
         this.scenario = scenario;
         this.group = group;
-        this.troubles = new FaultyMembers(scenario, this::isThere);
+        this.faultyMembers = new FaultyMembers(scenario, this::isThere);
         this.seed = seed;
     }
 
     /** Schedules them all. */
     void schedule() {
-        if (troubles.everywhere()) {
+        if (faultyMembers.everywhere()) {
             for (int i = 0; i < scenario.everyone(); i++) {
-                world.truth.trouble(i, 0);
+                world.truth.beginFault(i, 0);
             }
             world.truth.causeBegins(0);
         }
@@ -92,7 +92,7 @@ final class FaultInjector {
         } else if (active.contains(index)) {
             turn(fault);
         }
-        weighLinks();
+        updateLinkFaults();
     }
 
     private boolean isThere(int member) {
@@ -101,10 +101,10 @@ final class FaultInjector {
     }
 
     /** Whom bad links put in trouble depends on who is there beside. */
-    private void weighLinks() {
-        TreeSet<Integer> now = troubles.behindBadLinks();
-        now.stream().filter(m -> !behindBadLinks.contains(m)).forEach(m -> world.truth.trouble(m, world.now()));
-        behindBadLinks.stream().filter(m -> !now.contains(m)).forEach(m -> world.truth.relief(m, world.now()));
+    private void updateLinkFaults() {
+        TreeSet<Integer> now = faultyMembers.behindBadLinks();
+        now.stream().filter(m -> !behindBadLinks.contains(m)).forEach(m -> world.truth.beginFault(m, world.now()));
+        behindBadLinks.stream().filter(m -> !now.contains(m)).forEach(m -> world.truth.endFault(m, world.now()));
         if (behindBadLinks.isEmpty() && !now.isEmpty()) {
             world.truth.causeBegins(world.now());
         } else if (!behindBadLinks.isEmpty() && now.isEmpty()) {
@@ -114,10 +114,10 @@ final class FaultInjector {
     }
 
     private void begin(Fault fault) {
-        List<Integer> hit = troubles.of(fault.action());
-        troubled.put(fault.index(), hit);
-        hit.forEach(m -> world.truth.trouble(m, world.now()));
-        if (troubles.mayBurn(fault.action(), hit)) {
+        List<Integer> hit = faultyMembers.of(fault.action());
+        faultyByFault.put(fault.index(), hit);
+        hit.forEach(m -> world.truth.beginFault(m, world.now()));
+        if (faultyMembers.mayBurn(fault.action(), hit)) {
             mayBurn.add(fault.index());
             world.truth.causeBegins(world.now());
         }
@@ -126,10 +126,10 @@ final class FaultInjector {
         } else if (isLasting(fault.action())) {
             world.truth.broken(world.now());
         } else {
-            world.truth.unrest(world.now());
+            world.truth.disturbed(world.now());
         }
         active.add(fault.index());
-        tell(w -> w.faultBegan(world.now(), fault));
+        notifyListeners(w -> w.faultBegan(world.now(), fault));
         apply(fault);
         if (isDeath(fault.action())) {
             // Who is dead stays in trouble; what burns later, in an epoch without the dead, needs a cause of its own.
@@ -152,7 +152,7 @@ final class FaultInjector {
             case Fault.Drop drop -> impairments.end(fault.index());
             case Fault.Link link -> {
                 impairments.end(fault.index());
-                troubles.mended(link);
+                faultyMembers.linkRepaired(link);
                 world.truth.linkGood(link.first(), link.second(), world.now());
             }
             case Fault.Partition partition -> impairments.end(fault.index());
@@ -161,11 +161,11 @@ final class FaultInjector {
             case Fault.Lie lie -> each(lie.members(), m -> m.lie.ifPresent(LyingMember::becomesHonest));
             case Fault.Application application ->
                 each(application.members(), m -> {
-                    world.give(m, new Input.ApplicationWell());
+                    world.deliver(m, new Input.ApplicationWell());
                     operator.applicationReady(m.index);
                 });
             case Fault.OperatorDown down -> {
-                line.up();
+                operatorStreams.up();
                 operator.check();
             }
             default -> {
@@ -176,12 +176,12 @@ final class FaultInjector {
         if (!(fault.action() instanceof Fault.Busy)) {
             world.truth.healed(world.now());
         }
-        tell(w -> w.faultEnded(world.now(), fault));
+        notifyListeners(w -> w.faultEnded(world.now(), fault));
     }
 
     /** Its effects on the ground truth end. */
     private void over(Fault fault) {
-        troubled.getOrDefault(fault.index(), List.of()).forEach(m -> world.truth.relief(m, world.now()));
+        faultyByFault.getOrDefault(fault.index(), List.of()).forEach(m -> world.truth.endFault(m, world.now()));
         causeEnds(fault);
     }
 
@@ -203,8 +203,8 @@ final class FaultInjector {
             case Fault.Drop drop -> turn(fault);
             case Fault.Link link -> {
                 impairments.begin(fault.index(), link);
-                if (troubles.isBad(link)) {
-                    troubles.broke(link);
+                if (faultyMembers.isBad(link)) {
+                    faultyMembers.linkFailed(link);
                     world.truth.linkBad(link.first(), link.second());
                 }
             }
@@ -213,15 +213,15 @@ final class FaultInjector {
             case Fault.Clock clock -> runAt(clock.members(), clock.rate());
             case Fault.Lie lie -> lie(fault, lie);
             case Fault.Signal signal ->
-                each(signal.members(), m -> world.give(m, new Input.Signalled(group, "the application says so")));
+                each(signal.members(), m -> world.deliver(m, new Input.Signalled(group, "the application says so")));
             case Fault.Leave leave -> each(leave.members(), this::leave);
             case Fault.Application application ->
                 each(application.members(), m -> {
-                    world.give(m, new Input.ApplicationFailing("lifeline closed"));
+                    world.deliver(m, new Input.ApplicationFailing("lifeline closed"));
                     operator.applicationFailed(m.index);
                 });
             case Fault.Join join -> each(join.members(), m -> world.start(m, false));
-            case Fault.OperatorDown down -> line.down();
+            case Fault.OperatorDown down -> operatorStreams.down();
         }
     }
 
@@ -235,7 +235,7 @@ final class FaultInjector {
                     on.remove(fault.index());
                     thaw(blink.members());
                 }
-                again(fault, stop ? blink.stoppedNanos() : blink.runningNanos());
+                scheduleTurn(fault, stop ? blink.stoppedNanos() : blink.runningNanos());
             }
             case Fault.Drop drop -> {
                 boolean lose = on.add(fault.index());
@@ -246,18 +246,18 @@ final class FaultInjector {
                     impairments.end(fault.index());
                 }
                 if (drop.onNanos() > 0) {
-                    again(fault, lose ? drop.onNanos() : drop.offNanos());
+                    scheduleTurn(fault, lose ? drop.onNanos() : drop.offNanos());
                 }
             }
             case Fault.Lie lie -> {
-                each(lie.members(), this::speak);
-                again(fault, LIE_NANOS);
+                each(lie.members(), this::sendLies);
+                scheduleTurn(fault, LIE_NANOS);
             }
             default -> {}
         }
     }
 
-    private void again(Fault fault, long afterNanos) {
+    private void scheduleTurn(Fault fault, long afterNanos) {
         world.events.add(world.now() + afterNanos, EventKind.FAULT, fault.index(), 0, TURN);
     }
 
@@ -285,10 +285,10 @@ final class FaultInjector {
     }
 
     private void revive(int fault, int member) {
-        List<Integer> hit = troubled.getOrDefault(fault, List.of());
+        List<Integer> hit = faultyByFault.getOrDefault(fault, List.of());
         if (hit.contains(member)) {
-            troubled.put(fault, hit.stream().filter(m -> m != member).toList());
-            world.truth.relief(member, world.now());
+            faultyByFault.put(fault, hit.stream().filter(m -> m != member).toList());
+            world.truth.endFault(member, world.now());
         }
     }
 
@@ -320,7 +320,7 @@ final class FaultInjector {
             return;
         }
         operator.podLeaves(member.index);
-        world.give(member, new Input.Leaving("scaled down"));
+        world.deliver(member, new Input.Leaving("scaled down"));
         world.events.add(world.now() + LEAVE_NANOS, EventKind.GONE, member.index, 0, member.start);
     }
 
@@ -332,7 +332,7 @@ final class FaultInjector {
             world.stop(member, GroundTruth.Process.GONE);
         }
         operator.podGone(member.index);
-        weighLinks();
+        updateLinkFaults();
     }
 
     private void lie(Fault fault, Fault.Lie lie) {
@@ -341,11 +341,11 @@ final class FaultInjector {
         each(
                 lie.members(),
                 m -> m.lie = java.util.Optional.of(
-                        new LyingMember(m, about, lie.accuse(), new RandomStream(seed, m.index, Purpose.LIE))));
+                        new LyingMember(m, about, lie.accuse(), new RandomStream(seed, m.index, RandomPurpose.LIE))));
         turn(fault);
     }
 
-    private void speak(SimMember liar) {
+    private void sendLies(SimMember liar) {
         boolean runs = world.truth.process(liar.index) == GroundTruth.Process.RUNNING;
         if (!runs || liar.machine.isEmpty() || liar.lie.isEmpty()) {
             return;
@@ -364,8 +364,8 @@ final class FaultInjector {
         members.forEach(m -> action.accept(world.members.get(m)));
     }
 
-    private void tell(java.util.function.Consumer<Watcher> what) {
-        world.watchers().forEach(what);
+    private void notifyListeners(java.util.function.Consumer<RunListener> what) {
+        world.listeners().forEach(what);
     }
 
     private static boolean isDeath(Fault.Action action) {

@@ -101,13 +101,13 @@ final class FaultyMembers {
     }
 
     /** That link is bad from now on. */
-    void broke(Fault.Link link) {
+    void linkFailed(Fault.Link link) {
         badLinks.computeIfAbsent(link.first(), m -> new TreeSet<>()).add(link.second());
         badLinks.computeIfAbsent(link.second(), m -> new TreeSet<>()).add(link.first());
     }
 
     /** That link is good again. */
-    void mended(Fault.Link link) {
+    void linkRepaired(Fault.Link link) {
         badLinks.getOrDefault(link.first(), new TreeSet<>()).remove(link.second());
         badLinks.getOrDefault(link.second(), new TreeSet<>()).remove(link.first());
     }

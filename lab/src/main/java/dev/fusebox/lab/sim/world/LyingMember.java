@@ -48,11 +48,11 @@ final class LyingMember {
     /** What others hear instead of that message of the member. */
     List<Message> distort(Message message) {
         return switch (message) {
-            case Evidence evidence when evidence.observer().equals(member.id) -> List.of(twisted(evidence));
+            case Evidence evidence when evidence.observer().equals(member.id) -> List.of(falsified(evidence));
             case Message.Reliable reliable
             when reliable.payload() instanceof Evidence evidence
                     && evidence.observer().equals(member.id) ->
-                List.of(new Message.Reliable(reliable.sequence(), reliable.floor(), twisted(evidence)));
+                List.of(new Message.Reliable(reliable.sequence(), reliable.floor(), falsified(evidence)));
             case HelpResult found when !accuse && !honest && about.contains(found.subject()) -> alive(found);
             default -> List.of(message);
         };
@@ -86,7 +86,7 @@ final class LyingMember {
         return lies;
     }
 
-    private Evidence twisted(Evidence said) {
+    private Evidence falsified(Evidence said) {
         if (honest || !about.contains(said.subject())) {
             return numbered(said.groupEpoch(), said.subject(), said.incarnation(), said.statement());
         }

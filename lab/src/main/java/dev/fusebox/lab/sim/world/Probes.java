@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  */
 final class Probes {
     /** Linux' first time-out of a request to connect; twice as long each time. */
-    private static final long CONNECT_AGAIN_NANOS = 1_000_000_000L;
+    private static final long CONNECT_RETRY_NANOS = 1_000_000_000L;
 
     /** So long an agent leaves a question on a connection that stands. */
     private static final long ANSWER_TIMEOUT_NANOS = 5_000_000_000L;
@@ -27,20 +27,20 @@ final class Probes {
     private static final int ROUND_TRIPS_TO_QUESTION = 2;
 
     private final World world;
-    private final NetworkMedium air;
+    private final NetworkMedium medium;
     private final LinkModel links;
     private long calls;
 
     /** A probe under way, as its asker's agent knows it. */
-    static final class Asked {
+    static final class PendingProbe {
         private final ProbeQuery query;
         private final boolean question;
-        private long againNanos = CONNECT_AGAIN_NANOS;
+        private long retryNanos = CONNECT_RETRY_NANOS;
         private long deadlineNanos;
         private long connectedNanos;
         private boolean accepted;
 
-        private Asked(ProbeQuery query, boolean question, long deadlineNanos) {
+        private PendingProbe(ProbeQuery query, boolean question, long deadlineNanos) {
             this.query = query;
             this.question = question;
             this.deadlineNanos = deadlineNanos;
@@ -57,16 +57,16 @@ final class Probes {
 
     private record Request(ProbeQuery query, long deadlineNanos) {}
 
-    Probes(World world, NetworkMedium air, LinkModel links) {
+    Probes(World world, NetworkMedium medium, LinkModel links) {
         this.world = world;
-        this.air = air;
+        this.medium = medium;
         this.links = links;
     }
 
     // ---- what members do ----
 
     /** Looks whether the subject's host takes connections. */
-    void touch(SimMember asker, SimMember subject, long nonce, long timeoutNanos) {
+    void connectProbe(SimMember asker, SimMember subject, long nonce, long timeoutNanos) {
         ProbeQuery nothing = new ProbeQuery(asker.id, subject.id, nonce, OptionalLong.empty());
         ask(asker, subject, nothing, false, timeoutNanos);
     }
@@ -77,7 +77,7 @@ final class Probes {
 
     private void ask(SimMember asker, SimMember subject, ProbeQuery query, boolean question, long timeoutNanos) {
         long call = ++calls;
-        Asked probe = new Asked(query, question, world.now() + timeoutNanos);
+        PendingProbe probe = new PendingProbe(query, question, world.now() + timeoutNanos);
         probe.connectedNanos = world.now();
         asker.asked.put(call, probe);
         if (question && !links.handshakes()) {
@@ -85,16 +85,16 @@ final class Probes {
         } else {
             connect(asker, subject, call);
         }
-        again(asker, subject, call, Math.min(probe.deadlineNanos, world.now() + probe.againNanos));
+        retry(asker, subject, call, Math.min(probe.deadlineNanos, world.now() + probe.retryNanos));
     }
 
     void answer(SimMember subject, long token, ProbeReply reply) {
         Call call = subject.calls.remove(token);
         if (call != null) {
             ProbeReply proven = new ProbeReply(
-                    reply.nonce(), reply.incarnation(), world.secrets.prove(subject.id, call.asker(), reply.nonce()));
+                    reply.nonce(), reply.incarnation(), world.signer.prove(subject.id, call.asker(), reply.nonce()));
             links.send(
-                    air.link(subject.index, call.carrier()),
+                    medium.link(subject.index, call.carrier()),
                     Segment.of(EventKind.PROBE_ANSWER, call.number(), proven, call.deadlineNanos()));
         }
     }
@@ -109,19 +109,19 @@ final class Probes {
     /** A request to connect reaches the subject's host. */
     void connecting(SimMember subject, SimMember asker, long call) {
         if (subject.machine.isPresent()) {
-            air.send(air.link(subject.index, asker.index), EventKind.PROBE_ACCEPTED, call);
+            medium.send(medium.link(subject.index, asker.index), EventKind.PROBE_ACCEPTED, call);
         } else if (subject.refuses) {
             refuse(subject, asker.index, call);
         }
     }
 
     void accepted(SimMember asker, SimMember subject, long call) {
-        Asked probe = asker.asked.get(call);
+        PendingProbe probe = asker.asked.get(call);
         if (probe == null || probe.accepted || world.now() >= probe.deadlineNanos) {
             return;
         }
         probe.accepted = true;
-        world.give(asker, new Input.FreshProbeAccepted(subject.id, probe.query.nonce()));
+        world.deliver(asker, new Input.FreshProbeAccepted(subject.id, probe.query.nonce()));
         if (!probe.question) {
             asker.asked.remove(call);
             return;
@@ -137,7 +137,7 @@ final class Probes {
 
     /** The connection for the question stands, and the other side's settings have come. */
     void settled(SimMember asker, SimMember subject, long call) {
-        Asked probe = asker.asked.get(call);
+        PendingProbe probe = asker.asked.get(call);
         if (probe != null) {
             request(asker, subject, call, probe.query);
         }
@@ -152,26 +152,26 @@ final class Probes {
             Request request = (Request) content;
             long token = ++subject.nextCall;
             subject.calls.put(token, new Call(asker.index, request.query().asker(), call, request.deadlineNanos()));
-            world.give(subject, new Input.FreshProbeReceived(token, request.query()));
+            world.deliver(subject, new Input.FreshProbeReceived(token, request.query()));
         }
     }
 
     void answered(SimMember asker, SimMember subject, long call, ProbeReply reply) {
         if (ended(asker, subject, call)) {
-            world.give(asker, new Input.FreshProbeAnswered(subject.id, reply));
+            world.deliver(asker, new Input.FreshProbeAnswered(subject.id, reply));
         }
     }
 
     void refused(SimMember asker, SimMember subject, long call) {
-        Asked probe = asker.asked.get(call);
+        PendingProbe probe = asker.asked.get(call);
         if (probe != null && ended(asker, subject, call)) {
-            world.give(asker, new Input.FreshProbeRefused(subject.id, probe.query.nonce()));
+            world.deliver(asker, new Input.FreshProbeRefused(subject.id, probe.query.nonce()));
         }
     }
 
     /** A request to connect that nobody has taken is sent again; at its deadline a probe ends. */
-    void again(SimMember asker, SimMember subject, long call) {
-        Asked probe = asker.asked.get(call);
+    void retry(SimMember asker, SimMember subject, long call) {
+        PendingProbe probe = asker.asked.get(call);
         if (probe == null) {
             return;
         }
@@ -183,33 +183,33 @@ final class Probes {
             probe.connectedNanos = world.now();
             connect(asker, subject, call);
         }
-        probe.againNanos *= 2;
-        again(asker, subject, call, Math.min(probe.deadlineNanos, world.now() + probe.againNanos));
+        probe.retryNanos *= 2;
+        retry(asker, subject, call, Math.min(probe.deadlineNanos, world.now() + probe.retryNanos));
     }
 
     /** A probe is over; whether that was before its deadline. */
     private boolean ended(SimMember asker, SimMember subject, long call) {
         asker.questions.remove(subject.index, call);
-        Asked probe = asker.asked.remove(call);
+        PendingProbe probe = asker.asked.remove(call);
         return probe != null && world.now() < probe.deadlineNanos;
     }
 
-    private void again(SimMember asker, SimMember subject, long call, long atNanos) {
-        world.events.add(atNanos, EventKind.PROBE_AGAIN, asker.index, subject.index, call);
+    private void retry(SimMember asker, SimMember subject, long call, long atNanos) {
+        world.events.add(atNanos, EventKind.PROBE_RETRY, asker.index, subject.index, call);
     }
 
     private void connect(SimMember asker, SimMember subject, long call) {
-        air.send(air.link(asker.index, subject.index), EventKind.PROBE_CONNECT, call);
+        medium.send(medium.link(asker.index, subject.index), EventKind.PROBE_CONNECT, call);
     }
 
     private void request(SimMember asker, SimMember subject, long call, ProbeQuery query) {
         long deadline = world.now() + ANSWER_TIMEOUT_NANOS;
         links.send(
-                air.link(asker.index, subject.index),
+                medium.link(asker.index, subject.index),
                 Segment.of(EventKind.PROBE, call, new Request(query, deadline), deadline));
     }
 
     private void refuse(SimMember subject, int asker, long call) {
-        air.send(air.link(subject.index, asker), EventKind.PROBE_REFUSED, call);
+        medium.send(medium.link(subject.index, asker), EventKind.PROBE_REFUSED, call);
     }
 }

@@ -31,9 +31,9 @@ final class SimMember {
     final Identity identity;
     final RandomStream random;
     final LocalClock clock;
-    final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    final ArrayDeque<QueuedInput> waiting = new ArrayDeque<>();
     final Map<Long, Probes.Call> calls = new LinkedHashMap<>();
-    final Map<Long, Probes.Asked> asked = new HashMap<>();
+    final Map<Long, Probes.PendingProbe> asked = new HashMap<>();
 
     /** Calls of its questions that wait, by subject. */
     final Map<Integer, Long> questions = new HashMap<>();
@@ -74,7 +74,7 @@ final class SimMember {
      * @param connection the one that becomes a stream by it; {@link Link#NONE} of any other input
      * @param sinceNanos when it came
      */
-    record Waiting(Input input, long connection, long sinceNanos) {}
+    record QueuedInput(Input input, long connection, long sinceNanos) {}
 
     SimMember(int index, MemberId id, Identity identity, RandomStream random, LocalClock clock) {
         this.index = index;

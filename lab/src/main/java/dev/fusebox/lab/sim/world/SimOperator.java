@@ -8,9 +8,9 @@ import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
-import dev.fusebox.lab.BadInput;
 import dev.fusebox.lab.sim.engine.EventKind;
 import dev.fusebox.lab.sim.scenario.Scenario;
+import dev.fusebox.lab.text.BadInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ final class SimOperator {
     private static final int MIN_MEMBERS = 2;
 
     private final World world;
-    private final OperatorLine line;
+    private final OperatorStreams operatorStreams;
     private final Scenario scenario;
     private final String group;
 
@@ -57,7 +57,7 @@ final class SimOperator {
     private final TreeSet<Integer> started = new TreeSet<>();
 
     /** Agents that said they are in the epoch in force, and whom nobody there misses. */
-    private final TreeSet<Integer> aboard = new TreeSet<>();
+    private final TreeSet<Integer> acknowledged = new TreeSet<>();
 
     /** Agents that were asked whether they are there, and have not said so yet. */
     private final TreeSet<Integer> unanswered = new TreeSet<>();
@@ -67,12 +67,12 @@ final class SimOperator {
     private boolean everIntact;
     private long pauseNanos;
     private long madeNanos;
-    private long lookAtNanos;
-    private long rollCallNanos;
+    private long checkAtNanos;
+    private long pollAtNanos;
 
-    SimOperator(World world, OperatorLine line, Scenario scenario, String group) {
+    SimOperator(World world, OperatorStreams operatorStreams, Scenario scenario, String group) {
         this.world = world;
-        this.line = line;
+        this.operatorStreams = operatorStreams;
         this.scenario = scenario;
         this.group = group;
     }
@@ -91,19 +91,19 @@ final class SimOperator {
     }
 
     /** An agent says something. */
-    void onMessage(int member, OperatorLine.Word word) {
+    void onMessage(int member, OperatorStreams.AgentMessage agentMessage) {
         if (left.contains(member)) {
             return;
         }
-        switch (word) {
-            case OperatorLine.Word.Attached attached -> attached(member, attached.groups());
-            case OperatorLine.Word.Told told -> {
-                switch (told.notice()) {
+        switch (agentMessage) {
+            case OperatorStreams.AgentMessage.Attached attached -> attached(member, attached.groups());
+            case OperatorStreams.AgentMessage.Notified notified -> {
+                switch (notified.notice()) {
                     case Notice.FuseBurnt notice -> burnt(member, notice.groupEpoch());
                     case Notice.FuseIntact intact ->
                         everIntact |= intact.groupEpoch().epoch() == epoch();
                     case Notice.RosterAcknowledged notice
-                    when notice.groupEpoch().epoch() == epoch() -> aboard.add(member);
+                    when notice.groupEpoch().epoch() == epoch() -> acknowledged.add(member);
                     case Notice.MemberMissing notice
                     when notice.groupEpoch().epoch() == epoch() -> missed(notice.subject());
                     default -> {}
@@ -120,7 +120,7 @@ final class SimOperator {
                     world.members.get(member).id,
                     Input.FactReported.Fact.POD_LEFT,
                     "the pod is being deleted");
-            inRoster.keySet().forEach(m -> line.order(m, fact));
+            inRoster.keySet().forEach(m -> operatorStreams.order(m, fact));
         });
     }
 
@@ -152,23 +152,23 @@ final class SimOperator {
      * A group waits for members that have not started, and for no others: a founder without whom it cannot form, and who was there and is not
      * any more, joins when it is back.
      */
-    private void callRoll() {
-        if (burnt || world.now() < rollCallNanos) {
+    private void pollFounders() {
+        if (burnt || world.now() < pollAtNanos) {
             return;
         }
-        if (unanswered.isEmpty() && !line.isDown()) {
+        if (unanswered.isEmpty() && !operatorStreams.isDown()) {
             inRoster.entrySet().stream()
                     .filter(founder -> founder.getValue() == 1)
                     .map(Map.Entry::getKey)
-                    .filter(m -> started.contains(m) && !aboard.contains(m))
+                    .filter(m -> started.contains(m) && !acknowledged.contains(m))
                     .forEach(unanswered::add);
-            unanswered.forEach(line::ask);
+            unanswered.forEach(operatorStreams::ask);
             if (!unanswered.isEmpty()) {
-                callRollAfter(GATHER_NANOS);
+                pollFoundersAfter(GATHER_NANOS);
             }
         } else if (!unanswered.isEmpty()) {
-            callRollAfter(FORMING_NANOS);
-            if (inRoster.keySet().stream().filter(aboard::contains).count() >= MIN_MEMBERS) {
+            pollFoundersAfter(FORMING_NANOS);
+            if (inRoster.keySet().stream().filter(acknowledged::contains).count() >= MIN_MEMBERS) {
                 unanswered.forEach(m -> inRoster.replace(m, revision() + 1));
                 publish(epoch(), revision() + 1);
             }
@@ -176,15 +176,15 @@ final class SimOperator {
         }
     }
 
-    private void callRollAfter(long nanos) {
-        rollCallNanos = world.now() + nanos;
-        world.events.add(rollCallNanos, EventKind.OPERATOR, 0, 0, 0);
+    private void pollFoundersAfter(long nanos) {
+        pollAtNanos = world.now() + nanos;
+        world.events.add(pollAtNanos, EventKind.OPERATOR, 0, 0, 0);
     }
 
     /** Time to look again. */
     void check() {
-        callRoll();
-        if (line.isDown() || ready.isEmpty() || world.now() < lookAtNanos) {
+        pollFounders();
+        if (operatorStreams.isDown() || ready.isEmpty() || world.now() < checkAtNanos) {
             return;
         }
         if (burnt) {
@@ -205,7 +205,7 @@ final class SimOperator {
         Optional<GroupView> view = groups.stream().findFirst();
         boolean current = view.filter(v -> v.groupEpoch().epoch() == epoch()).isPresent();
         if (current) {
-            aboard.add(member);
+            acknowledged.add(member);
             view.get().members().stream()
                     .filter(m -> m.state() == GroupView.MemberState.MISSING)
                     .forEach(m -> missed(m.member().id()));
@@ -213,7 +213,7 @@ final class SimOperator {
         if (current && view.get().fuse() == FuseState.BURNT) {
             burnt(member, view.get().groupEpoch());
         } else if (!burnt && inRoster.containsKey(member)) {
-            roster.ifPresent(r -> line.order(member, new Input.RosterReceived(r)));
+            roster.ifPresent(r -> operatorStreams.order(member, new Input.RosterReceived(r)));
         } else if (!failedApplications.contains(member)) {
             ready.add(member);
             check();
@@ -222,7 +222,7 @@ final class SimOperator {
 
     /** Who waits for that member to acknowledge the roster does so in vain. */
     private void missed(MemberId member) {
-        aboard.remove(world.byId(member).index);
+        acknowledged.remove(world.byId(member).index);
         check();
     }
 
@@ -238,23 +238,23 @@ final class SimOperator {
             burnt = true;
             boolean success = everIntact && world.now() - madeNanos >= SUCCESS_NANOS;
             pauseNanos = success ? 0 : Math.clamp(2 * pauseNanos, FIRST_PAUSE_NANOS, LONGEST_PAUSE_NANOS);
-            lookAtNanos = world.now() + GATHER_NANOS + pauseNanos;
-            world.events.add(lookAtNanos, EventKind.OPERATOR, 0, 0, 0);
-            inRoster.keySet().forEach(line::ask);
+            checkAtNanos = world.now() + GATHER_NANOS + pauseNanos;
+            world.events.add(checkAtNanos, EventKind.OPERATOR, 0, 0, 0);
+            inRoster.keySet().forEach(operatorStreams::ask);
         }
         if (!failedApplications.contains(member)) {
             ready.add(member);
         }
         if (pauseNanos == 0 && ready.containsAll(inRoster.keySet())) {
-            lookAtNanos = world.now();
+            checkAtNanos = world.now();
             check();
         }
     }
 
     private void reform() {
         if (ready.size() < MIN_MEMBERS) {
-            lookAtNanos = world.now() + FIRST_PAUSE_NANOS;
-            world.events.add(lookAtNanos, EventKind.OPERATOR, 0, 0, 0);
+            checkAtNanos = world.now() + FIRST_PAUSE_NANOS;
+            world.events.add(checkAtNanos, EventKind.OPERATOR, 0, 0, 0);
             return;
         }
         inRoster.clear();
@@ -277,12 +277,12 @@ final class SimOperator {
         roster = Optional.of(made);
         madeNanos = revision == 1 ? world.now() : madeNanos;
         if (revision == 1) {
-            aboard.clear();
+            acknowledged.clear();
             unanswered.clear();
-            callRollAfter(FORMING_NANOS);
+            pollFoundersAfter(FORMING_NANOS);
         }
-        world.watchers().forEach(w -> w.rosterMade(world.now(), made));
-        inRoster.keySet().forEach(m -> line.order(m, new Input.RosterReceived(made)));
+        world.listeners().forEach(w -> w.rosterMade(world.now(), made));
+        inRoster.keySet().forEach(m -> operatorStreams.order(m, new Input.RosterReceived(made)));
     }
 
     private RosterMember entry(int index, long since) {

@@ -10,21 +10,21 @@ import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.engine.EventHash;
 import dev.fusebox.lab.sim.engine.EventKind;
 import dev.fusebox.lab.sim.engine.EventQueue;
-import dev.fusebox.lab.sim.engine.Purpose;
+import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
 import dev.fusebox.lab.sim.network.DatagramLinks;
 import dev.fusebox.lab.sim.network.DirectionFault;
 import dev.fusebox.lab.sim.network.Impairments;
 import dev.fusebox.lab.sim.network.LinkModel;
-import dev.fusebox.lab.sim.network.MessageContent;
+import dev.fusebox.lab.sim.network.MessageHash;
 import dev.fusebox.lab.sim.network.NetworkMedium;
 import dev.fusebox.lab.sim.network.Segment;
 import dev.fusebox.lab.sim.network.StreamLinks;
 import dev.fusebox.lab.sim.scenario.NetworkSettings.Links;
 import dev.fusebox.lab.sim.scenario.Scenario;
-import dev.fusebox.lab.sim.watch.Bounds;
 import dev.fusebox.lab.sim.watch.GroundTruth;
-import dev.fusebox.lab.sim.watch.Watcher;
+import dev.fusebox.lab.sim.watch.RunListener;
+import dev.fusebox.lab.sim.watch.TimeBounds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +41,8 @@ public final class Simulation {
     /** At most so many inputs wait at a process that cannot take them. */
     public static final int MAX_WAITING = SimMember.MAX_WAITING;
 
-    private static final long DATAGRAM_CONNECT_AGAIN_NANOS = 250_000_000L;
-    private static final long STREAM_CONNECT_AGAIN_NANOS = 1_000_000_000L;
+    private static final long DATAGRAM_CONNECT_RETRY_NANOS = 250_000_000L;
+    private static final long STREAM_CONNECT_RETRY_NANOS = 1_000_000_000L;
 
     /** Views are looked at so often while an epoch is burnt somewhere; of large groups only at the end. */
     private static final long VIEW_NANOS = 1_000_000_000L;
@@ -53,16 +53,16 @@ public final class Simulation {
     private final EventQueue<EventKind> events = new EventQueue<>(EventKind.class);
     private final EventHash hash = new EventHash();
     private final GroundTruth truth;
-    private final Bounds bounds;
+    private final TimeBounds bounds;
     private final World world;
-    private final NetworkMedium air;
+    private final NetworkMedium medium;
     private final Transport transport;
-    private final OperatorLine line;
+    private final OperatorStreams operatorStreams;
     private final SimOperator operator;
     private final FaultInjector faults;
-    private final List<Watcher> watchers;
+    private final List<RunListener> listeners;
     private final boolean viewedOften;
-    private long happened;
+    private long eventCount;
     private long viewedNanos;
 
     /**
@@ -70,10 +70,10 @@ public final class Simulation {
      *
      * @param truth what watchers may know; written by this run alone
      * @param bounds told of the ways that messages take
-     * @param watchers who sees it
+     * @param listeners who sees it
      */
-    public Simulation(Scenario scenario, long seed, GroundTruth truth, Bounds bounds, List<Watcher> watchers) {
-        this(scenario, seed, truth, bounds, watchers, (from, to) -> DirectionFault.PLAIN);
+    public Simulation(Scenario scenario, long seed, GroundTruth truth, TimeBounds bounds, List<RunListener> listeners) {
+        this(scenario, seed, truth, bounds, listeners, (from, to) -> DirectionFault.PLAIN);
     }
 
     /** The same, and messages between two members go a way of their own. */
@@ -81,37 +81,39 @@ public final class Simulation {
             Scenario scenario,
             long seed,
             GroundTruth truth,
-            Bounds bounds,
-            List<Watcher> watchers,
-            DirectionFault.Map ways) {
+            TimeBounds bounds,
+            List<RunListener> listeners,
+            DirectionFault.Map directionFaults) {
         this.scenario = scenario;
         this.viewedOften = scenario.everyone() <= VIEWED_OFTEN;
         this.truth = truth;
         this.bounds = bounds;
-        this.watchers = new ArrayList<>(watchers);
-        this.watchers.add(new NoticeHash());
-        this.world = new World(scenario, seed, events, truth, this.watchers);
+        this.listeners = new ArrayList<>(listeners);
+        this.listeners.add(new NoticeHash());
+        this.world = new World(scenario, seed, events, truth, this.listeners);
         Impairments impairments = new Impairments(scenario.network().loss());
-        this.air = new NetworkMedium(events, scenario.network(), impairments, scenario.everyone(), seed, ways);
+        this.medium =
+                new NetworkMedium(events, scenario.network(), impairments, scenario.everyone(), seed, directionFaults);
         boolean streams = scenario.network().links() == Links.STREAM;
-        LinkModel links = streams ? new StreamLinks(air) : new DatagramLinks(air);
-        this.transport =
-                new Transport(world, air, links, streams ? STREAM_CONNECT_AGAIN_NANOS : DATAGRAM_CONNECT_AGAIN_NANOS);
-        this.line = new OperatorLine(world, GROUP, seed);
-        this.operator = new SimOperator(world, line, scenario, GROUP);
-        this.faults = new FaultInjector(world, transport, impairments, operator, line, scenario, GROUP, seed);
-        world.connect(transport, line);
+        LinkModel links = streams ? new StreamLinks(medium) : new DatagramLinks(medium);
+        this.transport = new Transport(
+                world, medium, links, streams ? STREAM_CONNECT_RETRY_NANOS : DATAGRAM_CONNECT_RETRY_NANOS);
+        this.operatorStreams = new OperatorStreams(world, GROUP, seed);
+        this.operator = new SimOperator(world, operatorStreams, scenario, GROUP);
+        this.faults =
+                new FaultInjector(world, transport, impairments, operator, operatorStreams, scenario, GROUP, seed);
+        world.connect(transport, operatorStreams);
         for (int i = 0; i < scenario.members(); i++) {
-            long at = new RandomStream(seed, i, Purpose.FAULT).upTo(scenario.startWithinNanos());
+            long at = new RandomStream(seed, i, RandomPurpose.FAULT).upTo(scenario.startWithinNanos());
             events.add(at, EventKind.START, i, 0, 0);
         }
     }
 
     /** Whom a notice went to, and what it was, is part of what happened. */
-    private final class NoticeHash implements Watcher {
+    private final class NoticeHash implements RunListener {
         @Override
         public void onNotice(long atNanos, int member, Session session, Notice notice) {
-            long burn = notice instanceof Notice.FuseBurnt burnt ? MessageContent.cause(burnt.cause()) : 0;
+            long burn = notice instanceof Notice.FuseBurnt burnt ? MessageHash.cause(burnt.cause()) : 0;
             long kind = notice.getClass().getSimpleName().hashCode();
             hash.add(((long) member << 32) ^ kind ^ notice.groupEpoch().epoch());
             hash.add(burn);
@@ -128,17 +130,17 @@ public final class Simulation {
         operator.start();
         faults.schedule();
         while (!enough.getAsBoolean() && events.next(scenario.durationNanos())) {
-            happened++;
+            eventCount++;
             record();
-            happen();
+            dispatch();
             if (viewedOften && events.atNanos() - viewedNanos >= VIEW_NANOS) {
-                look(events.atNanos());
+                sampleViews(events.atNanos());
             }
         }
-        bounds.way(air.worstDelayNanos());
+        bounds.recordDelay(medium.worstDelayNanos());
         long end = enough.getAsBoolean() ? events.atNanos() : scenario.durationNanos();
-        look(end);
-        watchers.forEach(w -> w.onEnd(end));
+        sampleViews(end);
+        listeners.forEach(w -> w.onEnd(end));
     }
 
     /** Over everything until now. */
@@ -147,8 +149,8 @@ public final class Simulation {
     }
 
     /** How many things have happened. */
-    public long happened() {
-        return happened;
+    public long eventCount() {
+        return eventCount;
     }
 
     /** The roster in force. */
@@ -161,33 +163,33 @@ public final class Simulation {
         hash.add(((long) events.kind().ordinal() << 48) ^ ((long) events.target() << 24) ^ events.other());
         hash.add(events.number());
         if (events.content() instanceof Message message) {
-            hash.add(MessageContent.of(message));
+            hash.add(MessageHash.of(message));
         }
     }
 
-    private void happen() {
+    private void dispatch() {
         long number = events.number();
         switch (events.kind()) {
-            case TIMER -> world.wakeups.timer(target(), number);
-            case WAKE -> world.wakeups.woken(target(), number);
+            case TIMER -> world.scheduler.timer(target(), number);
+            case WAKE -> world.scheduler.woken(target(), number);
             case MESSAGE -> transport.message(target(), other(), number, (Message) events.content());
             case RETRANSMISSION -> transport.retransmission(target(), other(), number);
             case CONNECT -> transport.connect(target(), other(), number);
             case CONNECTED -> transport.connected(target(), other(), number);
-            case CONNECT_AGAIN -> transport.connectAgain(target(), other(), number);
+            case CONNECT_RETRY -> transport.retryConnect(target(), other(), number);
             case RESET -> transport.reset(target(), other(), number);
-            case TAKEN -> transport.taken(target(), other(), number);
+            case HOST_ACCEPTED -> transport.hostAccepted(target(), other(), number);
             case PROBE_CONNECT -> transport.probes.connecting(target(), other(), number);
             case PROBE_ACCEPTED -> transport.probes.accepted(target(), other(), number);
             case PROBE_SETTLED -> transport.probes.settled(target(), other(), number);
             case PROBE -> transport.probes.asked(target(), other(), number, events.content());
             case PROBE_ANSWER -> transport.probes.answered(target(), other(), number, (ProbeReply) events.content());
             case PROBE_REFUSED -> transport.probes.refused(target(), other(), number);
-            case PROBE_AGAIN -> transport.probes.again(target(), other(), number);
-            case SEGMENT_AGAIN -> transport.segmentAgain(target(), other(), (Segment) events.content());
+            case PROBE_RETRY -> transport.probes.retry(target(), other(), number);
+            case SEGMENT_RETRY -> transport.resendSegment(target(), other(), (Segment) events.content());
             case FAULT -> faults.step(events.target(), number);
             case START -> {
-                truth.unrest(events.atNanos());
+                truth.disturbed(events.atNanos());
                 world.start(target(), false);
             }
             case GONE -> {
@@ -196,32 +198,32 @@ public final class Simulation {
                 }
             }
             case REPORT -> {
-                if (events.content() instanceof OperatorLine.Word word) {
-                    if (!line.isDown()) {
-                        operator.onMessage(events.target(), word);
+                if (events.content() instanceof OperatorStreams.AgentMessage agentMessage) {
+                    if (!operatorStreams.isDown()) {
+                        operator.onMessage(events.target(), agentMessage);
                     }
                 } else if (target().start == number) {
-                    line.attach(target());
+                    operatorStreams.attach(target());
                 }
             }
             case ORDER -> {
                 if (target().start == number && events.content() instanceof Input input) {
-                    world.give(target(), input);
+                    world.deliver(target(), input);
                 } else if (target().start == number) {
-                    line.attach(target());
+                    operatorStreams.attach(target());
                 }
             }
             case OPERATOR -> operator.check();
         }
     }
 
-    private void look(long atNanos) {
+    private void sampleViews(long atNanos) {
         viewedNanos = atNanos;
         for (SimMember member : world.members) {
             if (truth.live(member.index) && member.machine.isPresent()) {
                 Session session = member.machine.get().session();
                 Optional<GroupView> view = member.machine.get().view(GROUP, member.clock.local(atNanos));
-                view.ifPresent(v -> watchers.forEach(w -> w.viewed(atNanos, member.index, session, v)));
+                view.ifPresent(v -> listeners.forEach(w -> w.viewed(atNanos, member.index, session, v)));
             }
         }
     }

@@ -24,29 +24,29 @@ final class Transport {
 
     final Probes probes;
     private final World world;
-    private final NetworkMedium air;
+    private final NetworkMedium medium;
     private final LinkModel links;
-    private final long connectAgainNanos;
+    private final long connectRetryNanos;
     private long connections;
 
     /**
      * Without connections.
      *
-     * @param connectAgainNanos so often a request to connect is sent again
+     * @param connectRetryNanos so often a request to connect is sent again
      */
-    Transport(World world, NetworkMedium air, LinkModel links, long connectAgainNanos) {
-        this.connectAgainNanos = connectAgainNanos;
+    Transport(World world, NetworkMedium medium, LinkModel links, long connectRetryNanos) {
+        this.connectRetryNanos = connectRetryNanos;
         this.world = world;
-        this.air = air;
+        this.medium = medium;
         this.links = links;
-        this.probes = new Probes(world, air, links);
+        this.probes = new Probes(world, medium, links);
     }
 
     // ---- what members do ----
 
     /** Whether there is a stream to send on. */
     boolean send(SimMember from, SimMember to, Message message) {
-        Link link = air.link(from.index, to.index);
+        Link link = medium.link(from.index, to.index);
         if (link.connection() == Link.NONE) {
             return false;
         }
@@ -55,18 +55,18 @@ final class Transport {
     }
 
     void dial(SimMember from, SimMember to) {
-        Link link = air.link(from.index, to.index);
+        Link link = medium.link(from.index, to.index);
         long connection = ++connections;
         link.dial(connection, world.now());
         world.events.add(
-                world.now() + CONNECT_TIMEOUT_NANOS, EventKind.CONNECT_AGAIN, from.index, to.index, -connection);
+                world.now() + CONNECT_TIMEOUT_NANOS, EventKind.CONNECT_RETRY, from.index, to.index, -connection);
         request(link, from, to, connection);
     }
 
     void drop(SimMember from, SimMember peer) {
-        Link link = air.link(from.index, peer.index);
+        Link link = medium.link(from.index, peer.index);
         if (link.connection() != Link.NONE) {
-            air.send(link, EventKind.RESET, link.connection());
+            medium.send(link, EventKind.RESET, link.connection());
         }
         link.close();
     }
@@ -76,9 +76,9 @@ final class Transport {
         if (hostAnswers) {
             probes.processGone(member);
         }
-        for (Link link : air.linksFrom(member.index)) {
+        for (Link link : medium.linksFrom(member.index)) {
             if (hostAnswers && link.connection() != Link.NONE) {
-                air.send(link, EventKind.RESET, link.connection());
+                medium.send(link, EventKind.RESET, link.connection());
             }
             link.close();
         }
@@ -87,25 +87,25 @@ final class Transport {
     // ---- what arrives ----
 
     void message(SimMember member, SimMember from, long connection, Message message) {
-        if (deaf(member)) {
+        if (isHostDown(member)) {
             return;
         }
-        if (air.link(member.index, from.index).connection() != connection) {
+        if (medium.link(member.index, from.index).connection() != connection) {
             refuse(member, from, connection);
             return;
         }
-        world.give(member, new Input.Received(from.id, message));
+        world.deliver(member, new Input.Received(from.id, message));
     }
 
     void retransmission(SimMember from, SimMember to, long connection) {
-        links.retransmit(air.link(from.index, to.index), connection);
+        links.retransmit(medium.link(from.index, to.index), connection);
     }
 
     /** The kernel takes a connection at once; it becomes a stream when the process gets to it. */
     void connect(SimMember member, SimMember from, long connection) {
         if (member.machine.isPresent()) {
-            air.send(air.link(member.index, from.index), EventKind.TAKEN, connection);
-            world.wakeups.connect(member, new Input.StreamOpened(from.id), connection);
+            medium.send(medium.link(member.index, from.index), EventKind.HOST_ACCEPTED, connection);
+            world.scheduler.connect(member, new Input.StreamOpened(from.id), connection);
         } else if (world.truth.process(member.index) == GroundTruth.Process.DEAD) {
             refuse(member, from, connection);
         }
@@ -118,25 +118,25 @@ final class Transport {
             refuse(member, other, connection);
             return false;
         }
-        Link back = air.link(member.index, other.index);
+        Link back = medium.link(member.index, other.index);
         boolean isNew = back.connection() != connection;
         if (isNew) {
             back.open(connection);
         }
-        air.send(back, EventKind.CONNECTED, connection);
+        medium.send(back, EventKind.CONNECTED, connection);
         return isNew;
     }
 
-    void taken(SimMember member, SimMember peer, long connection) {
-        Link link = air.link(member.index, peer.index);
+    void hostAccepted(SimMember member, SimMember peer, long connection) {
+        Link link = medium.link(member.index, peer.index);
         if (link.dialling() == connection) {
-            link.taken = true;
+            link.hostAccepted = true;
         }
     }
 
     void connected(SimMember member, SimMember peer, long connection) {
-        Link link = air.link(member.index, peer.index);
-        if (deaf(member) || link.connection() == connection) {
+        Link link = medium.link(member.index, peer.index);
+        if (isHostDown(member) || link.connection() == connection) {
             return;
         }
         if (link.dialling() != connection) {
@@ -144,51 +144,51 @@ final class Transport {
             return;
         }
         link.open(connection);
-        world.give(member, new Input.StreamOpened(peer.id));
+        world.deliver(member, new Input.StreamOpened(peer.id));
     }
 
     /** A positive number asks again for that connection, a negative one gives it up. */
-    void connectAgain(SimMember member, SimMember peer, long number) {
-        Link link = air.link(member.index, peer.index);
+    void retryConnect(SimMember member, SimMember peer, long number) {
+        Link link = medium.link(member.index, peer.index);
         if (link.dialling() != Math.abs(number)) {
             return;
         }
         if (number > 0) {
             request(link, member, peer, number);
-        } else if (link.taken && world.now() < link.dialledNanos() + OPEN_TIMEOUT_NANOS) {
+        } else if (link.hostAccepted && world.now() < link.dialledNanos() + OPEN_TIMEOUT_NANOS) {
             long atNanos = link.dialledNanos() + OPEN_TIMEOUT_NANOS;
-            world.events.add(atNanos, EventKind.CONNECT_AGAIN, member.index, peer.index, number);
+            world.events.add(atNanos, EventKind.CONNECT_RETRY, member.index, peer.index, number);
         } else {
             link.close();
-            world.give(member, new Input.StreamClosed(peer.id));
+            world.deliver(member, new Input.StreamClosed(peer.id));
         }
     }
 
     void reset(SimMember member, SimMember by, long connection) {
-        Link link = air.link(member.index, by.index);
+        Link link = medium.link(member.index, by.index);
         if (link.connection() == connection || link.dialling() == connection) {
             link.close();
-            world.give(member, new Input.StreamClosed(by.id));
+            world.deliver(member, new Input.StreamClosed(by.id));
         }
     }
 
-    void segmentAgain(SimMember from, SimMember to, Segment segment) {
-        links.send(air.link(from.index, to.index), segment);
+    void resendSegment(SimMember from, SimMember to, Segment segment) {
+        links.send(medium.link(from.index, to.index), segment);
     }
 
     private void request(Link link, SimMember from, SimMember to, long connection) {
-        air.send(link, EventKind.CONNECT, connection);
-        world.events.add(world.now() + connectAgainNanos, EventKind.CONNECT_AGAIN, from.index, to.index, connection);
+        medium.send(link, EventKind.CONNECT, connection);
+        world.events.add(world.now() + connectRetryNanos, EventKind.CONNECT_RETRY, from.index, to.index, connection);
     }
 
     /** Nobody is there to take anything; a host that is up says so. */
-    private boolean deaf(SimMember member) {
+    private boolean isHostDown(SimMember member) {
         return member.machine.isEmpty() && !member.refuses;
     }
 
     private void refuse(SimMember member, SimMember other, long connection) {
         if (member.machine.isPresent() || member.refuses) {
-            air.send(air.link(member.index, other.index), EventKind.RESET, connection);
+            medium.send(medium.link(member.index, other.index), EventKind.RESET, connection);
         }
     }
 }

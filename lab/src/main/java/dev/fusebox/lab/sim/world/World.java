@@ -10,11 +10,11 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.lab.sim.engine.EventKind;
 import dev.fusebox.lab.sim.engine.EventQueue;
 import dev.fusebox.lab.sim.engine.LocalClock;
-import dev.fusebox.lab.sim.engine.Purpose;
+import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
 import dev.fusebox.lab.sim.scenario.Scenario;
 import dev.fusebox.lab.sim.watch.GroundTruth;
-import dev.fusebox.lab.sim.watch.Watcher;
+import dev.fusebox.lab.sim.watch.RunListener;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,38 +30,38 @@ final class World {
     final EventQueue<EventKind> events;
     final GroundTruth truth;
     final List<SimMember> members = new ArrayList<>();
-    final Wakeups wakeups;
+    final ProcessScheduler scheduler;
     private final Map<MemberId, SimMember> byId = new HashMap<>();
-    final Secrets secrets = new Secrets();
-    private final List<Watcher> watchers;
-    private final List<Watcher.OfMessages> messageWatchers;
+    final ProbeSigner signer = new ProbeSigner();
+    private final List<RunListener> listeners;
+    private final List<RunListener.OfMessages> messageListeners;
     private Optional<Transport> transport = Optional.empty();
-    private Optional<OperatorLine> operatorLine = Optional.empty();
+    private Optional<OperatorStreams> operatorStreams = Optional.empty();
 
-    World(Scenario scenario, long seed, EventQueue<EventKind> events, GroundTruth truth, List<Watcher> watchers) {
+    World(Scenario scenario, long seed, EventQueue<EventKind> events, GroundTruth truth, List<RunListener> listeners) {
         this.events = events;
         this.truth = truth;
-        this.wakeups = new Wakeups(this, new ProcessorWaits(seed, scenario.everyone(), scenario.nodes()));
-        this.watchers = List.copyOf(watchers);
-        this.messageWatchers = watchers.stream()
-                .filter(Watcher.OfMessages.class::isInstance)
-                .map(Watcher.OfMessages.class::cast)
+        this.scheduler = new ProcessScheduler(this, new CpuWaits(seed, scenario.everyone(), scenario.nodes()));
+        this.listeners = List.copyOf(listeners);
+        this.messageListeners = listeners.stream()
+                .filter(RunListener.OfMessages.class::isInstance)
+                .map(RunListener.OfMessages.class::cast)
                 .toList();
         for (int i = 0; i < scenario.everyone(); i++) {
             MemberId id = new MemberId("m" + i);
-            secrets.add(id, new RandomStream(seed, i, Purpose.SECRET).nextLong());
-            long shown = new RandomStream(seed, i, Purpose.CLOCK).upTo(MAX_START_OFFSET_NANOS);
+            signer.add(id, new RandomStream(seed, i, RandomPurpose.SECRET).nextLong());
+            long shown = new RandomStream(seed, i, RandomPurpose.CLOCK).upTo(MAX_START_OFFSET_NANOS);
             SimMember member = new SimMember(
-                    i, id, secrets.identity(id), new RandomStream(seed, i, Purpose.MEMBER), new LocalClock(shown));
+                    i, id, signer.identity(id), new RandomStream(seed, i, RandomPurpose.MEMBER), new LocalClock(shown));
             members.add(member);
             byId.put(id, member);
         }
     }
 
     /** The last parts, which need the world themselves. */
-    void connect(Transport with, OperatorLine line) {
+    void connect(Transport with, OperatorStreams operatorStreams) {
         transport = Optional.of(with);
-        operatorLine = Optional.of(line);
+        this.operatorStreams = Optional.of(operatorStreams);
     }
 
     static String address(MemberId member) {
@@ -80,8 +80,8 @@ final class World {
         return events.atNanos();
     }
 
-    List<Watcher> watchers() {
-        return watchers;
+    List<RunListener> listeners() {
+        return listeners;
     }
 
     // ---- processes ----
@@ -96,19 +96,19 @@ final class World {
         member.machine = Optional.of(machine);
         member.disk.fuses().epochs().forEach(group -> member.learns(group.roster()));
         truth.became(member.index, GroundTruth.Process.RUNNING, now());
-        watchers.forEach(w -> w.started(now(), member.index, machine.session()));
-        carryOut(member, machine, machine.start());
-        wakeups.arm(member, machine);
-        line().attach(member);
+        listeners.forEach(w -> w.started(now(), member.index, machine.session()));
+        execute(member, machine, machine.start());
+        scheduler.arm(member, machine);
+        operatorStreams().attach(member);
     }
 
     /** A process ends. */
     void stop(SimMember member, GroundTruth.Process as) {
         if (member.machine.isPresent()) {
-            watchers.forEach(w -> w.stopped(now(), member.index));
+            listeners.forEach(w -> w.stopped(now(), member.index));
         }
         member.end();
-        wakeups.fed(member);
+        scheduler.endStarvation(member);
         truth.became(member.index, as, now());
     }
 
@@ -124,40 +124,40 @@ final class World {
             return;
         }
         truth.became(member.index, GroundTruth.Process.RUNNING, now());
-        watchers.forEach(w -> w.resumed(now(), member.index));
-        wakeups.resume(member);
+        listeners.forEach(w -> w.resumed(now(), member.index));
+        scheduler.resume(member);
     }
 
     // ---- inputs ----
 
     /** Something comes to a member. */
-    void give(SimMember member, Input input) {
-        wakeups.give(member, input);
+    void deliver(SimMember member, Input input) {
+        scheduler.deliver(member, input);
     }
 
     /** One more input waits at a member. */
     void waits(SimMember member) {
-        for (Watcher.OfMessages watcher : messageWatchers) {
-            watcher.waiting(now(), member.index, member.waiting.size());
+        for (RunListener.OfMessages listener : messageListeners) {
+            listener.waiting(now(), member.index, member.waiting.size());
         }
     }
 
     /** A member's process gets to a connection that its kernel took; whether that is a new stream. */
-    boolean accepts(SimMember member, SimMember.Waiting next) {
+    boolean accepts(SimMember member, SimMember.QueuedInput next) {
         return next.input() instanceof Input.StreamOpened opened
                 && transport.orElseThrow().accept(member, opened.peer(), next.connection());
     }
 
     /** A member takes an input, and judges nothing yet. */
-    void take(SimMember member, Member machine, Input input) {
+    void process(SimMember member, Member machine, Input input) {
         boolean wakes = member.wokeAtNanos != now();
         member.wokeAtNanos = now();
-        for (Watcher.OfMessages watcher : messageWatchers) {
+        for (RunListener.OfMessages listener : messageListeners) {
             if (wakes) {
-                watcher.woke(now(), member.index);
+                listener.woke(now(), member.index);
             }
             if (input instanceof Input.Received received) {
-                watcher.received(now(), member.index, byId(received.from()).index, received.message());
+                listener.received(now(), member.index, byId(received.from()).index, received.message());
             }
         }
         if (input instanceof Input.RosterReceived received) {
@@ -166,23 +166,23 @@ final class World {
         if (input instanceof Input.Received received) {
             member.lie.ifPresent(liar -> liar.onMessage(received.message(), received.from()));
         }
-        carryOut(member, machine, machine.receive(input, member.clock.local(now())));
+        execute(member, machine, machine.receive(input, member.clock.local(now())));
     }
 
     /** A member looks at its deadlines. */
     void advance(SimMember member, Member machine) {
-        carryOut(member, machine, machine.advance(member.clock.local(now())));
+        execute(member, machine, machine.advance(member.clock.local(now())));
     }
 
     /** A clock changed: the same deadline is at another time. */
     void rearm(SimMember member) {
         member.timerAtNanos = SimMember.NO_TIMER;
-        member.machine.ifPresent(machine -> wakeups.arm(member, machine));
+        member.machine.ifPresent(machine -> scheduler.arm(member, machine));
     }
 
     // ---- effects ----
 
-    private void carryOut(SimMember member, Member machine, List<Effect> effects) {
+    private void execute(SimMember member, Member machine, List<Effect> effects) {
         for (int i = 0; i < effects.size(); i++) {
             perform(member, machine, effects.get(i));
         }
@@ -201,12 +201,12 @@ final class World {
             case Effect.SendFreshProbe probe ->
                 network.probes.ask(member, byAddress(probe.address()), probe.query(), probe.timeoutNanos());
             case Effect.TouchHost touch ->
-                network.probes.touch(member, byAddress(touch.address()), touch.nonce(), touch.timeoutNanos());
+                network.probes.connectProbe(member, byAddress(touch.address()), touch.nonce(), touch.timeoutNanos());
             case Effect.AnswerFreshProbe answer -> network.probes.answer(member, answer.callToken(), answer.reply());
             case Effect.Dial dial -> network.dial(member, byAddress(dial.address()));
             case Effect.Drop drop -> network.drop(member, byId(drop.peer()));
             case Effect.Persist persist -> member.disk = persist.state();
-            case Effect.Tell tell -> tell(member, machine, tell.notice());
+            case Effect.Tell tell -> notifyApplication(member, machine, tell.notice());
             case Effect.Report report -> {}
             case Effect.Count count -> {}
         }
@@ -215,18 +215,18 @@ final class World {
     /** A member says something, of its own accord or because a liar speaks through it. */
     void send(SimMember member, Member machine, SimMember to, Message message) {
         if (transport.orElseThrow().send(member, to, message)) {
-            for (Watcher.OfMessages watcher : messageWatchers) {
-                watcher.sent(now(), member.index, to.index, machine.session(), message);
+            for (RunListener.OfMessages listener : messageListeners) {
+                listener.sent(now(), member.index, to.index, machine.session(), message);
             }
         }
     }
 
-    private void tell(SimMember member, Member machine, Notice notice) {
-        watchers.forEach(w -> w.onNotice(now(), member.index, machine.session(), notice));
-        line().told(member, notice);
+    private void notifyApplication(SimMember member, Member machine, Notice notice) {
+        listeners.forEach(w -> w.onNotice(now(), member.index, machine.session(), notice));
+        operatorStreams().forwardNotice(member, notice);
     }
 
-    private OperatorLine line() {
-        return operatorLine.orElseThrow();
+    private OperatorStreams operatorStreams() {
+        return operatorStreams.orElseThrow();
     }
 }

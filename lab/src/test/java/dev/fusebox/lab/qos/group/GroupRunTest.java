@@ -18,26 +18,32 @@ class GroupRunTest {
     private static final DetectionSettings DEFAULTS = DetectionSettings.DEFAULTS;
 
     private static GroupRun crash(Conditions conditions, Fate fate) {
-        return new GroupRun(conditions, DEFAULTS, fate, Told.at(50), Optional.of(Cause.crash(3, Told.at(20))), 5);
+        return new GroupRun(
+                conditions,
+                DEFAULTS,
+                fate,
+                NoticeFeeder.at(50),
+                Optional.of(InjectedFailure.crash(3, NoticeFeeder.at(20))),
+                5);
     }
 
     @ParameterizedTest
     @EnumSource(Conditions.class)
     void aCrashIsFoundAtBothLevelsUnderAllConditions(Conditions conditions) {
         for (GroupLevel level : GroupLevel.values()) {
-            GroupRun course = crash(conditions, level.fate());
-            LevelMeter meter = level.meter(course.cause());
-            course.run(meter);
-            assertThat(meter.noticed()).as(level.name()).isTrue();
+            GroupRun groupRun = crash(conditions, level.fate());
+            LevelMeter meter = level.meter(groupRun.cause());
+            groupRun.run(meter);
+            assertThat(meter.detectedByAll()).as(level.name()).isTrue();
         }
     }
 
     @Test
     void aQuietGroupErrsAtNeitherLevel() {
         for (GroupLevel level : GroupLevel.values()) {
-            GroupRun course = GroupRun.calm(Conditions.QUIET, DEFAULTS, level.fate(), Told.at(120), 1);
-            LevelMeter meter = level.meter(course.cause());
-            course.run(meter);
+            GroupRun groupRun = GroupRun.calm(Conditions.QUIET, DEFAULTS, level.fate(), NoticeFeeder.at(120), 1);
+            LevelMeter meter = level.meter(groupRun.cause());
+            groupRun.run(meter);
             assertThat(meter.mistakes()).isZero();
             assertThat(meter.upNanos()).isPositive();
         }
@@ -46,10 +52,10 @@ class GroupRunTest {
     @Test
     void theOutageIsFoundAndIsNoMistake() {
         for (GroupLevel level : GroupLevel.values()) {
-            GroupRun course = GroupRun.calm(Conditions.OUTAGE, DEFAULTS, level.fate(), Told.at(240), 1);
-            LevelMeter meter = level.meter(course.cause());
-            course.run(meter);
-            assertThat(meter.noticed()).as(level.name()).isTrue();
+            GroupRun groupRun = GroupRun.calm(Conditions.OUTAGE, DEFAULTS, level.fate(), NoticeFeeder.at(240), 1);
+            LevelMeter meter = level.meter(groupRun.cause());
+            groupRun.run(meter);
+            assertThat(meter.detectedByAll()).as(level.name()).isTrue();
             assertThat(meter.mistakes()).as(level.name()).isZero();
         }
     }
@@ -64,7 +70,7 @@ class GroupRunTest {
                         GroupLevel.FUSE,
                         List.of(Conditions.LOSSY),
                         List.of(DetectorKind.GOSSIP_COUNTER),
-                        Told.at(20),
+                        NoticeFeeder.at(20),
                         1,
                         seed,
                         step -> {})
@@ -78,7 +84,7 @@ class GroupRunTest {
         for (GroupSweep sweep : GroupSweep.of(List.of(DetectorKind.values()))) {
             labels.add(sweep.label());
             usual += (int) sweep.settings().stream()
-                    .filter(s -> s.dial() == sweep.usual())
+                    .filter(s -> s.parameter() == sweep.usual())
                     .count();
         }
         assertThat(labels)

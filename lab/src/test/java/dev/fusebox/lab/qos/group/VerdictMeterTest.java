@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 class VerdictMeterTest {
 
     private final VerdictMeter calm = new VerdictMeter(Optional.empty());
-    private final Told told = new Told(calm);
+    private final NoticeFeeder feeder = new NoticeFeeder(calm);
 
     @Test
     void aVerdictAboutAHealthyMemberIsAMistakeUntilItRecovers() {
-        told.failed(20, 1, 2).recovered(50, 1, 2).ended(60);
+        feeder.failed(20, 1, 2).recovered(50, 1, 2).ended(60);
         assertThat(calm.mistakes()).isEqualTo(1);
         assertThat(calm.mistakeNanos()).isEqualTo(30e9);
         assertThat(calm.upNanos()).as("56 pairs from the 15th second on").isEqualTo(56 * 45e9);
@@ -24,7 +24,7 @@ class VerdictMeterTest {
 
     @Test
     void saidAgainItIsTheSameAndAfterARecoveryAnother() {
-        told.failed(20, 1, 2)
+        feeder.failed(20, 1, 2)
                 .failed(21, 1, 2)
                 .recovered(50, 1, 2)
                 .failed(55, 1, 2)
@@ -35,13 +35,13 @@ class VerdictMeterTest {
 
     @Test
     void eachObserverErrsForItself() {
-        told.failed(20, 1, 2).failed(20, 3, 2).failed(20, 1, 3).ended(60);
+        feeder.failed(20, 1, 2).failed(20, 3, 2).failed(20, 1, 3).ended(60);
         assertThat(calm.mistakes()).isEqualTo(3);
     }
 
     @Test
     void leavingIsNoFailureNorIsWhatAMemberSaysOfItself() {
-        told.failed(20, 1, 2, VerdictKind.LEFT)
+        feeder.failed(20, 1, 2, VerdictKind.LEFT)
                 .failed(20, 4, 4, VerdictKind.ISOLATED)
                 .ended(60);
         assertThat(calm.mistakes()).isZero();
@@ -49,35 +49,37 @@ class VerdictMeterTest {
 
     @Test
     void whatHappensWhileTheGroupFormsIsNotCounted() {
-        told.failed(14, 1, 2).failed(20, 1, 2).ended(60);
+        feeder.failed(14, 1, 2).failed(20, 1, 2).ended(60);
         assertThat(calm.mistakes()).isZero();
         assertThat(calm.mistakeNanos()).isZero();
     }
 
     @Test
     void anOutageIsNoMistakeNorItsAftermathNorWhatTheOneThatSleptSays() {
-        VerdictMeter meter = new VerdictMeter(Optional.of(new Cause(0, new Span(Told.at(100), Told.at(160)))));
-        Told outage = new Told(meter).failed(101, 1, 0).failed(162, 5, 0).failed(161, 0, 3);
+        VerdictMeter meter = new VerdictMeter(
+                Optional.of(new InjectedFailure(0, new Span(NoticeFeeder.at(100), NoticeFeeder.at(160)))));
+        NoticeFeeder outage =
+                new NoticeFeeder(meter).failed(101, 1, 0).failed(162, 5, 0).failed(161, 0, 3);
         assertThat(meter.mistakes()).isZero();
         outage.failed(164, 2, 0).ended(200);
         assertThat(meter.mistakes()).as("later than its aftermath").isEqualTo(1);
         assertThat(meter.upNanos())
                 .as("14 pairs know the one that slept for 63 s less")
                 .isEqualTo(56 * 185e9 - 14 * 63e9);
-        assertThat(meter.noticed()).as("by two of seven").isFalse();
+        assertThat(meter.detectedByAll()).as("by two of seven").isFalse();
     }
 
     @Test
     void aCrashIsFoundWhenEverySurvivorHasAVerdict() {
-        VerdictMeter meter = new VerdictMeter(Optional.of(Cause.crash(7, Told.at(30))));
-        Told crash = new Told(meter).struck(30, 7);
+        VerdictMeter meter = new VerdictMeter(Optional.of(InjectedFailure.crash(7, NoticeFeeder.at(30))));
+        NoticeFeeder crash = new NoticeFeeder(meter).failureApplies(30, 7);
         for (int survivor = 0; survivor < 6; survivor++) {
             crash.failed(31, survivor, 7);
             assertThat(meter.sawEnough()).isFalse();
         }
         crash.failed(33, 6, 7);
         assertThat(meter.sawEnough()).isTrue();
-        assertThat(meter.noticed()).isTrue();
+        assertThat(meter.detectedByAll()).isTrue();
         DetectionTimes times = new DetectionTimes();
         meter.addTo(times);
         assertThat(times.meanNanos()).isEqualTo((6 * 1e9 + 3e9) / 7);
@@ -85,9 +87,13 @@ class VerdictMeterTest {
 
     @Test
     void whoHadCalledItFailedBeforeTheCrashFoundItAtOnceAndWhoNeverDoesCountsToTheEnd() {
-        VerdictMeter meter = new VerdictMeter(Optional.of(Cause.crash(7, Told.at(30))));
-        new Told(meter).failed(25, 0, 7).failed(14, 1, 7).struck(30, 7).ended(40);
-        assertThat(meter.noticed()).isFalse();
+        VerdictMeter meter = new VerdictMeter(Optional.of(InjectedFailure.crash(7, NoticeFeeder.at(30))));
+        new NoticeFeeder(meter)
+                .failed(25, 0, 7)
+                .failed(14, 1, 7)
+                .failureApplies(30, 7)
+                .ended(40);
+        assertThat(meter.detectedByAll()).isFalse();
         DetectionTimes times = new DetectionTimes();
         meter.addTo(times);
         assertThat(times.meanNanos()).isEqualTo(5 * 10e9 / 7);

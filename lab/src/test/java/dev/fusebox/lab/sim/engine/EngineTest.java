@@ -16,7 +16,7 @@ class EngineTest {
     @Test
     void events_come_by_time_and_at_one_time_in_the_order_of_their_scheduling() {
         EventQueue<Kind> queue = new EventQueue<>(Kind.class);
-        RandomStream random = new RandomStream(1, 2, Purpose.FAULT);
+        RandomStream random = new RandomStream(1, 2, RandomPurpose.FAULT);
         record Planned(long at, int number) {}
         List<Planned> planned = new ArrayList<>();
         for (int i = 0; i < 5_000; i++) {
@@ -54,36 +54,36 @@ class EngineTest {
 
     @Test
     void one_more_draw_in_one_stream_shifts_no_other() {
-        RandomStream disturbed = new RandomStream(7, 1, Purpose.MEMBER);
-        RandomStream one = new RandomStream(7, 2, Purpose.MEMBER);
+        RandomStream disturbed = new RandomStream(7, 1, RandomPurpose.MEMBER);
+        RandomStream one = new RandomStream(7, 2, RandomPurpose.MEMBER);
         disturbed.nextLong();
         long first = one.nextLong();
         disturbed.nextLong();
         disturbed.nextLong();
         long second = one.nextLong();
 
-        RandomStream alone = new RandomStream(7, 2, Purpose.MEMBER);
+        RandomStream alone = new RandomStream(7, 2, RandomPurpose.MEMBER);
         assertThat(List.of(first, second)).containsExactly(alone.nextLong(), alone.nextLong());
     }
 
     @Test
     void seeds_entities_and_purposes_have_streams_of_their_own() {
         assertThat(List.of(
-                        new RandomStream(7, 1, Purpose.MEMBER).nextLong(),
-                        new RandomStream(8, 1, Purpose.MEMBER).nextLong(),
-                        new RandomStream(7, 2, Purpose.MEMBER).nextLong(),
-                        new RandomStream(7, 1, Purpose.LOSS).nextLong(),
-                        new RandomStream(7, RandomStream.pair(0, 1), Purpose.LOSS).nextLong(),
-                        new RandomStream(7, RandomStream.pair(1, 0), Purpose.LOSS).nextLong()))
+                        new RandomStream(7, 1, RandomPurpose.MEMBER).nextLong(),
+                        new RandomStream(8, 1, RandomPurpose.MEMBER).nextLong(),
+                        new RandomStream(7, 2, RandomPurpose.MEMBER).nextLong(),
+                        new RandomStream(7, 1, RandomPurpose.LOSS).nextLong(),
+                        new RandomStream(7, RandomStream.pair(0, 1), RandomPurpose.LOSS).nextLong(),
+                        new RandomStream(7, RandomStream.pair(1, 0), RandomPurpose.LOSS).nextLong()))
                 .doesNotHaveDuplicates();
     }
 
     @Test
     void what_cannot_happen_and_what_must_draw_nothing() {
-        RandomStream stream = new RandomStream(7, 1, Purpose.LOSS);
+        RandomStream stream = new RandomStream(7, 1, RandomPurpose.LOSS);
         assertThat(stream.happens(0)).isFalse();
         assertThat(stream.happens(1)).isTrue();
-        assertThat(stream.nextLong()).isEqualTo(new RandomStream(7, 1, Purpose.LOSS).nextLong());
+        assertThat(stream.nextLong()).isEqualTo(new RandomStream(7, 1, RandomPurpose.LOSS).nextLong());
     }
 
     @Test

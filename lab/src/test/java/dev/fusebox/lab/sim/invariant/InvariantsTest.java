@@ -17,11 +17,11 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.scenario.Fault;
-import dev.fusebox.lab.sim.watch.Bounds;
 import dev.fusebox.lab.sim.watch.GroundTruth;
 import dev.fusebox.lab.sim.watch.GroundTruth.Process;
 import dev.fusebox.lab.sim.watch.Invariant;
-import dev.fusebox.lab.sim.watch.Watcher;
+import dev.fusebox.lab.sim.watch.RunListener;
+import dev.fusebox.lab.sim.watch.TimeBounds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class InvariantsTest {
     private static final Session KEPT = new Session(2, 12);
 
     private final GroundTruth truth = new GroundTruth(MEMBERS);
-    private final Bounds bounds = new Bounds(DetectionSettings.DEFAULTS);
+    private final TimeBounds bounds = new TimeBounds(DetectionSettings.DEFAULTS);
     private final long b = bounds.promiseNanos();
 
     @BeforeEach
@@ -48,19 +48,19 @@ class InvariantsTest {
 
     @Test
     void promise_holds_when_all_are_told_within_the_bound() {
-        Promise promise = acknowledged(new Promise(truth, bounds));
+        NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         for (int i = 0; i < MEMBERS; i++) {
             promise.onNotice(20 * SECOND + i, i, FIRST, burnt(1));
         }
         promise.onEnd(60 * SECOND);
         kept(promise);
         assertThat(promise.expected()).isEqualTo(MEMBERS);
-        assertThat(promise.onNotice()).isEqualTo(MEMBERS);
+        assertThat(promise.notified()).isEqualTo(MEMBERS);
     }
 
     @Test
     void promise_breaks_when_a_live_member_is_never_told() {
-        Promise promise = acknowledged(new Promise(truth, bounds));
+        NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         for (int i = 1; i < MEMBERS; i++) {
             promise.onNotice(20 * SECOND, i, FIRST, burnt(1));
         }
@@ -71,7 +71,7 @@ class InvariantsTest {
 
     @Test
     void promise_breaks_when_a_member_is_told_too_late() {
-        Promise promise = acknowledged(new Promise(truth, bounds));
+        NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         promise.onNotice(20 * SECOND, 1, FIRST, burnt(1));
         promise.onNotice(20 * SECOND + b + 1, 0, FIRST, burnt(1));
         promise.onEnd(21 * SECOND);
@@ -80,7 +80,7 @@ class InvariantsTest {
 
     @Test
     void promise_excuses_the_dead_and_those_that_end_before_the_bound() {
-        Promise promise = acknowledged(new Promise(truth, bounds));
+        NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         promise.stopped(19 * SECOND, 0);
         truth.became(0, Process.DEAD, 19 * SECOND);
         for (int i = 1; i < MEMBERS; i++) {
@@ -92,7 +92,7 @@ class InvariantsTest {
 
     @Test
     void promise_counts_for_the_frozen_from_when_they_go_on() {
-        Promise promise = acknowledged(new Promise(truth, bounds));
+        NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         for (int i = 1; i < MEMBERS; i++) {
             promise.onNotice(20 * SECOND, i, FIRST, burnt(1));
         }
@@ -105,7 +105,7 @@ class InvariantsTest {
 
     @Test
     void promise_counts_for_the_starved_when_that_came_by_which_they_are_told() {
-        Promise promise = acknowledged(new Promise(truth, bounds));
+        NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         for (int i = 2; i < MEMBERS; i++) {
             promise.onNotice(20 * SECOND, i, FIRST, burnt(1));
         }
@@ -121,7 +121,7 @@ class InvariantsTest {
 
     @Test
     void promise_gives_a_fuse_that_forms_the_time_to_form_and_a_joiner_nothing() {
-        Promise promise = new Promise(truth, bounds);
+        NotificationGuarantee promise = new NotificationGuarantee(truth, bounds);
         Roster founders = roster(1);
         promise.rosterMade(
                 0,
@@ -142,9 +142,9 @@ class InvariantsTest {
 
     @Test
     void promise_excuses_whom_a_fault_kept_from_all_who_knew_until_they_ended() {
-        Promise promise = acknowledged(new Promise(truth, bounds));
-        truth.trouble(0, 19 * SECOND);
-        truth.trouble(1, 19 * SECOND);
+        NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
+        truth.beginFault(0, 19 * SECOND);
+        truth.beginFault(1, 19 * SECOND);
         promise.onNotice(20 * SECOND, 2, FIRST, burnt(1));
         truth.became(2, Process.GONE, 21 * SECOND);
         promise.onEnd(90 * SECOND);
@@ -155,11 +155,11 @@ class InvariantsTest {
 
     @Test
     void promise_holds_in_trouble_for_a_fuse_that_was_intact_and_not_for_one_that_forms() {
-        Promise promise = new Promise(truth, bounds);
+        NotificationGuarantee promise = new NotificationGuarantee(truth, bounds);
         promise.rosterMade(0, roster(1));
         for (int i = 0; i < 2; i++) {
             promise.onNotice(SECOND, i, FIRST, new Notice.RosterAcknowledged(epoch(1), 1));
-            truth.trouble(i, 19 * SECOND);
+            truth.beginFault(i, 19 * SECOND);
         }
         promise.onNotice(SECOND, 0, FIRST, new Notice.FuseIntact(epoch(1), 1));
         promise.onNotice(20 * SECOND, 2, FIRST, burnt(1));
@@ -171,7 +171,7 @@ class InvariantsTest {
 
     @Test
     void told_once_breaks_when_an_application_is_told_twice_in_one_lineage() {
-        ToldOnce once = new ToldOnce();
+        NotifiedOnce once = new NotifiedOnce();
         once.started(0, 0, FIRST);
         once.onNotice(1, 0, FIRST, burnt(1));
         once.onNotice(2, 0, FIRST, burnt(2));
@@ -184,7 +184,7 @@ class InvariantsTest {
 
     @Test
     void told_once_lets_a_member_that_lost_its_state_hear_it_again() {
-        ToldOnce once = new ToldOnce();
+        NotifiedOnce once = new NotifiedOnce();
         once.started(0, 0, FIRST);
         once.onNotice(1, 0, FIRST, burnt(1));
         once.started(3, 0, new Session(1, 99));
@@ -235,7 +235,7 @@ class InvariantsTest {
     void a_dead_member_in_the_roster_is_a_cause() {
         NoBurnWithoutCause invariant = new NoBurnWithoutCause(truth, bounds);
         invariant.rosterMade(50 * SECOND, roster(3));
-        truth.trouble(5, SECOND);
+        truth.beginFault(5, SECOND);
         invariant.onNotice(60 * SECOND, 0, FIRST, burnt(3));
         kept(invariant);
     }
@@ -244,7 +244,7 @@ class InvariantsTest {
     void accuracy_breaks_when_the_healthy_convict_the_healthy() {
         Accuracy invariant = new Accuracy(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
-        truth.trouble(5, 9 * SECOND);
+        truth.beginFault(5, 9 * SECOND);
         invariant.onNotice(10 * SECOND, 0, FIRST, failed(1, 5));
         invariant.onNotice(10 * SECOND, 5, FIRST, failed(1, 2));
         kept(invariant);
@@ -257,11 +257,11 @@ class InvariantsTest {
         Accuracy invariant = new Accuracy(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         // K' = 5 observers, H = 4.
-        List.of(1, 3, 4).forEach(m -> truth.trouble(m, 9 * SECOND));
+        List.of(1, 3, 4).forEach(m -> truth.beginFault(m, 9 * SECOND));
         invariant.onNotice(10 * SECOND, 0, FIRST, failed(1, 2));
         broken(invariant, "m0, healthy");
 
-        truth.trouble(5, 9 * SECOND);
+        truth.beginFault(5, 9 * SECOND);
         Accuracy excused = new Accuracy(truth, bounds, false);
         excused.rosterMade(0, roster(1));
         excused.onNotice(10 * SECOND, 0, FIRST, failed(1, 2));
@@ -272,8 +272,8 @@ class InvariantsTest {
     void accuracy_remembers_a_trouble_for_the_bound_and_no_longer() {
         Accuracy invariant = new Accuracy(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
-        truth.trouble(2, 9 * SECOND);
-        truth.relief(2, 10 * SECOND);
+        truth.beginFault(2, 9 * SECOND);
+        truth.endFault(2, 10 * SECOND);
         invariant.onNotice(10 * SECOND + b, 0, FIRST, failed(1, 2));
         kept(invariant);
         invariant.onNotice(10 * SECOND + b + 1, 1, FIRST, failed(1, 2));
@@ -305,7 +305,7 @@ class InvariantsTest {
     @Test
     void accuracy_counts_an_observer_behind_a_bad_link_to_the_subject_as_faulty() {
         // K' = 5 observers, H = 4.
-        List.of(1, 3, 4).forEach(m -> truth.trouble(m, 9 * SECOND));
+        List.of(1, 3, 4).forEach(m -> truth.beginFault(m, 9 * SECOND));
         truth.linkBad(5, 4);
         Accuracy other = new Accuracy(truth, bounds, false);
         other.rosterMade(0, roster(1));
@@ -358,7 +358,7 @@ class InvariantsTest {
 
     @Test
     void monotonic_breaks_when_an_incarnation_falls() {
-        Monotonic invariant = new Monotonic();
+        MonotonicCounters invariant = new MonotonicCounters();
         invariant.started(0, 0, FIRST);
         invariant.sent(1, 0, 1, FIRST, heartbeat(1, 5));
         invariant.sent(2, 0, 2, FIRST, heartbeat(1, 6));
@@ -372,7 +372,7 @@ class InvariantsTest {
 
     @Test
     void monotonic_breaks_when_a_heartbeat_s_number_comes_again_on_a_stream() {
-        Monotonic invariant = new Monotonic();
+        MonotonicCounters invariant = new MonotonicCounters();
         invariant.started(0, 0, FIRST);
         invariant.sent(1, 0, 1, FIRST, heartbeat(7, 0));
         invariant.sent(2, 0, 1, FIRST, new Message.Hello(1, id(0), id(1), FIRST, 0, 1));
@@ -384,7 +384,7 @@ class InvariantsTest {
 
     @Test
     void bounded_breaks_when_more_waits_than_the_window_or_the_sockets_hold() {
-        Bounded invariant = new Bounded(10);
+        BoundedQueues invariant = new BoundedQueues(10);
         invariant.waiting(1, 0, 10);
         invariant.sent(1, 0, 1, FIRST, new Message.Reliable(5_000, 1_000, burn()));
         kept(invariant);
@@ -398,7 +398,7 @@ class InvariantsTest {
     void convergence_demands_an_intact_group_of_all_live_members_after_calm() {
         Convergence invariant = new Convergence(truth, 30 * SECOND);
         truth.became(5, Process.DEAD, SECOND);
-        truth.unrest(10 * SECOND);
+        truth.disturbed(10 * SECOND);
         invariant.rosterMade(12 * SECOND, roster(2));
         for (int i = 0; i < 4; i++) {
             invariant.viewed(50 * SECOND, i, FIRST, view(2, FuseState.INTACT));
@@ -422,7 +422,7 @@ class InvariantsTest {
 
     // ---- streams of events ----
 
-    private Promise acknowledged(Promise promise) {
+    private NotificationGuarantee acknowledged(NotificationGuarantee promise) {
         for (int i = 0; i < MEMBERS; i++) {
             promise.onNotice(SECOND, i, FIRST, new Notice.RosterAcknowledged(epoch(1), 1));
             promise.onNotice(SECOND, i, FIRST, new Notice.FuseIntact(epoch(1), 1));
@@ -440,7 +440,7 @@ class InvariantsTest {
         return invariant;
     }
 
-    private static void kept(Watcher invariant) {
+    private static void kept(RunListener invariant) {
         assertThat(((Invariant) invariant).violations()).isEmpty();
     }
 

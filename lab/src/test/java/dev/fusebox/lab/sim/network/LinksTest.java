@@ -22,10 +22,10 @@ class LinksTest {
 
     @Test
     void a_datagram_takes_delay_and_jitter_and_keeps_its_place() {
-        NetworkMedium air = air(settings(0, 0, 0));
-        send(new DatagramLinks(air), air, 200);
+        NetworkMedium medium = medium(settings(0, 0, 0));
+        send(new DatagramLinks(medium), medium, 200);
 
-        List<Arrival> arrivals = arrivals(new DatagramLinks(air), air);
+        List<Arrival> arrivals = arrivals(new DatagramLinks(medium), medium);
 
         assertThat(arrivals).extracting(Arrival::number).isSorted().hasSize(200);
         assertThat(arrivals).extracting(Arrival::millis).allMatch(ms -> ms >= 10 && ms <= 15);
@@ -34,18 +34,18 @@ class LinksTest {
     @Test
     void a_lost_datagram_is_gone() {
         impairments.begin(0, new Fault.Link(0, 1, true, false, 0.5));
-        NetworkMedium air = air(settings(0, 0, 0));
-        send(new DatagramLinks(air), air, 1_000);
+        NetworkMedium medium = medium(settings(0, 0, 0));
+        send(new DatagramLinks(medium), medium, 1_000);
 
-        assertThat(arrivals(new DatagramLinks(air), air)).hasSizeBetween(430, 570);
+        assertThat(arrivals(new DatagramLinks(medium), medium)).hasSizeBetween(430, 570);
     }
 
     @Test
     void datagrams_are_doubled_and_overtaken_as_often_as_said() {
-        NetworkMedium air = air(settings(0, 0.2, 0.2));
-        send(new DatagramLinks(air), air, 1_000);
+        NetworkMedium medium = medium(settings(0, 0.2, 0.2));
+        send(new DatagramLinks(medium), medium, 1_000);
 
-        List<Arrival> arrivals = arrivals(new DatagramLinks(air), air);
+        List<Arrival> arrivals = arrivals(new DatagramLinks(medium), medium);
 
         assertThat(arrivals).hasSizeBetween(1_150, 1_250);
         assertThat(arrivals.stream().map(Arrival::number).toList())
@@ -55,12 +55,12 @@ class LinksTest {
     @Test
     void a_stream_loses_and_reorders_nothing_and_a_lost_segment_holds_up_what_follows() {
         impairments.begin(0, new Fault.Link(0, 1, true, false, 1));
-        NetworkMedium air = air(settings(0, 0, 0));
-        StreamLinks streams = new StreamLinks(air);
-        send(streams, air, 3);
+        NetworkMedium medium = medium(settings(0, 0, 0));
+        StreamLinks streams = new StreamLinks(medium);
+        send(streams, medium, 3);
         impairments.end(0);
 
-        List<Arrival> arrivals = arrivals(streams, air);
+        List<Arrival> arrivals = arrivals(streams, medium);
 
         assertThat(arrivals).extracting(Arrival::number).containsExactly(0L, 1L, 2L);
         assertThat(arrivals).extracting(Arrival::millis).allMatch(ms -> ms >= 210 && ms <= 215);
@@ -69,13 +69,13 @@ class LinksTest {
     @Test
     void a_stream_tries_again_after_200_ms_and_twice_as_long_each_time() {
         impairments.begin(0, new Fault.Link(0, 1, true, false, 1));
-        NetworkMedium air = air(settings(0, 0, 0));
-        StreamLinks streams = new StreamLinks(air);
-        send(streams, air, 1);
+        NetworkMedium medium = medium(settings(0, 0, 0));
+        StreamLinks streams = new StreamLinks(medium);
+        send(streams, medium, 1);
         List<Long> tries = new ArrayList<>();
         while (tries.size() < 4 && events.next(Long.MAX_VALUE)) {
             tries.add(events.atNanos() / MILLISECOND);
-            streams.retransmit(air.link(0, 1), events.number());
+            streams.retransmit(medium.link(0, 1), events.number());
         }
 
         assertThat(tries).containsExactly(200L, 600L, 1_400L, 3_000L);
@@ -84,9 +84,9 @@ class LinksTest {
     @Test
     void a_stream_whose_acknowledgements_are_lost_falls_silent_as_well() {
         impairments.begin(0, new Fault.Link(0, 1, false, true, 1));
-        NetworkMedium air = air(settings(0, 0, 0));
-        StreamLinks streams = new StreamLinks(air);
-        Link link = air.link(0, 1);
+        NetworkMedium medium = medium(settings(0, 0, 0));
+        StreamLinks streams = new StreamLinks(medium);
+        Link link = medium.link(0, 1);
         link.open(1);
         streams.send(link, new Message.Ack(0));
         events.add(250 * MILLISECOND, EventKind.OPERATOR, 0, 0, 0);
@@ -105,13 +105,13 @@ class LinksTest {
     @Test
     void what_waits_on_a_stream_is_lost_with_its_connection() {
         impairments.begin(0, new Fault.Link(0, 1, true, false, 1));
-        NetworkMedium air = air(settings(0, 0, 0));
-        StreamLinks streams = new StreamLinks(air);
-        send(streams, air, 3);
+        NetworkMedium medium = medium(settings(0, 0, 0));
+        StreamLinks streams = new StreamLinks(medium);
+        send(streams, medium, 3);
         impairments.end(0);
-        air.link(0, 1).close();
+        medium.link(0, 1).close();
 
-        assertThat(arrivals(streams, air)).isEmpty();
+        assertThat(arrivals(streams, medium)).isEmpty();
     }
 
     @Test
@@ -129,26 +129,26 @@ class LinksTest {
         assertThat(impairments.loss(0, 1)).isEqualTo(0.5);
     }
 
-    private void send(LinkModel links, NetworkMedium air, int count) {
-        air.link(0, 1).open(1);
+    private void send(LinkModel links, NetworkMedium medium, int count) {
+        medium.link(0, 1).open(1);
         for (int i = 0; i < count; i++) {
-            links.send(air.link(0, 1), new Message.Ack(i));
+            links.send(medium.link(0, 1), new Message.Ack(i));
         }
     }
 
-    private List<Arrival> arrivals(LinkModel links, NetworkMedium air) {
+    private List<Arrival> arrivals(LinkModel links, NetworkMedium medium) {
         List<Arrival> arrivals = new ArrayList<>();
         while (events.next(60_000 * MILLISECOND)) {
             if (events.content() instanceof Message.Ack ack) {
                 arrivals.add(new Arrival(events.atNanos() / MILLISECOND, ack.sequence()));
             } else {
-                links.retransmit(air.link(events.target(), events.other()), events.number());
+                links.retransmit(medium.link(events.target(), events.other()), events.number());
             }
         }
         return arrivals;
     }
 
-    private NetworkMedium air(NetworkSettings settings) {
+    private NetworkMedium medium(NetworkSettings settings) {
         return new NetworkMedium(events, settings, impairments, 3, 1);
     }
 

@@ -3,7 +3,7 @@ package dev.fusebox.lab.sim.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.lab.CommandRun;
-import dev.fusebox.lab.sim.Run;
+import dev.fusebox.lab.sim.ScenarioRun;
 import dev.fusebox.lab.sim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ class SwarmTest {
     private static List<String> violated(long seeds, LongFunction<Scenario> scenario) {
         return LongStream.rangeClosed(1, seeds)
                 .parallel()
-                .mapToObj(seed -> Run.of(scenario.apply(seed), seed))
+                .mapToObj(seed -> ScenarioRun.of(scenario.apply(seed), seed))
                 .filter(report -> !report.invariantsViolated().isEmpty())
                 .map(report -> report.seed() + ": " + report.invariantsViolated())
                 .toList();

@@ -27,42 +27,47 @@ class FaultyMembersTest {
         "stream,   0.00, 0.60, true",
     })
     void aMemberThatMissesFourTenthsOfWhatIsDueIsInTrouble(
-            String links, double everywhere, double fault, boolean trouble) {
-        FaultyMembers troubles = troubles(links, everywhere);
-        assertThat(troubles.of(new Fault.Drop(List.of(3), true, fault, 0, 0)).contains(3))
-                .isEqualTo(trouble);
-        assertThat(troubles.of(new Fault.Drop(List.of(3), false, fault, 0, 0)).contains(3))
-                .isEqualTo(trouble);
+            String links, double everywhere, double fault, boolean beginFault) {
+        FaultyMembers faultyMembers = faultyMembers(links, everywhere);
+        assertThat(faultyMembers
+                        .of(new Fault.Drop(List.of(3), true, fault, 0, 0))
+                        .contains(3))
+                .isEqualTo(beginFault);
+        assertThat(faultyMembers
+                        .of(new Fault.Drop(List.of(3), false, fault, 0, 0))
+                        .contains(3))
+                .isEqualTo(beginFault);
     }
 
     /** Of a stream both directions count, for acknowledgements are lost as well: 15 % each make 28 % of all tries. */
     @Test
     void aStreamIsHeldUpByLossesInBothDirections() {
-        assertThat(troubles("stream", 0.15).everywhere()).isFalse();
-        assertThat(troubles("stream", 0.16).everywhere()).isTrue();
-        assertThat(troubles("datagram", 0.39).everywhere()).isFalse();
-        assertThat(troubles("datagram", 0.40).everywhere()).isTrue();
+        assertThat(faultyMembers("stream", 0.15).everywhere()).isFalse();
+        assertThat(faultyMembers("stream", 0.16).everywhere()).isTrue();
+        assertThat(faultyMembers("datagram", 0.39).everywhere()).isFalse();
+        assertThat(faultyMembers("datagram", 0.40).everywhere()).isTrue();
     }
 
     @Test
     void badLinksToAQuorumOfThoseThatAreThereAreTrouble() {
         // Five are there: four observers, H = 3.
-        FaultyMembers troubles = troubles("datagram", 0);
-        List.of(1, 2, GONE).forEach(other -> troubles.broke(new Fault.Link(0, other, true, true, 1)));
-        assertThat(troubles.behindBadLinks()).isEmpty();
-        troubles.broke(new Fault.Link(0, 3, true, true, 1));
-        assertThat(troubles.behindBadLinks()).containsExactly(0);
-        troubles.mended(new Fault.Link(0, 1, true, true, 1));
-        assertThat(troubles.behindBadLinks()).isEmpty();
+        FaultyMembers faultyMembers = faultyMembers("datagram", 0);
+        List.of(1, 2, GONE).forEach(other -> faultyMembers.linkFailed(new Fault.Link(0, other, true, true, 1)));
+        assertThat(faultyMembers.behindBadLinks()).isEmpty();
+        faultyMembers.linkFailed(new Fault.Link(0, 3, true, true, 1));
+        assertThat(faultyMembers.behindBadLinks()).containsExactly(0);
+        faultyMembers.linkRepaired(new Fault.Link(0, 1, true, true, 1));
+        assertThat(faultyMembers.behindBadLinks()).isEmpty();
     }
 
     /** To convict it is a mistake, which only its waiting too long at a time excuses. */
     @Test
     void aMemberOfABusyNodeIsWell() {
-        assertThat(troubles("stream", 0).of(new Fault.Busy(List.of(3), 100))).isEmpty();
+        assertThat(faultyMembers("stream", 0).of(new Fault.Busy(List.of(3), 100)))
+                .isEmpty();
     }
 
-    private static FaultyMembers troubles(String links, double loss) {
+    private static FaultyMembers faultyMembers(String links, double loss) {
         Scenario scenario =
                 ScenarioFile.parse("test", "{members: 6, network: {loss: %s, links: %s}}".formatted(loss, links));
         return new FaultyMembers(scenario, gone -> gone != GONE);

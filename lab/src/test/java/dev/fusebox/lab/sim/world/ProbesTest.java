@@ -32,15 +32,15 @@ class ProbesTest {
     private final GroundTruth truth = new GroundTruth(2);
     private final World world = new World(scenario, 1, events, truth, List.of());
     private final Impairments impairments = new Impairments(0);
-    private final NetworkMedium air = new NetworkMedium(events, scenario.network(), impairments, 2, 1);
-    private final Transport transport = new Transport(world, air, new StreamLinks(air), 1_000 * MS);
+    private final NetworkMedium medium = new NetworkMedium(events, scenario.network(), impairments, 2, 1);
+    private final Transport transport = new Transport(world, medium, new StreamLinks(medium), 1_000 * MS);
     private final SimMember asker = world.members.get(0);
     private final SimMember subject = world.members.get(1);
     private final List<String> heard = new ArrayList<>();
 
     @BeforeEach
     void start() {
-        world.connect(transport, new OperatorLine(world, "g", 1));
+        world.connect(transport, new OperatorStreams(world, "g", 1));
         world.start(asker, false);
         world.start(subject, false);
     }
@@ -184,8 +184,8 @@ class ProbesTest {
                 case PROBE_ANSWER ->
                     transport.probes.answered(to, from, events.number(), (ProbeReply) events.content());
                 case PROBE_REFUSED -> transport.probes.refused(to, from, events.number());
-                case PROBE_AGAIN -> transport.probes.again(to, from, events.number());
-                case SEGMENT_AGAIN -> transport.segmentAgain(to, from, (Segment) events.content());
+                case PROBE_RETRY -> transport.probes.retry(to, from, events.number());
+                case SEGMENT_RETRY -> transport.resendSegment(to, from, (Segment) events.content());
                 default -> {}
             }
             while (!asker.waiting.isEmpty()) {

@@ -1,0 +1,52 @@
+package dev.fusebox.lab.check;
+
+import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.lab.check.Step.Kind;
+
+/** What a living member does without a fault: it gets rosters, its timers fire, and it judges others and itself. */
+final class MemberSteps {
+    private final SearchBounds bounds;
+    private final InternedValues interned;
+    private final StatePredicates predicates;
+
+    MemberSteps(SearchBounds bounds, InternedValues interned, StatePredicates predicates) {
+        this.bounds = bounds;
+        this.interned = interned;
+        this.predicates = predicates;
+    }
+
+    void ofMember(StateExpansion expansion, int i) {
+        GroupState w = expansion.world();
+        FuseTableFacts f = interned.facts(w, i);
+        rosters(expansion, i, f);
+        int e = f.epoch();
+        if (!f.inForce() || f.is(FuseState.BURNT)) {
+            return;
+        }
+        expansion.input(Step.of(Kind.WAKE, i, i, 0), new FuseTableInput.TimerFired());
+        if (f.inDoubt()) {
+            expansion.input(Step.of(Kind.PATIENCE, i, i, e), new FuseTableInput.DoubtTimedOut(e));
+        }
+        if (predicates.isolated(w, i)) {
+            expansion.cause(Step.of(Kind.ISOLATION, i, i, e), new FuseTableInput.Burn(e));
+        }
+    }
+
+    /** Of any epoch that is not over for it; a second one is formed only when somebody was told of the first one's burn. */
+    private void rosters(StateExpansion expansion, int i, FuseTableFacts f) {
+        for (int e = 1; e <= bounds.epochs(); e++) {
+            if (f.epoch() < e && (e == 1 || predicates.anyNotified(expansion.world(), e - 1))) {
+                expansion.input(Step.of(Kind.ROSTER, i, i, e), new FuseTableInput.RosterReceived(e));
+            }
+        }
+    }
+
+    /** Member i may find j unreachable. */
+    void verdicts(StateExpansion expansion, int i, int j) {
+        GroupState w = expansion.world();
+        FuseTableFacts f = interned.facts(w, i);
+        if (predicates.findsUnreachable(w, i, j) && f.holds(f.epoch())) {
+            expansion.cause(Step.of(Kind.VERDICT, i, j, f.epoch()), new FuseTableInput.Burn(f.epoch()));
+        }
+    }
+}

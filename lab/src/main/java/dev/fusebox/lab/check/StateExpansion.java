@@ -1,0 +1,83 @@
+package dev.fusebox.lab.check;
+
+import dev.fusebox.core.fuse.FuseEffect;
+import dev.fusebox.lab.check.GroupState.FaultKind;
+import dev.fusebox.lab.check.Step.Kind;
+import java.util.Arrays;
+import java.util.List;
+
+/** What becomes of one state: takes the steps that are possible in it, carries them out and judges them. */
+final class StateExpansion {
+    private final char[] before;
+    private final GroupState w;
+    private final SearchBounds bounds;
+    private final InternedValues interned;
+    private final EffectExecutor effects;
+    private final Model.Steps steps;
+
+    StateExpansion(
+            char[] before, SearchBounds bounds, InternedValues interned, EffectExecutor effects, Model.Steps steps) {
+        this.before = before;
+        this.w = GroupState.unpack(before, bounds.members());
+        this.bounds = bounds;
+        this.interned = interned;
+        this.effects = effects;
+        this.steps = steps;
+    }
+
+    /** The state, not to be changed. */
+    GroupState world() {
+        return w;
+    }
+
+    /** A member's book gets an input that cannot burn it without a cause. */
+    void input(Step step, FuseTableInput input) {
+        input(step, w.copy(), input);
+    }
+
+    /** A member's book gets an input that may burn its fuse. */
+    void cause(Step step, FuseTableInput input) {
+        cause(step, w.copy(), input);
+    }
+
+    /** The same, and something else happened as well. */
+    void cause(Step step, GroupState next, FuseTableInput input) {
+        next.noBurnCause = false;
+        input(step, next, input);
+    }
+
+    /** A member's book gets an input, and something else happened as well; its agent may die after each effect. */
+    void input(Step step, GroupState next, FuseTableInput input) {
+        int i = step.member();
+        InternedValues.Answer answer = interned.ask(w, i, input);
+        next.table[i] = answer.table();
+        List<FuseEffect> all = answer.effects();
+        for (int k = 0; k < all.size(); k++) {
+            judge(step, next, effects.execute(next, i, all.get(k)));
+            if (k < all.size() - 1 && next.left(FaultKind.CRASH, bounds)) {
+                GroupState died = next.copy();
+                died.crash(i);
+                done(step.diedAfter(k + 1), died);
+            }
+        }
+        if (step.kind() == Kind.SIGNAL && !EpochBits.has(interned.burntOnDisk(next, i), step.epoch())) {
+            judge(step, next, "signal returned before the disk knew");
+        }
+        done(step, next);
+    }
+
+    /** That is what became of the state, if anything did. */
+    void done(Step step, GroupState next) {
+        char[] after = next.pack();
+        judge(step, next, StateInvariants.brokenIn(next, interned));
+        if (!Arrays.equals(before, after)) {
+            steps.step(step.code(), after);
+        }
+    }
+
+    private void judge(Step step, GroupState next, String rule) {
+        if (!rule.isEmpty()) {
+            steps.broken(step.code(), next.pack(), rule);
+        }
+    }
+}
