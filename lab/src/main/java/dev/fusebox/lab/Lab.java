@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code ./fusebox lab}: instruments that run the protocol's own classes in virtual time. */
+/** {@code ./fusebox lab}: tools that run the real protocol classes in virtual time. */
 @Command(
         name = "./fusebox lab",
         description = "Instruments that run the protocol's own classes in virtual time.",
@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
             CheckCommand.class,
         })
 public final class Lab implements Runnable {
-    /** Bad input: nothing was run. */
+    /** The exit code for bad input. */
     public static final int BAD_INPUT = 2;
 
     @Spec
@@ -46,7 +46,9 @@ public final class Lab implements Runnable {
         System.exit(commandLine().execute(args));
     }
 
-    /** The command line, as tests call it. A bad option, or a {@link BadInput}, is one line and {@link #BAD_INPUT}. */
+    /**
+     * Builds the command line. A bad option or a {@link BadInput} prints one line and exits with {@link #BAD_INPUT}.
+     */
     public static CommandLine commandLine() {
         CommandLine line = new CommandLine(new Lab());
         line.setParameterExceptionHandler((bad, args) -> {

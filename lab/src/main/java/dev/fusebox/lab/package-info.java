@@ -1,4 +1,4 @@
-/** The lab's command line: one subcommand per instrument, each in a package of its own. */
+/** The lab's command line: one subcommand per tool, each in its own package. */
 @NullMarked
 package dev.fusebox.lab;
 

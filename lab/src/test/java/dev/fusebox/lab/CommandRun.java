@@ -10,12 +10,12 @@ import picocli.CommandLine;
 /**
  * One run of the lab's command line.
  *
- * @param code what it exits with
- * @param out what it printed for other programs
- * @param err what it printed for people
+ * @param code the exit code
+ * @param out the standard output
+ * @param err the standard error
  */
 public record CommandRun(int code, String out, String err) {
-    /** Runs it with this on standard input. */
+    /** Runs the command line with the given standard input. */
     public static CommandRun of(String stdin, String... args) {
         InputStream before = System.in;
         StringWriter out = new StringWriter();

@@ -3,7 +3,7 @@ package dev.fusebox.lab.check;
 import dev.fusebox.core.fuse.FuseEffect;
 import dev.fusebox.core.roster.MemberId;
 
-/** Carries out what a book wants done, and knows what must hold of each. */
+/** Applies the effects of a fuse table to the model state, and checks the invariants of each effect. */
 final class EffectExecutor {
     private final InternedValues interned;
     private final Streams streams;
@@ -13,7 +13,7 @@ final class EffectExecutor {
         this.streams = streams;
     }
 
-    /** Carries out one effect of member i; the rule that it breaks, or nothing. */
+    /** Applies one effect of member i. Returns the violated invariant, or an empty string. */
     String execute(GroupState w, int i, FuseEffect effect) {
         switch (effect) {
             case FuseEffect.Persist persist -> w.disk[i] = interned.number(persist.kept());
@@ -29,7 +29,7 @@ final class EffectExecutor {
             case FuseEffect.Answer answer ->
                 w.burns[i][number(answer.to())] |=
                         EpochBits.of(answer.groupEpoch().epoch());
-            // Everybody to be shown the epoch has not acknowledged it yet: a step of its own, wanted from now on.
+            // Nothing to do: the recipients have not acknowledged the epoch, so a SHOW step to each is now enabled.
             case FuseEffect.ShowAround around -> {}
             case FuseEffect.Show show -> streams.send(w, i, number(show.to()), show.list());
             case FuseEffect.Retired retired -> w.forgetPeers(i);

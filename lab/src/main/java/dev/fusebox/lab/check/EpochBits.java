@@ -25,7 +25,7 @@ final class EpochBits {
         return bits;
     }
 
-    /** Those that are burnt on that disk. */
+    /** Returns the epochs that are persisted as burnt. */
     static int burnt(PersistedEpochs disk) {
         int bits = 0;
         for (var tombstone : disk.tombstones()) {

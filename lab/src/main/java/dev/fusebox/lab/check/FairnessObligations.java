@@ -2,7 +2,10 @@ package dev.fusebox.lab.check;
 
 import dev.fusebox.lab.check.Step.Kind;
 
-/** What cannot be put off for ever in a state: a timer fires, a list that stays wanted is shown and read, a burn arrives. */
+/**
+ * Computes the steps that cannot be postponed forever in a state: a timer fires, a needed advertisement is sent and
+ * delivered, a burn arrives.
+ */
 final class FairnessObligations {
     private final InternedValues interned;
     private final Streams streams;
@@ -14,7 +17,7 @@ final class FairnessObligations {
         this.predicates = predicates;
     }
 
-    /** As bits of {@link Step#obligation}. */
+    /** Returns the owed steps as bits of {@link Step#obligation}. */
     long in(GroupState w) {
         long owed = 0;
         for (int i = 0; i < w.members; i++) {

@@ -4,14 +4,14 @@ import dev.fusebox.lab.check.Step.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Of all that may happen next, what happens if nothing goes wrong and no timer is early. */
+/** Selects the step that follows if no fault occurs and no timer fires early. */
 final class FaultFreeSteps implements Model.Steps {
     private static final List<Kind> KINDS = List.of(Kind.DELIVERY, Kind.SHOW, Kind.ROSTER);
 
     private Optional<char[]> next = Optional.empty();
     private int rank = KINDS.size();
 
-    /** Where the model goes from there until nothing more happens. */
+    /** Takes fault-free steps until none is left, and returns the final state. */
     static char[] after(char[] state, Model model) {
         char[] at = state;
         while (true) {
@@ -34,7 +34,7 @@ final class FaultFreeSteps implements Model.Steps {
         }
     }
 
-    /** What is broken from here on, the search finds. */
+    /** Ignores the violation: reporting violations is left to the search. */
     @Override
     public void broken(int step, char[] after, String rule) {}
 }

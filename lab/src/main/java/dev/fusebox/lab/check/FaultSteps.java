@@ -7,7 +7,7 @@ import dev.fusebox.lab.check.Step.Kind;
 import java.util.Arrays;
 import java.util.List;
 
-/** What may happen and need not, as often as the bounds allow. */
+/** Generates the fault steps, which may occur but never have to, within the bounds. */
 final class FaultSteps {
     private static final PersistedEpochs NOTHING = new PersistedEpochs(List.of(), List.of());
 
@@ -23,7 +23,7 @@ final class FaultSteps {
         this.predicates = predicates;
     }
 
-    /** To a living member. */
+    /** Generates the faults of the running member i. */
     void ofMember(StateExpansion expansion, int i) {
         GroupState w = expansion.world();
         FuseTableFacts f = interned.facts(w, i);
@@ -48,7 +48,7 @@ final class FaultSteps {
         }
     }
 
-    /** Of a dead member, with what it kept, or without. */
+    /** Generates the restarts of the crashed member i, with and without its persisted state. */
     void restart(StateExpansion expansion, int i) {
         GroupState w = expansion.world();
         PersistedEpochs kept = interned.disk(w, i);
@@ -69,7 +69,7 @@ final class FaultSteps {
                 Step.of(Kind.RESTART_LOST, i, i, 0), lost, new FuseTableInput.Restarted(NOTHING, lost.nextNonce(i)));
     }
 
-    /** To what is between two members. */
+    /** Generates the faults of the link between members i and j. */
     void between(StateExpansion expansion, int i, int j) {
         GroupState w = expansion.world();
         if (!interned.queue(w, j, i).isEmpty()) {

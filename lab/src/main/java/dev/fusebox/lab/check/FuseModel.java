@@ -4,9 +4,9 @@ import dev.fusebox.core.fuse.FuseState;
 import java.util.StringJoiner;
 
 /**
- * A group of members, each with the book of epochs that the agent runs, and around them everything that can go wrong: what members do
- * ({@link MemberSteps}), what the network does ({@link NetworkSteps}), and what need not happen ({@link FaultSteps}). What is left out, and
- * why that hides nothing, is said in {@code docs/concepts/fuse-model.md}.
+ * The model of a group in which each member runs the agent's fuse table. Steps come from the members
+ * ({@link MemberSteps}), the network ({@link NetworkSteps}) and faults ({@link FaultSteps}).
+ * {@code docs/concepts/fuse-model.md} explains what the model leaves out, and why that hides no violation.
  */
 final class FuseModel implements Model {
     private final SearchBounds bounds;

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the checker wants to know of a book, read once.
+ * The properties of a fuse table that the checker needs, computed once.
  *
- * @param epoch in force; 0 if none
- * @param state of its fuse; empty if none is in force
- * @param inDoubt whether anything is
- * @param nonce of the question that is open
- * @param acknowledged bit j: member j has acknowledged
- * @param shown by peer: bit e - 1 if epoch e is shown to it
- * @param causeKnown whether somebody who asks late is told why, if it is burnt
+ * @param epoch the current epoch; 0 if there is none
+ * @param state the state of the current epoch's fuse; empty if there is no epoch
+ * @param inDoubt whether any epoch is in doubt
+ * @param nonce the nonce of the pending validation request
+ * @param acknowledged bit j is set if member j has acknowledged the epoch
+ * @param shown indexed by peer: bit e - 1 is set if epoch e is advertised to that peer
+ * @param causeKnown whether the cause of a burn is still available for later queries
  */
 record FuseTableFacts(
         int epoch,
@@ -58,7 +58,7 @@ record FuseTableFacts(
         return state.filter(wanted::equals).isPresent();
     }
 
-    /** Whether that epoch is in force and not burnt. */
+    /** Returns whether the given epoch is the current one and is not burnt. */
     boolean holds(int wanted) {
         return epoch == wanted && !is(FuseState.BURNT);
     }

@@ -6,21 +6,24 @@ import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.roster.MemberId;
 import java.util.List;
 
-/** What a book of epochs makes of an input. There is one right answer, {@link RealFuseTable}; tests give others, which must be found out. */
+/**
+ * The transition function of a fuse table. {@link RealFuseTable} is the correct one; tests supply broken ones, which
+ * the checker must reject.
+ */
 interface FuseTableRules {
-    /** What an input led to. */
+    /** The table after an input, and the effects that the input produced. */
     record Outcome(FuseTable after, List<FuseEffect> effects) {
         public Outcome {
             effects = List.copyOf(effects);
         }
     }
 
-    /** The book of a member that knows nothing. */
+    /** Returns the table of a member that knows no epoch. */
     FuseTable empty(MemberId self);
 
-    /** One input, and what the owner of a book does after each. The book before is left as it was. */
+    /** Applies an input, followed by the calls that a member makes after each input. Does not modify {@code before}. */
     Outcome apply(MemberId self, FuseTable before, FuseTableInput input);
 
-    /** What it shows to that peer. */
+    /** Returns the advertisement that the table produces for a peer. */
     EpochAdvertisement show(FuseTable table, MemberId to, boolean reply, long nonce);
 }

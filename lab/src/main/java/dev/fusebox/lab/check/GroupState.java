@@ -3,8 +3,9 @@ package dev.fusebox.lab.check;
 import java.util.Arrays;
 
 /**
- * One state of the group, spread out to be changed: members, what is on its way between them, and what has been used up of the bounds.
- * Books, disks and queues are numbers that an {@link Interner} gave. Packed it is three chars a member, two a directed pair and two more.
+ * One state of the group in unpacked, mutable form: members, messages in flight, and faults used so far. Tables, disks
+ * and queues are numbers from an {@link Interner}. The packed form has three chars per member, two per directed pair,
+ * and two more.
  */
 final class GroupState {
     final int members;
@@ -12,10 +13,10 @@ final class GroupState {
     final int[] table;
     final int[] disk;
 
-    /** Bit e - 1: its application was told that epoch e burnt, and what it kept since was not lost. */
+    /** By member. Bit e - 1: the application was notified that epoch e burnt, and the disk was not lost since. */
     final int[] notified;
 
-    /** Everybody else had been told when it woke from a stall or a restart: it must not say again that all is well. */
+    /** By member: all others were notified before it resumed or restarted, so it must not report Intact again. */
     final boolean[] late;
 
     final int[] doubts;
@@ -25,24 +26,24 @@ final class GroupState {
     /** Messages from i to j. */
     final int[][] queue;
 
-    /** Which start of j did i hear last; 0 if none, else life and counter, three bits each. */
+    /** The last session of j that i has seen; 0 if none, otherwise life and counter, three bits each. */
     final int[][] knownSession;
 
-    /** Bit e - 1: i still sends the burn of epoch e to j until j has it. */
+    /** Bit e - 1: i keeps sending the burn of epoch e until j receives it. */
     final int[][] burns;
 
     final boolean[][] cut;
 
-    /** Used of the bounds, in the order of {@link FaultKind}. */
+    /** The number of faults so far, indexed by {@link FaultKind}. */
     final int[] used;
 
-    /** Bit e - 1: a member forgot epoch e though others, who have lost nothing since, know that it was part of it. */
+    /** Bit e - 1: a member forgot epoch e, while peers that have not crashed since know that it took part. */
     int mustBurn;
 
-    /** Nothing happened that may burn a fuse. */
+    /** True as long as nothing has happened that may burn a fuse. */
     boolean noBurnCause = true;
 
-    /** What the bounds count. */
+    /** The kinds of fault that the bounds limit. */
     enum FaultKind {
         CRASH,
         STALL,
@@ -144,12 +145,12 @@ final class GroupState {
         return unpack(pack(), members);
     }
 
-    /** The start that a member is in, as {@link #knownSession} names it. */
+    /** Returns the member's current session, encoded as in {@link #knownSession}. */
     int session(int member) {
         return life[member] << 3 | counter[member];
     }
 
-    /** Whether that may still happen. */
+    /** Returns whether the bounds allow another fault of this kind. */
     boolean left(FaultKind use, SearchBounds bounds) {
         return used[use.ordinal()] < bounds.of(use) && Arrays.stream(used).sum() < bounds.faults();
     }
@@ -158,20 +159,20 @@ final class GroupState {
         used[use.ordinal()]++;
     }
 
-    /** The agent starts, with that boot counter. */
+    /** Starts the member's agent with the given boot counter. */
     void start(int member, int bootCounter) {
         up[member] = true;
         life[member]++;
         counter[member] = bootCounter;
     }
 
-    /** A number for a question that this member has not asked before. */
+    /** Returns a nonce that the member has not used before. */
     long nextNonce(int member) {
         doubts[member]++;
         return 8L * member + doubts[member];
     }
 
-    /** The agent ends: its memory, and what was on its way to it, is gone. What it sent may still arrive. */
+    /** Crashes the agent. Its memory and its incoming messages are lost; messages that it sent may still arrive. */
     void crash(int member) {
         up[member] = false;
         table[member] = 0;
@@ -181,7 +182,7 @@ final class GroupState {
         use(FaultKind.CRASH);
     }
 
-    /** Its streams are gone, and with them what it would have sent again. */
+    /** Closes the member's streams and drops its pending retransmissions. */
     void forgetPeers(int member) {
         Arrays.fill(knownSession[member], 0);
         Arrays.fill(burns[member], 0);
@@ -195,7 +196,7 @@ final class GroupState {
         cut[j][i] = broken;
     }
 
-    /** Unordered pairs, numbered. */
+    /** Returns the index of an unordered pair. */
     private static int pairNumber(int i, int j) {
         int high = Math.max(i, j);
         return high * (high - 1) / 2 + Math.min(i, j);

@@ -2,14 +2,14 @@ package dev.fusebox.lab.check;
 
 import dev.fusebox.core.fuse.EpochAdvertisement;
 
-/** What one member shows another, on its way, with the start of the sender as {@link GroupState#session} names it. */
+/** An advertisement in flight, with the sender's session as encoded by {@link GroupState#session}. */
 record InFlightMessage(int session, EpochAdvertisement list) {
-    /** Which life of the sender; each restart begins one. */
+    /** Returns how often the sender had started when it sent this message. */
     int life() {
         return session >> 3;
     }
 
-    /** The boot counter of the sender, which begins anew when its disk is lost. */
+    /** Returns the sender's boot counter, which restarts at 1 when the persisted state is lost. */
     int counter() {
         return session & 7;
     }

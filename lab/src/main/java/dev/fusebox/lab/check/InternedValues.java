@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Everything that a {@link GroupState} names by a number: books, disks, and what is on its way. Each book is read once, and asked once about
- * each input. Not thread-safe.
+ * Holds the values that a {@link GroupState} refers to by number: fuse tables, disks and message queues. Caches the
+ * facts of each table and the result of each input. Not thread-safe.
  */
 final class InternedValues {
     private final SearchBounds bounds;
@@ -24,7 +24,7 @@ final class InternedValues {
 
     private record TransitionKey(int member, int table, FuseTableInput input) {}
 
-    /** What an input makes of a book, by its number, and what is to be done. */
+    /** The number of the table after an input, and the effects to apply. */
     record Answer(char table, List<FuseEffect> effects) {}
 
     InternedValues(SearchBounds bounds, FuseTableRules rules) {
@@ -33,14 +33,14 @@ final class InternedValues {
         queues.number(List.of());
     }
 
-    /** Gives a member the book and the disk of one that knows nothing. */
+    /** Gives member i an empty table and an empty disk. */
     void initialize(GroupState w, int i) {
         FuseTable empty = rules.empty(ModelGroup.member(i));
         w.table[i] = number(empty);
         w.disk[i] = number(empty.persisted());
     }
 
-    /** What is known of member i's book. */
+    /** Returns the facts of member i's table. */
     FuseTableFacts facts(GroupState w, int i) {
         return facts.get(w.table[i]);
     }
@@ -49,12 +49,12 @@ final class InternedValues {
         return disks.value(w.disk[i]);
     }
 
-    /** Epochs that are burnt on member i's disk. */
+    /** Returns the epochs that are burnt on member i's disk. */
     int burntOnDisk(GroupState w, int i) {
         return EpochBits.burnt(disk(w, i));
     }
 
-    /** Messages on their way from i to j, oldest first. */
+    /** Returns the messages in flight from i to j, oldest first. */
     List<InFlightMessage> queue(GroupState w, int i, int j) {
         return queues.value(w.queue[i][j]);
     }
@@ -66,7 +66,7 @@ final class InternedValues {
         });
     }
 
-    /** What member i shows to j now. */
+    /** Returns the advertisement that member i would send to j now. */
     EpochAdvertisement show(GroupState w, int i, int j, long nonce) {
         return rules.show(tables.value(w.table[i]), ModelGroup.member(j), true, nonce);
     }

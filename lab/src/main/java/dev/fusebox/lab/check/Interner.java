@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Numbers values: equal ones get the same number, the first is 0. What was numbered must not change.
+ * Assigns numbers to values, from 0; equal values get the same number. An interned value must not change.
  *
- * @param <T> what is numbered
+ * @param <T> the type of the values
  */
 final class Interner<T> {
     private final Map<T, Integer> numbers = new HashMap<>();
     private final List<T> values = new ArrayList<>();
 
-    /** The number of that value, at most 65535: a state has 16 bits for it. */
+    /** Returns the number of the value, at most 65535, because a packed state stores it in 16 bits. */
     char number(T value) {
         int number = numbers.computeIfAbsent(value, v -> {
             values.add(v);

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Looks for a run that stays among unsettled states for ever though no fault happens any more and every step that stays owed is taken.
- * Such a run visits, from some time on, exactly the states of one strongly connected part of the unsettled states again and again; it is
- * fair if each step that is owed in all of them is taken between them. If a step is owed in all of them and never taken between them, no
- * part of that part can be fair either, so looking at the largest ones is enough (Tarjan's algorithm; steps are computed again instead of
- * being kept). A single state without steps of its own counts: a run may end where nothing is owed.
+ * Checks liveness under weak fairness: searches for a run that stays in unsettled states forever, although no more
+ * faults occur and every step that stays owed is taken.
+ *
+ * <p>Such a run eventually cycles through one strongly connected set of unsettled states. The run is fair if each step
+ * that is owed in all of these states is taken within the set. If such a step is never taken, no subset can be fair
+ * either, so it is enough to check the maximal components (Tarjan's algorithm; successors are recomputed instead of
+ * stored). A single state without a self-loop counts too: a run may end where nothing is owed.
  */
 final class LivenessCheck {
     private static final int NOT_SEEN = 0;
@@ -33,15 +35,15 @@ final class LivenessCheck {
     }
 
     /**
-     * States that a fair run may never leave.
+     * A set of unsettled states in which a fair run can stay forever.
      *
-     * @param state the one of them that is nearest to the beginning
-     * @param size how many they are
-     * @param steps some of the steps between them
+     * @param state the state that is closest to the initial state
+     * @param size the number of states
+     * @param steps some of the steps between the states
      */
     record Trap(int state, int size, List<String> steps) {}
 
-    /** How many states are unsettled; known after {@link #trap}. */
+    /** Returns the number of unsettled states. Valid after {@link #trap}. */
     int unsettled() {
         return unsettled;
     }

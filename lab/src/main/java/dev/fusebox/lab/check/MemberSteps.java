@@ -3,7 +3,7 @@ package dev.fusebox.lab.check;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.lab.check.Step.Kind;
 
-/** What a living member does without a fault: it gets rosters, its timers fire, and it judges others and itself. */
+/** Generates the fault-free steps of a running member: rosters, timers, and verdicts about peers and itself. */
 final class MemberSteps {
     private final SearchBounds bounds;
     private final InternedValues interned;
@@ -32,7 +32,7 @@ final class MemberSteps {
         }
     }
 
-    /** Of any epoch that is not over for it; a second one is formed only when somebody was told of the first one's burn. */
+    /** Delivers the roster of any later epoch. Epoch 2 exists only after a member was notified that epoch 1 burnt. */
     private void rosters(StateExpansion expansion, int i, FuseTableFacts f) {
         for (int e = 1; e <= bounds.epochs(); e++) {
             if (f.epoch() < e && (e == 1 || predicates.anyNotified(expansion.world(), e - 1))) {
@@ -41,7 +41,7 @@ final class MemberSteps {
         }
     }
 
-    /** Member i may find j unreachable. */
+    /** Generates the step in which member i finds j unreachable, if that step is enabled. */
     void verdicts(StateExpansion expansion, int i, int j) {
         GroupState w = expansion.world();
         FuseTableFacts f = interned.facts(w, i);

@@ -1,43 +1,43 @@
 package dev.fusebox.lab.check;
 
 /**
- * A system whose states can be explored. States are arrays of a fixed width, equal when their contents are. Steps that the world may
- * take but need not (a message lost, a crash) are faults: what must happen in the end is judged without them.
+ * A system that the checker can explore. States are fixed-width arrays, compared by content. Steps that may occur but
+ * never have to (a lost message, a crash) are faults; liveness is checked without them.
  */
 interface Model {
-    /** How many chars a state has. */
+    /** Returns the length of a state, in chars. */
     int width();
 
-    /** The one state that everything begins with. */
+    /** Returns the initial state. */
     char[] initial();
 
-    /** Names every step that is possible in that state, and every rule that taking it would break. */
+    /** Reports every step that is enabled in the state, and every invariant that such a step violates. */
     void expand(char[] state, Steps steps);
 
-    /** Whether something must still happen in that state: no run may stay for ever among such states. */
+    /** Returns whether something must still happen in the state. No run may stay in such states forever. */
     boolean unsettled(char[] state);
 
     /**
-     * Which steps the system cannot put off for ever in that state, as bits of {@link #obligation}; a step that stays owed is taken
-     * (weak fairness).
+     * Returns the steps that the system cannot postpone forever in the state, as bits of {@link #obligation}. A step
+     * that stays owed is eventually taken (weak fairness).
      */
     long owed(char[] state);
 
-    /** The bit of that step in {@link #owed}, or 0 if it is never owed. */
+    /** Returns the step's bit in {@link #owed}, or 0 if the step is never owed. */
     long obligation(int step);
 
-    /** Whether that step is a fault. */
+    /** Returns whether that step is a fault. */
     boolean isFault(int step);
 
-    /** The step and what it led to, in one line for people. */
+    /** Describes the step and the resulting state in one line. */
     String describe(int step, char[] after);
 
-    /** Takes what {@link #expand} finds. */
+    /** Receives the results of {@link #expand}. */
     interface Steps {
-        /** A step is possible. The array is the callee's from now on. */
+        /** Reports an enabled step. The callee takes ownership of the array. */
         void step(int step, char[] next);
 
-        /** Taking that step breaks a rule, and leads to that state. */
+        /** Reports a step that violates an invariant, with the resulting state. */
         void broken(int step, char[] next, String rule);
     }
 }

@@ -9,11 +9,11 @@ import dev.fusebox.core.roster.RosterMember;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The group that is explored. */
+/** The names and rosters of the modelled group. */
 final class ModelGroup {
     static final String NAME = "g";
 
-    /** Stands for whoever caused something. */
+    /** A placeholder for the origin of a burn. */
     static final MemberId ANY_MEMBER = new MemberId("anybody");
 
     private ModelGroup() {}
@@ -26,7 +26,7 @@ final class ModelGroup {
         return new GroupEpoch(NAME, number);
     }
 
-    /** One roster an epoch, all of the same members. */
+    /** Returns one roster per epoch, all with the same members. */
     static List<Roster> rosters(SearchBounds bounds) {
         List<RosterMember> members = IntStream.range(0, bounds.members())
                 .mapToObj(i -> new RosterMember(member(i), "m" + i, "m" + i + ":7946", "n" + i, "", 1))

@@ -3,7 +3,7 @@ package dev.fusebox.lab.check;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.check.Step.Kind;
 
-/** What the network does without a fault: it brings lists and burns, and takes what is to be shown. */
+/** Generates the fault-free steps of the network: sending advertisements, and delivering advertisements and burns. */
 final class NetworkSteps {
     private final SearchBounds bounds;
     private final InternedValues interned;
@@ -15,7 +15,7 @@ final class NetworkSteps {
         this.streams = streams;
     }
 
-    /** What reaches i from j, and what i shows to j. */
+    /** Generates the deliveries from j to i, and the advertisement from i to j. */
     void between(StateExpansion expansion, int i, int j) {
         GroupState w = expansion.world();
         if (streams.deliverable(w, j, i)) {
@@ -33,7 +33,7 @@ final class NetworkSteps {
         }
     }
 
-    /** A message of a start that is over, or that came before one already heard, is not believed. */
+    /** Delivers the oldest message from j to i. Drops it if its session is older than one that i has already seen. */
     private void deliver(StateExpansion expansion, int i, int j) {
         GroupState next = expansion.world().copy();
         InFlightMessage message = interned.queue(next, j, i).get(0);

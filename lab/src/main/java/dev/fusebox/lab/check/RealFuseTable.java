@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The book that the agent runs. Time stands still at 0: tombstones outlive every run, as they outlive every bound of the protocol. */
+/**
+ * Adapts the agent's real fuse table to the checker. Time is fixed at 0, so tombstones never expire; real tombstones
+ * also outlive every time bound of the protocol.
+ */
 final class RealFuseTable implements FuseTableRules {
     private static final long NOW_NANOS = 0;
 
-    /** Which cause it was changes nothing but what people read: one for all keeps the number of states down. */
+    /** Replaces every cause. The cause affects only reports, and a single value keeps the state space small. */
     private static final Cause ANY_CAUSE = Cause.of(Cause.Kind.SIGNAL, List.of(), ModelGroup.ANY_MEMBER, "");
 
     private final List<Roster> rosters;
@@ -77,7 +80,7 @@ final class RealFuseTable implements FuseTableRules {
         };
     }
 
-    /** What a member does after each input. */
+    /** Makes the calls that a member makes after each input. */
     private void advance(FuseTable table, MemberId self, List<FuseEffect> effects) {
         Optional<GroupEpoch> epoch = table.page(ModelGroup.NAME).map(EpochFuse::groupEpoch);
         epoch.ifPresent(e -> {

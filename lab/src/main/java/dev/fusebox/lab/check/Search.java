@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * Breadth-first search over all states of a model, so that a trace to a violation is a shortest one; then {@link LivenessCheck} over those in
- * which something must still happen.
+ * Searches all states of a model breadth-first, so that the trace to a violation is a shortest one. Then runs
+ * {@link LivenessCheck} on the unsettled states.
  */
 final class Search {
     private static final int PROGRESS_PERIOD = 1 << 16;
@@ -23,10 +23,10 @@ final class Search {
     private Optional<SearchResult.Violation> violation = Optional.empty();
 
     /**
-     * A search that has not begun.
+     * Creates a search.
      *
-     * @param maxStates after so many it ends, and says so
-     * @param progress told now and then how many states were reached
+     * @param maxStates the search stops with an incomplete result beyond this number of states
+     * @param progress called periodically with the number of states reached
      */
     Search(Model model, int maxStates, LongConsumer progress) {
         this.model = model;

@@ -4,19 +4,19 @@ import dev.fusebox.lab.text.BadInput;
 import java.util.List;
 
 /**
- * How much may happen in one run. Losses are not bounded: every message may be lost.
+ * Limits on what may happen in one run. Message loss is not limited: every message may be lost.
  *
- * @param members 2 to 4
- * @param epochs how many the operator forms, 1 or 2
- * @param formed whether a run begins when everybody is there and intact, instead of when nobody has a roster yet
- * @param faults of all the kinds below together
- * @param crashes of agents; each may start again, with or without what was kept
- * @param stalls of agents, noticed when they wake
- * @param signals of applications
- * @param cuts of the link between two members; each may heal
- * @param renewals of streams: both sides show their epochs again, for no reason
- * @param removals of a burnt group by the operator, which then says the old roster again
- * @param inFlight messages on their way at most before another one is sent; an answer takes the place of what it answers
+ * @param members the group size, 2 to 4
+ * @param epochs how many epochs the operator forms, 1 or 2
+ * @param formed whether a run starts from an intact group, instead of from members without a roster
+ * @param faults the total number of faults of the kinds below
+ * @param crashes agent crashes; each agent may restart, with or without its persisted state
+ * @param stalls agent stalls, which the agent notices when it resumes
+ * @param signals burns requested by applications
+ * @param cuts cuts of the link between two members; each may heal
+ * @param renewals stream renewals, after which epochs are advertised again although nothing changed
+ * @param removals removals of a burnt group by the operator, which then sends the old roster again
+ * @param inFlight a new message is sent only while fewer are in flight; a reply takes the place of its request
  */
 record SearchBounds(
         int members,
@@ -46,9 +46,9 @@ record SearchBounds(
     }
 
     /**
-     * What the command explores if it is not told otherwise, in a few minutes: all pairs of faults in a formed group, every fault while it
-     * forms, the death of an agent beside a second epoch (of two members: there it takes no third), and beside a group that the operator
-     * deletes.
+     * Returns the default bounds, which take a few minutes to explore: all pairs of faults in a formed group, every
+     * single fault while the group forms, an agent crash combined with a second epoch (two members are enough for
+     * that), and an agent crash combined with the removal of the group.
      */
     static List<SearchBounds> usual(int members) {
         return List.of(
@@ -58,13 +58,13 @@ record SearchBounds(
                 new SearchBounds(members, 1, true, 3, 1, 0, 1, 0, 0, 1, 1));
     }
 
-    /** One epoch, one message at a time, nothing bounded but the faults together. */
+    /** Returns bounds with one epoch, one message in flight, and a limit on the total number of faults only. */
     static SearchBounds of(int members, boolean formed, int faults) {
         int each = Math.min(faults, MAX);
         return new SearchBounds(members, 1, formed, faults, each, each, each, each, each, each, 1);
     }
 
-    /** How often that may happen. */
+    /** Returns the limit for one kind of fault. */
     int of(GroupState.FaultKind use) {
         return switch (use) {
             case CRASH -> crashes;
@@ -82,7 +82,7 @@ record SearchBounds(
         }
     }
 
-    /** In one line, for people. */
+    /** Describes the bounds in one line. */
     String description() {
         return (formed ? "formed group" : "from the beginning") + ", " + members + " members, " + epochs
                 + (epochs == 1 ? " epoch" : " epochs") + ", faults " + faults + " (crashes " + crashes + ", stalls "

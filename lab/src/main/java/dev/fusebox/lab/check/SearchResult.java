@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a search found.
+ * The result of a search.
  *
- * @param states distinct states reached
- * @param transitions steps between them, faults included
- * @param depth steps from the beginning to the farthest of them, on a shortest way
- * @param unsettled states in which something must still happen
- * @param complete whether every state within the bounds was reached; otherwise a limit of states ended the search
- * @param violation the first that was found, on a shortest way; empty if there is none
+ * @param states the number of distinct states reached
+ * @param transitions the number of steps between them, faults included
+ * @param depth the length of the shortest path to the farthest state
+ * @param unsettled the number of states in which something must still happen
+ * @param complete whether every state within the bounds was explored before the search ended
+ * @param violation the first violation found, with a shortest trace; empty if there is none
  */
 record SearchResult(
         int states, long transitions, int depth, int unsettled, boolean complete, Optional<Violation> violation) {
     /**
-     * A rule that does not hold.
+     * A violated invariant.
      *
-     * @param rule which
-     * @param trace how to get there, one line a step
+     * @param rule a description of the violation
+     * @param trace the steps that lead to the violation, one per line
      */
     record Violation(String rule, List<String> trace) {
         Violation {

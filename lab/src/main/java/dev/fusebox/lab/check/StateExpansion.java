@@ -6,7 +6,7 @@ import dev.fusebox.lab.check.Step.Kind;
 import java.util.Arrays;
 import java.util.List;
 
-/** What becomes of one state: takes the steps that are possible in it, carries them out and judges them. */
+/** Computes the successors of one state: applies each enabled step and checks the invariants. */
 final class StateExpansion {
     private final char[] before;
     private final GroupState w;
@@ -25,28 +25,28 @@ final class StateExpansion {
         this.steps = steps;
     }
 
-    /** The state, not to be changed. */
+    /** Returns the state being expanded. The caller must not modify it. */
     GroupState world() {
         return w;
     }
 
-    /** A member's book gets an input that cannot burn it without a cause. */
+    /** Applies an input that is no legitimate cause of a burn. */
     void input(Step step, FuseTableInput input) {
         input(step, w.copy(), input);
     }
 
-    /** A member's book gets an input that may burn its fuse. */
+    /** Applies an input that is a legitimate cause of a burn. */
     void cause(Step step, FuseTableInput input) {
         cause(step, w.copy(), input);
     }
 
-    /** The same, and something else happened as well. */
+    /** Applies an input that is a legitimate cause of a burn to {@code next}, an already modified copy of the state. */
     void cause(Step step, GroupState next, FuseTableInput input) {
         next.noBurnCause = false;
         input(step, next, input);
     }
 
-    /** A member's book gets an input, and something else happened as well; its agent may die after each effect. */
+    /** Applies an input to {@code next}, a copy of the state. Also explores a crash of the agent after each effect. */
     void input(Step step, GroupState next, FuseTableInput input) {
         int i = step.member();
         InternedValues.Answer answer = interned.ask(w, i, input);
@@ -66,7 +66,7 @@ final class StateExpansion {
         done(step, next);
     }
 
-    /** That is what became of the state, if anything did. */
+    /** Checks the invariants in {@code next}, and reports it as a successor if it differs from the current state. */
     void done(Step step, GroupState next) {
         char[] after = next.pack();
         judge(step, next, StateInvariants.brokenIn(next, interned));

@@ -2,11 +2,11 @@ package dev.fusebox.lab.check;
 
 import dev.fusebox.core.fuse.FuseState;
 
-/** What must hold in every state; what must hold of each effect is said where it is carried out. */
+/** The invariants of every state. {@link EffectExecutor} checks the invariants of single effects. */
 final class StateInvariants {
     private StateInvariants() {}
 
-    /** The first rule that does not hold, or nothing. */
+    /** Returns the first violated invariant, or an empty string. */
     static String brokenIn(GroupState w, InternedValues interned) {
         for (int i = 0; i < w.members; i++) {
             FuseTableFacts f = interned.facts(w, i);

@@ -2,7 +2,7 @@ package dev.fusebox.lab.check;
 
 import dev.fusebox.core.fuse.FuseState;
 
-/** What is the case in a state, seen from outside: who is out of reach, who was told, who is missed. */
+/** Answers questions about the global state: which members are unreachable, notified or missed. */
 final class StatePredicates {
     private final InternedValues interned;
     private final Streams streams;
@@ -12,7 +12,10 @@ final class StatePredicates {
         this.streams = streams;
     }
 
-    /** Detection is perfect in the end: who is out of everybody's reach is found unreachable by those whose senses are to be trusted. */
+    /**
+     * Returns whether i may find j unreachable. Detection is eventually perfect: a member that no peer can reach is
+     * found unreachable by every member that is intact and not in doubt.
+     */
     boolean findsUnreachable(GroupState w, int i, int j) {
         FuseTableFacts f = interned.facts(w, i);
         if (!w.up[i] || !f.is(FuseState.INTACT) || f.inDoubt()) {
@@ -35,7 +38,7 @@ final class StatePredicates {
         return interned.facts(w, i).is(FuseState.INTACT);
     }
 
-    /** Epochs that others hold, who know that this member acknowledged them. */
+    /** Returns the epochs that are held by running members which know that member i acknowledged them. */
     int missedBy(GroupState w, int i) {
         int missed = 0;
         for (int k = 0; k < w.members; k++) {
@@ -66,8 +69,8 @@ final class StatePredicates {
     }
 
     /**
-     * That epoch burnt, or must burn, and somebody still holds it. Who is forming it still, and reaches nobody who was told, was never told
-     * that it holds: it waits.
+     * Returns whether epoch e has burnt, or must burn, while a running member still holds it. A member that is still
+     * forming and reaches no notified member does not count: it never reported the epoch as intact, and may wait.
      */
     boolean notificationPending(GroupState w, int e) {
         boolean burnt = EpochBits.has(w.mustBurn, e);

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** States of one width, each once, numbered in the order they came. Open addressing over chunks of chars; about 2 w + 16 bytes a state. */
+/**
+ * A set of fixed-width states, numbered in insertion order. Uses open addressing over chunks of chars, and about 2 w +
+ * 16 bytes per state of width w.
+ */
 final class StateStore {
     private static final int CHUNK_STATES = 1 << 14;
 
@@ -22,7 +25,7 @@ final class StateStore {
         return size;
     }
 
-    /** The number of that state, or -1 - n if it is new, where n is its number from now on. */
+    /** Adds the state. Returns its number if it was already present, or -1 - n if it is new and got the number n. */
     int add(char[] state) {
         if (2 * (size + 1) > table.length) {
             grow();
@@ -39,12 +42,12 @@ final class StateStore {
         return -1 - size++;
     }
 
-    /** The number of that state, or -1 if it never came. */
+    /** Returns the number of the state, or -1 if it was never added. */
     int find(char[] state) {
         return table[slotOf(state)];
     }
 
-    /** A copy of that state. */
+    /** Returns a copy of the state with the given number. */
     char[] get(int number) {
         int from = number % CHUNK_STATES * width;
         return Arrays.copyOfRange(chunks.get(number / CHUNK_STATES), from, from + width);

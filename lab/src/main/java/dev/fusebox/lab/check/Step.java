@@ -1,12 +1,12 @@
 package dev.fusebox.lab.check;
 
 /**
- * A step as a number: its kind, whose, with whom, about which epoch, and after how many effects the agent died meanwhile.
+ * One step of the model, which can be encoded as an int.
  *
- * @param done 0 if all effects were carried out, else the agent died after so many of them
+ * @param done 0 if all effects were applied; otherwise the number of effects after which the agent crashed
  */
 record Step(Kind kind, int member, int peer, int epoch, int done) {
-    /** What can happen. */
+    /** The kinds of step. */
     enum Kind {
         ROSTER("gets the roster of epoch %3$d", false),
         REMOVAL("loses the burnt group: the operator deleted it", true),
@@ -58,7 +58,10 @@ record Step(Kind kind, int member, int peer, int epoch, int done) {
         return kind.fault || done > 0;
     }
 
-    /** Bits 0 to 47: shows, deliveries and burns by pair; then four a kind, by member. */
+    /**
+     * Returns the step's fairness bit. Bits 0 to 47 are advertisements, deliveries and burns, by pair of members; the
+     * other kinds have four bits each, by member.
+     */
     long obligation() {
         int pair = 4 * member + peer;
         return switch (kind) {

@@ -5,7 +5,7 @@ import dev.fusebox.core.fuse.FuseState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The streams between members: which of them stand, what is wanted on them, and what is on its way. */
+/** Models the streams between members: which are connected, what must be sent, and what is in flight. */
 final class Streams {
     private final InternedValues interned;
 
@@ -13,7 +13,10 @@ final class Streams {
         this.interned = interned;
     }
 
-    /** A stream stands: both are there, know each other as members, and neither takes the other for an earlier start. */
+    /**
+     * Returns whether i and j have a stream: both run and have a roster, the link is not cut, and neither considers the
+     * other's session outdated.
+     */
     boolean connected(GroupState w, int i, int j) {
         return w.up[i]
                 && w.up[j]
@@ -31,7 +34,10 @@ final class Streams {
                 && interned.facts(w, to).inForce();
     }
 
-    /** A new start, an open question, an acknowledgement that is missing, a heartbeat whose digest differs. */
+    /**
+     * Returns whether i must advertise to j, because of a new session, a pending validation, a missing acknowledgement,
+     * or a heartbeat with a different digest.
+     */
     boolean needsToAdvertise(GroupState w, int i, int j) {
         if (!connected(w, i, j)) {
             return false;
@@ -44,13 +50,13 @@ final class Streams {
         return mine.inDoubt() || w.knownSession[j][i] != w.session(i) || unacknowledged || digestDiffers;
     }
 
-    /** Member i shows its epochs to j, with the question that is open. */
+    /** Sends i's advertisement to j, with the nonce of the pending validation, if any. */
     void show(GroupState w, int i, int j) {
         FuseTableFacts facts = interned.facts(w, i);
         send(w, i, j, interned.show(w, i, j, facts.inDoubt() ? facts.nonce() : 0));
     }
 
-    /** Over a stream that stands, else it is lost; the same again, right behind, says nothing new. */
+    /** Queues an advertisement. Drops it if there is no stream, or if it equals the last queued message. */
     void send(GroupState w, int i, int j, EpochAdvertisement list) {
         if (!connected(w, i, j)) {
             return;
@@ -64,20 +70,20 @@ final class Streams {
         w.queue[i][j] = interned.number(queue);
     }
 
-    /** The oldest message from i to j is on its way no longer. */
+    /** Removes the oldest message in flight from i to j. */
     void removeFirst(GroupState w, int i, int j) {
         List<InFlightMessage> queue = interned.queue(w, i, j);
         w.queue[i][j] = interned.number(queue.subList(1, queue.size()));
     }
 
-    /** A stream with a new start of the sender replaces the one before, and what was read of that is over. */
+    /** Drops the messages of the sender's earlier sessions, because a new session's stream replaces the old stream. */
     void dropOlderSessions(GroupState w, int sender, int receiver) {
         w.queue[sender][receiver] = interned.number(interned.queue(w, sender, receiver).stream()
                 .filter(m -> m.session() == w.session(sender))
                 .toList());
     }
 
-    /** Messages on their way, of all members. */
+    /** Returns the total number of messages in flight. */
     int inFlightCount(GroupState w) {
         int messages = 0;
         for (int i = 0; i < w.members; i++) {

@@ -1,6 +1,6 @@
 /**
- * The model checker: explores every interleaving of a small group of the fuse's own classes, within bounds, and looks for a state that
- * must not be and for a way to go on for ever without being told.
+ * The model checker. Explores every interleaving of a small group that runs the real fuse classes, within bounds.
+ * Searches for states that violate an invariant, and for runs in which a member is never notified.
  */
 @NullMarked
 package dev.fusebox.lab.check;

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** One line of input. */
 public sealed interface CutLine {
-    /** Who watches the subject, from now on. */
+    /** Sets the observers of the subject. */
     record Observers(MemberId subject, Set<MemberId> observers) implements CutLine {}
 
     /** The observer cannot reach the subject. */
@@ -14,9 +14,9 @@ public sealed interface CutLine {
     /** The subject answered the observer. */
     record Vouch(MemberId observer, MemberId subject) implements CutLine {}
 
-    /** The observer takes back what it said. */
+    /** The observer withdraws its statement. */
     record Withdraw(MemberId observer, MemberId subject) implements CutLine {}
 
-    /** It is that late now. */
+    /** Advances the clock. */
     record Time(long nanos) implements CutLine {}
 }

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Reads lines of votes, one at a time. Times do not fall. A vote names a subject whose observers are known, and an observer that some
- * earlier line named. Empty lines, and lines that begin with {@code #}, are passed over.
+ * Parses the input of {@code lab cut} line by line. Times must not decrease. A vote must name a subject and an observer
+ * that earlier lines declared. Skips blank lines and lines that begin with {@code #}.
  */
 public final class CutReader {
     private static final String EXPECTED =
@@ -23,15 +23,15 @@ public final class CutReader {
     private long lastMillis;
 
     /**
-     * A reader that has read nothing.
+     * Creates a reader.
      *
-     * @param name of the file, for messages
+     * @param name the file name, for error messages
      */
     public CutReader(Reader in, String name) {
         this.lines = new InputLines(in, name);
     }
 
-    /** The next line, or none at the end. */
+    /** Returns the next line, or empty at the end of the input. */
     public Optional<CutLine> next() {
         return lines.next().map(this::parse);
     }

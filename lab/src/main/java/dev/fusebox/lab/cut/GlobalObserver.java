@@ -24,13 +24,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * An observer of everybody that reaches nobody, hears every vote at once and concludes what observers would: the verdict table over what
- * was said, and what failed together. Each observer counts as a node of its own. It prints what is new after each line and each deadline.
+ * An observer that receives every vote at once and sends no probes. Applies the verdict table to the votes, and groups
+ * the members that failed together. Each voting observer counts as a separate node. Prints new results after each input
+ * line and each deadline.
  */
 final class GlobalObserver {
     private static final GroupEpoch GROUP = new GroupEpoch("cut", 1);
     private static final long SUSPICION_TIMEOUT_NANOS = DetectionSettings.DEFAULTS.suspicionTimeoutNanos();
-    /** A member says its vouch again and again. Here one line stands for all that it says within a second. */
+    /** A real member repeats its vouch. This offset makes one input line count as a vouch for one second. */
     private static final long VOUCH_REPEAT_NANOS = Nanos.ofMillis(1_000) - Votes.VOUCH_LIFE_NANOS;
 
     private final Function<Set<MemberId>, Quorum> quorumOf;
@@ -42,7 +43,7 @@ final class GlobalObserver {
     private long nowNanos;
     private Deadline next = new Deadline();
 
-    /** What is said about one member, and since when it is that much. */
+    /** The votes about one member, and the times at which they reached each threshold. */
     private static final class Subject {
         final Votes votes = new Votes();
         Set<MemberId> observers = Set.of();
@@ -52,13 +53,13 @@ final class GlobalObserver {
         Set<MemberId> reportedVoters = Set.of();
     }
 
-    /** With the protocol's own quorum. */
+    /** Creates an observer that uses the protocol's quorum. */
     GlobalObserver(Consumer<String> out) {
         this.quorumOf = set -> Quorum.of(set, nodes());
         this.out = out;
     }
 
-    /** With these marks, whatever the number of observers. */
+    /** Creates an observer with fixed high and low watermarks, regardless of the number of observers. */
     GlobalObserver(int high, int low, Consumer<String> out) {
         this.quorumOf = set -> new Quorum(set.size(), false, high, low);
         this.out = out;

@@ -1,4 +1,4 @@
-/** Votes and vouches as lines, and what the protocol's own classes conclude from them. */
+/** Reads votes and vouches as text, and prints the verdicts that the real protocol classes derive from them. */
 @NullMarked
 package dev.fusebox.lab.cut;
 

@@ -12,7 +12,7 @@ import dev.fusebox.lab.detectors.Parameter.Choice;
 import dev.fusebox.lab.detectors.Parameter.Quantity;
 import java.util.List;
 
-/** All detectors, what they follow, and what a command line can set of them. */
+/** Describes every detector: its source and its command-line parameters. */
 public final class DetectorCatalogue {
     private static final double DAY = 86_400_000;
     private static final double MAX_LEVEL = Detector.MAX_LEVEL;
@@ -24,7 +24,7 @@ public final class DetectorCatalogue {
 
     private DetectorCatalogue() {}
 
-    /** The simplest first. */
+    /** Returns all detectors, the simplest first. */
     public static List<DetectorDescription> all() {
         return List.of(ping(), heartbeatDeadline(), phiAccrual(), chenEstimate(), heartbeatPath(), gossipCounter());
     }

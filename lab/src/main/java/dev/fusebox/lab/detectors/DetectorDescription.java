@@ -3,19 +3,19 @@ package dev.fusebox.lab.detectors;
 import java.util.List;
 
 /**
- * What a person needs to choose a detector.
+ * Describes a detector for the user.
  *
  * @param name as in {@code spec.detection.detector}
- * @param source the paper or chapter it follows
- * @param level what its level counts
- * @param parameters what can be set, with ranges and defaults
+ * @param source the paper or chapter that the detector follows
+ * @param level the meaning of the suspicion level
+ * @param parameters the parameters, with ranges and defaults
  */
 public record DetectorDescription(String name, String source, String level, List<Parameter> parameters) {
     public DetectorDescription {
         parameters = List.copyOf(parameters);
     }
 
-    /** The number with that key. */
+    /** Returns the numeric parameter with the given key. */
     public Parameter.Quantity quantity(String key) {
         return parameters.stream()
                 .filter(p -> p.key().equals(key))

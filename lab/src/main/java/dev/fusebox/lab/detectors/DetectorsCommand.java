@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code ./fusebox lab detectors}: every detector and what can be set of it. */
+/** {@code ./fusebox lab detectors}: lists every detector and its parameters. */
 @Command(
         name = "detectors",
         description = "Every failure detector with its parameters, ranges, defaults, units and source.",

@@ -2,23 +2,23 @@ package dev.fusebox.lab.detectors;
 
 import java.util.List;
 
-/** What can be set of a detector on a command line. */
+/** A detector parameter that can be set on the command line. */
 public sealed interface Parameter {
-    /** What it is called, with its unit. */
+    /** Returns the parameter's name, which includes its unit. */
     String key();
 
-    /** What a larger or another value does. */
+    /** Describes the effect of changing the value. */
     String meaning();
 
     /**
-     * A number.
+     * A numeric parameter.
      *
-     * @param key what it is called, with its unit
-     * @param defaultValue of the detector at default settings of a group
-     * @param min smallest value that is taken
-     * @param max largest value that is taken
-     * @param unit {@code ms} or what is counted
-     * @param meaning what a larger value does
+     * @param key the name, which includes the unit
+     * @param defaultValue the value in a group with default settings
+     * @param min the smallest valid value
+     * @param max the largest valid value
+     * @param unit {@code ms}, or the thing that is counted
+     * @param meaning the effect of a larger value
      */
     record Quantity(String key, double defaultValue, double min, double max, String unit, String meaning)
             implements Parameter {
@@ -28,7 +28,7 @@ public sealed interface Parameter {
             }
         }
 
-        /** The value, if it lies in the range. */
+        /** Returns the value, or throws {@link IllegalArgumentException} if it is out of range. */
         public double check(double value) {
             if (!(value >= min && value <= max)) {
                 throw new IllegalArgumentException(key + " must be " + text(min) + " to " + text(max) + ' ' + unit
@@ -45,12 +45,12 @@ public sealed interface Parameter {
     }
 
     /**
-     * One of several words.
+     * A parameter with a fixed set of values.
      *
-     * @param key what it is called
+     * @param key the name
      * @param defaultValue one of the values
-     * @param values all of them
-     * @param meaning what the choice is about
+     * @param values all valid values
+     * @param meaning what the parameter selects
      */
     record Choice(String key, String defaultValue, List<String> values, String meaning) implements Parameter {
         public Choice {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a command line sets of one detector, checked against the detector's own ranges; what it does not set has its default. */
+/** The command-line values for one detector, checked against its ranges. Unset parameters have their defaults. */
 final class ParameterValues {
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -37,7 +37,7 @@ final class ParameterValues {
         return set.containsKey(key);
     }
 
-    /** Keys that other detectors have and this one has not. */
+    /** Returns the keys that were set but belong only to other detectors. */
     List<String> unused() {
         return List.copyOf(unused);
     }

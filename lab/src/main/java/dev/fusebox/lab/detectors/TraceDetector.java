@@ -10,21 +10,21 @@ import java.util.Map;
 import java.util.function.LongFunction;
 
 /**
- * A detector that judges arrivals alone, as a command line names and sets it.
+ * A detector that needs only arrival times, as configured on the command line.
  *
- * @param threshold level from which the subject is suspected
- * @param unused keys that were set and that this detector does not have
- * @param start a new one, watching from that time on
+ * @param threshold the level from which the subject is suspected
+ * @param unused the keys that were set but that this detector does not have
+ * @param start creates a detector that starts watching at the given time
  */
 public record TraceDetector(double threshold, List<String> unused, LongFunction<Detector> start) {
-    /** As {@code --detector} names them. */
+    /** The valid values of {@code --detector}. */
     public static final List<String> NAMES = List.of("phi", "deadline", "ping", "chen");
 
     /**
-     * The detector of that name.
+     * Returns the detector with the given name.
      *
-     * @param set keys and values; what is missing has its default
-     * @throws BadInput one line, if a name, key or value is not one
+     * @param set parameter values by key; missing parameters have their defaults
+     * @throws BadInput if the name, a key or a value is invalid
      */
     public static TraceDetector of(String name, Map<String, String> set) {
         ParameterValues values = new ParameterValues(description(name), set);
@@ -63,7 +63,10 @@ public record TraceDetector(double threshold, List<String> unused, LongFunction<
                 .orElseThrow();
     }
 
-    /** The interval is what first estimate and floor follow, unless they are set; a first interval alone is the interval. */
+    /**
+     * Configures PhiAccrual. The first estimate and the deviation floor are derived from the interval unless they are
+     * set. If only the first interval is set, it is also used as the interval.
+     */
     private static LongFunction<Detector> phi(ParameterValues values) {
         String intervalKey = values.isSet("intervalMillis") || !values.isSet("firstIntervalMillis")
                 ? "intervalMillis"

@@ -1,4 +1,4 @@
-/** Which detectors there are, what can be set of them, and how a command line's words become one. */
+/** Describes the detectors and their parameters, and builds a detector from command-line arguments. */
 @NullMarked
 package dev.fusebox.lab.detectors;
 

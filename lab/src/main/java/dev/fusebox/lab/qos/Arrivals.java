@@ -15,19 +15,19 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * What one observer hears of one subject, in the order of arrival.
+ * The heartbeats that one observer receives from one subject, in order of arrival.
  *
- * @param key in files
- * @param title for people
- * @param intervalNanos at which the subject means to send
- * @param beats at least two
- * @param down when the subject is really down
+ * @param key the name in output files
+ * @param title the display title
+ * @param intervalNanos the subject's nominal heartbeat interval
+ * @param beats at least two heartbeats
+ * @param down the periods in which the subject is really down
  */
 record Arrivals(String key, String title, long intervalNanos, List<Beat> beats, List<Span> down) {
-    /** One heartbeat; of a given trace nobody knows when it was sent, so that is when it arrived. */
+    /** One heartbeat. A recorded trace has no send times, so there the send time equals the arrival time. */
     record Beat(long sequence, long sentNanos, long arrivedNanos) {}
 
-    /** A subject under these conditions, watched for that long. */
+    /** Generates the arrivals of a subject under the given conditions. */
     static Arrivals of(Conditions conditions, long intervalNanos, long durationNanos, RandomGenerator random) {
         SendSchedule ticks = conditions.ticks(intervalNanos, durationNanos, random);
         Link link = conditions.link(random);
@@ -44,7 +44,7 @@ record Arrivals(String key, String title, long intervalNanos, List<Beat> beats, 
         return new Arrivals(conditions.key(), conditions.title(), intervalNanos, beats, conditions.down(durationNanos));
     }
 
-    /** A given trace; the interval is the median of what lies between its beats. */
+    /** Reads a recorded trace. The interval is the median time between its heartbeats. */
     static Arrivals of(String name, TraceReader trace) {
         List<Beat> beats = new ArrayList<>();
         long sequence = 0;

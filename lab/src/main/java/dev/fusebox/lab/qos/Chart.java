@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Curves on two logarithmic axes, as SVG. Points whose value is too small to show (no mistake was seen) lie below, in a lane
- * for each curve.
+ * An SVG chart with two logarithmic axes. Points without a positive y value (no mistake was seen) are drawn below the
+ * plot, in one lane per curve.
  *
  * @param title above the chart
  * @param xLabel with its unit
@@ -37,9 +37,9 @@ record Chart(String title, String xLabel, String yLabel, String laneLabel, List<
     /**
      * One point.
      *
-     * @param y 0 or less, or not a number: in the lane
-     * @param marked the threshold that a group has by default
-     * @param tip what a pointer over it shows
+     * @param y a value of 0 or less, or NaN, puts the point in the lane
+     * @param marked whether this is the default threshold
+     * @param tip the tooltip
      */
     record Point(double x, double y, boolean marked, String tip) {
         boolean inLane() {
@@ -47,7 +47,7 @@ record Chart(String title, String xLabel, String yLabel, String laneLabel, List<
         }
     }
 
-    /** The style sheet that every chart needs once. */
+    /** Returns the style sheet, which a page with charts must include once. */
     static String css() {
         return """
                 svg text{font:11px system-ui,sans-serif;fill:#333;stroke:none}svg .title{font-weight:600;font-size:13px;fill:#111}
@@ -56,7 +56,7 @@ record Chart(String title, String xLabel, String yLabel, String laneLabel, List<
                 """ + ChartMarker.css();
     }
 
-    /** A file of its own, with style and legend. */
+    /** Renders a standalone SVG file, with style sheet and legend. */
     String file() {
         double height = HEIGHT + LEGEND_ROW * Math.ceilDiv(curves.size(), legendColumns());
         StringBuilder file = new StringBuilder(String.format(
@@ -85,7 +85,7 @@ record Chart(String title, String xLabel, String yLabel, String laneLabel, List<
         return longest <= LONGEST_OF_THREE ? 3 : 2;
     }
 
-    /** To be put into a page that has the style sheet. */
+    /** Renders an SVG element for a page that includes the style sheet. */
     String svg() {
         StringBuilder svg = new StringBuilder(String.format(
                 Locale.ROOT,

@@ -3,7 +3,7 @@ package dev.fusebox.lab.qos;
 import java.util.List;
 import java.util.Locale;
 
-/** The shapes and colours of curves: told apart also without colour, and by those who see few. */
+/** The shapes and colours of curves, distinguishable in greyscale and for colour-blind readers. */
 final class ChartMarker {
     /** Okabe and Ito's palette, the two light ones darkened for white paper. */
     static final List<String> COLOURS =
@@ -20,12 +20,12 @@ final class ChartMarker {
             "M-2.2-4.2H2.2V4.2H-2.2Z",
             "M-4-2.6-2.6-4 0-1.4 2.6-4 4-2.6 1.4 0 4 2.6 2.6 4 0 1.4-2.6 4-4 2.6-1.4 0Z");
 
-    /** The usual threshold is drawn so much larger, and filled. */
+    /** The scale factor of the filled marker for the default threshold. */
     private static final double EMPHASIS = 1.7;
 
     private ChartMarker() {}
 
-    /** One marker; the style is taken around if there are more curves than styles. */
+    /** Renders one marker. Shapes repeat if there are more curves than shapes. */
     static String of(int style, double x, double y, boolean emphasised, String tip) {
         return String.format(
                 Locale.ROOT,
@@ -38,7 +38,7 @@ final class ChartMarker {
                 tip);
     }
 
-    /** The style sheet's part for the curves. */
+    /** Returns the style rules for the curves. */
     static String css() {
         StringBuilder css = new StringBuilder();
         for (int i = 0; i < COLOURS.size(); i++) {

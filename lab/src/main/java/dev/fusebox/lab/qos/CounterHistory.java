@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.function.IntToLongFunction;
 
 /**
- * When each observer ticked, and when each subject's counter grew there. From that follows, for every threshold at once, when it would
- * have suspected whom: at its tick number (round of the last growth + threshold), until the next growth.
+ * Records when each observer ticked, and when it saw each subject's counter grow. This gives the suspicions for all
+ * thresholds at once: a suspicion starts at tick (round of the last growth + threshold) and ends at the next growth.
  */
 final class CounterHistory {
-    /** The highest threshold that can be asked for, in rounds. */
+    /** The highest supported threshold, in rounds. */
     static final int MAX_ROUNDS = 64;
 
-    /** What happens before everybody was heard of is not counted. */
+    /** Time for the members to hear of each other. Nothing is counted during it. */
     private static final long WARM_UP_NANOS = 10_000_000_000L;
 
     private final int members;
@@ -47,7 +47,7 @@ final class CounterHistory {
         tickNanos[observer][round] = nowNanos;
     }
 
-    /** Looks whose counter grew. */
+    /** Reads the observer's counters and records those that grew. */
     void recordCounters(int observer, IntToLongFunction counter, long nowNanos) {
         for (int subject = 0; subject < members; subject++) {
             long now = subject == observer ? 0 : counter.applyAsLong(subject);
@@ -72,19 +72,22 @@ final class CounterHistory {
         grownNanos[observer][subject] = nowNanos;
     }
 
-    /** The first member's outage is no time in which it, or what it sees, could be judged. */
+    /** Returns whether the pair includes member 0 and the period overlaps its outage. Such periods are not counted. */
     private boolean overlapsOutage(int observer, int subject, long fromNanos, long toNanos) {
         return (observer == 0 || subject == 0)
                 && downOfTheFirst.stream().anyMatch(s -> s.within(fromNanos, toNanos) > 0);
     }
 
-    /** When the observer would suspect the subject at that threshold if it stays silent; never, if it has not ticked so often yet. */
+    /**
+     * Returns when the observer suspects a subject that stays silent, or {@link Long#MAX_VALUE} if the observer has not
+     * ticked often enough to reach the threshold.
+     */
     long suspectedNanos(int observer, int subject, int threshold) {
         int round = grownRound[observer][subject] + threshold;
         return round <= rounds[observer] ? tickNanos[observer][round] : Long.MAX_VALUE;
     }
 
-    /** Mistakes at that threshold, of all pairs together; detection times are known from elsewhere. */
+    /** Returns the metrics at the threshold: the mistakes of all pairs, combined with the given detection times. */
     QosMetrics quality(int threshold, DetectionTimes detections) {
         return new QosMetrics(
                 threshold,

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/** One member's part in a detector that counts, with members by number: what it sends, and whose counters grew. */
+/** One member of a {@link CounterNetwork}. Runs a counter-based detector and addresses its peers by index. */
 final class CounterMember implements CounterExchange.Group {
-    /** Neighbours on a path, at distances that reach everybody over one more member. */
+    /** The ring distances of a member's neighbours, chosen so that two hops reach the other members. */
     private static final List<Integer> DISTANCES = List.of(1, 3, 8, 13, 15);
 
     private final List<MemberId> ids;
@@ -19,7 +19,7 @@ final class CounterMember implements CounterExchange.Group {
     private final RandomGenerator random;
     private final long[] counters;
 
-    /** A message for a member, by number. */
+    /** A message for the member with the given index. */
     record Send(int to, CounterExchange.Payload payload) {}
 
     private CounterMember(
@@ -43,17 +43,17 @@ final class CounterMember implements CounterExchange.Group {
         return new CounterMember(ids, others, new GossipCounter(ids.get(self), 1, failAfter), random);
     }
 
-    /** Ids of that many members, in order. */
+    /** Returns the ids m0, m1, ... of a group of the given size. */
     static List<MemberId> ids(int members) {
         return IntStream.range(0, members).mapToObj(i -> new MemberId("m" + i)).toList();
     }
 
-    /** One interval passed. */
+    /** Runs one round and returns the messages to send. */
     List<Send> round() {
         return sends(exchange.round(this, random));
     }
 
-    /** A message arrived. */
+    /** Handles a message and returns the messages to forward. */
     List<Send> receive(int from, CounterExchange.Payload payload) {
         CounterExchange.Heard heard = exchange.receive(ids.get(from), payload, this);
         heard.grown().forEach(member -> counters[ids.indexOf(member)]++);
@@ -66,7 +66,7 @@ final class CounterMember implements CounterExchange.Group {
                 .toList();
     }
 
-    /** How often life of that member was shown. */
+    /** Returns how often the subject's counter has grown. */
     long counter(int subject) {
         return counters[subject];
     }

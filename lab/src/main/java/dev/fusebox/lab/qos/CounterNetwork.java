@@ -12,9 +12,10 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /**
- * Sixteen members that run a counting detector, each with a clock and links as the conditions have them. In virtual time, one thread:
- * the same seed gives the same run. Under {@link Conditions#OUTAGE} one member stands still, the others are quiet. A member that
- * stands still sends nothing; what it would only pass on is passed on, which flatters HeartbeatPath by a little.
+ * Simulates sixteen members that run a counter-based detector, with clocks and links set by the conditions. Uses
+ * virtual time and one thread: the same seed gives the same run. Under {@link Conditions#OUTAGE} one member stalls and
+ * the others run undisturbed. A stalled member sends nothing of its own but still forwards messages, which slightly
+ * favours HeartbeatPath.
  */
 final class CounterNetwork {
     static final int MEMBERS = 16;
@@ -32,7 +33,7 @@ final class CounterNetwork {
 
     private record Event(long atNanos, long order, int member, int from, List<CounterExchange.Payload> payloads) {}
 
-    /** Who makes a member's part. */
+    /** Creates the members. */
     interface MemberFactory {
         CounterMember of(int member, List<MemberId> ids, SplittableRandom random);
     }
@@ -53,7 +54,7 @@ final class CounterNetwork {
         }
     }
 
-    /** From then on that member is silent for ever. */
+    /** Makes the member permanently silent from the given time on. */
     void crash(int member, long atNanos) {
         crashed = member;
         crashNanos = atNanos;
@@ -74,7 +75,7 @@ final class CounterNetwork {
         return history;
     }
 
-    /** Messages that were sent. */
+    /** Returns the number of messages sent. */
     long messages() {
         return messages;
     }

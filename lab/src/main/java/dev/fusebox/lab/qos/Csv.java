@@ -9,7 +9,7 @@ import dev.fusebox.lab.qos.metrics.QosMetrics;
 import dev.fusebox.lab.text.Digits;
 import java.util.List;
 
-/** All points as lines of comma-separated values. Where there was no mistake, its recurrence and duration are left empty. */
+/** Formats all points as CSV. Mistake recurrence and duration are empty for a point without mistakes. */
 final class Csv {
     private static final String HEADER =
             "level,conditions,detector,threshold,usual,detection_mean_ms,detection_p99_ms,mistakes,mistakes_per_hour,"
@@ -17,7 +17,7 @@ final class Csv {
 
     private Csv() {}
 
-    /** What a single observer says. */
+    /** Formats the results of single observers. */
     static String pairs(List<Figure> figures) {
         StringBuilder csv = new StringBuilder(HEADER).append('\n');
         for (Figure figure : figures) {
@@ -30,7 +30,7 @@ final class Csv {
         return csv.toString();
     }
 
-    /** What is said in a group; two more columns: how many real failures there were, and how many were found. */
+    /** Formats the results of groups, with two more columns: the number of real failures, and of those detected. */
     static String groups(QosLevel level, List<GroupFigure> figures) {
         StringBuilder csv = new StringBuilder(HEADER).append(",failures,found\n");
         for (GroupFigure figure : figures) {

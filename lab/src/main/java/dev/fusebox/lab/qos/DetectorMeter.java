@@ -9,8 +9,9 @@ import dev.fusebox.lab.qos.metrics.QosMetrics;
 import java.util.List;
 
 /**
- * One detector at one threshold over one subject's arrivals. Between two arrivals the detector is suspicious from the time it foretells
- * on: what of that falls into the subject's life is a mistake, and what a crash at each moment would have come to is a detection time.
+ * Measures one detector at one threshold on one subject's arrivals. Between two arrivals, the subject is suspected from
+ * the time at which the detector reaches the threshold. A suspicion while the subject is up is a mistake. Detection
+ * times come from hypothetical crashes between the two heartbeats.
  */
 final class DetectorMeter {
     private final DetectionTimes detections = new DetectionTimes();
@@ -62,7 +63,7 @@ final class DetectorMeter {
         }
     }
 
-    /** What follows an outage until the first heartbeat arrives belongs to the outage. */
+    /** Returns whether the suspicion only spans the gap from an outage to the next heartbeat, which is no mistake. */
     private boolean endsInDowntime(Beat next, long wronglyNanos) {
         return down.stream()
                 .anyMatch(

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The page about what members of a group conclude, or are told. */
+/** Renders the HTML page for the verdict level or the fuse level. */
 final class GroupPage {
     private static final String COMMON = """
             Eight members on eight nodes run the agent's own classes in the simulator, under the conditions of the pair level: the same links,
@@ -21,7 +21,7 @@ final class GroupPage {
 
     private GroupPage() {}
 
-    /** The figures with their references have one more curve than those measured, the last. */
+    /** Renders the page. Each figure in {@code withReference} has the measured curves, then one reference curve. */
     static String of(QosLevel level, List<GroupFigure> measured, List<Figure> withReference, String command) {
         HtmlPage page = new HtmlPage(
                 level == QosLevel.VERDICT ? "Verdicts: efficiency and accuracy" : "The fuse: efficiency and accuracy");

@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whole groups, at the level of verdicts or of the fuse.
+ * The report on whole groups, at the verdict level or the fuse level.
  *
- * @param pairs what single observers suspect, for comparison
+ * @param pairs the single-observer experiment, for comparison
  */
 record GroupReport(QosLevel level, GroupExperiment experiment, PairExperiment pairs) {
-    /** Runs it and writes the files; the page. */
+    /** Runs the experiment, writes the files, and returns the path of the HTML page. */
     Path into(OutputFolder folder, String command) {
         List<GroupFigure> measured = experiment.figures();
         List<Figure> figures = new ArrayList<>();

@@ -3,7 +3,7 @@ package dev.fusebox.lab.qos;
 import java.util.List;
 import java.util.Locale;
 
-/** One page with charts and tables: no other file, no script, nothing from elsewhere. Parts come in the order of the calls. */
+/** Builds a self-contained HTML page with charts and tables, without scripts. Parts appear in call order. */
 final class HtmlPage {
     private final StringBuilder html = new StringBuilder();
 
@@ -32,7 +32,7 @@ final class HtmlPage {
                 .append("</h1>\n");
     }
 
-    /** Text that is HTML already. */
+    /** Appends a paragraph. The text is HTML and is not escaped. */
     void paragraph(String text) {
         html.append("<p>").append(text).append("</p>\n");
     }
@@ -46,7 +46,7 @@ final class HtmlPage {
         html.append("<h2>").append(Chart.escaped(text)).append("</h2>\n");
     }
 
-    /** The charts below have these curves, in this order. */
+    /** Appends the legend for the following charts; the labels are in curve order. */
     void legend(List<String> labels) {
         html.append("<div class=\"legend\">");
         for (int i = 0; i < labels.size(); i++) {
@@ -90,7 +90,7 @@ final class HtmlPage {
         return html.append("</body></html>\n").toString();
     }
 
-    /** As many digits as a reader wants. */
+    /** Formats a value with a readable number of digits. */
     static String rounded(double value) {
         if (value >= 100 || value == 0) {
             return String.format(Locale.ROOT, "%.0f", value);

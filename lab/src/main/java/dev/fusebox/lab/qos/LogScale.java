@@ -6,15 +6,15 @@ import java.util.List;
 /**
  * A logarithmic axis.
  *
- * @param low smallest value shown, above 0
- * @param high largest value shown
- * @param start where the smallest lies on the drawing
- * @param end where the largest lies
+ * @param low the smallest value shown, above 0
+ * @param high the largest value shown
+ * @param start the drawing coordinate of {@code low}
+ * @param end the drawing coordinate of {@code high}
  */
 record LogScale(double low, double high, double start, double end) {
     private static final double[] STEPS = {1, 2, 5};
 
-    /** Around all values, from and to a round one. */
+    /** Returns an axis that covers the range and ends at round values. */
     static LogScale around(double least, double most, double start, double end) {
         double wide = Math.max(most, least * 1.01);
         List<Double> round = ticks(least / 10, wide * 10);
@@ -27,13 +27,13 @@ record LogScale(double low, double high, double start, double end) {
         return rising.stream().filter(t -> t <= most).reduce((a, b) -> b).orElse(most);
     }
 
-    /** Where a value lies; values outside lie on the edge. */
+    /** Returns the coordinate of a value, clamped to the axis. */
     double at(double value) {
         double inside = Math.max(low, Math.min(high, value));
         return start + (end - start) * Math.log(inside / low) / Math.log(high / low);
     }
 
-    /** Round values for labels: 1, 2, 5 of each decade, or the decades alone if there are many. */
+    /** Returns the tick values: 1, 2 and 5 of each decade, or only the decades if there would be too many. */
     List<Double> ticks() {
         List<Double> all = ticks(low, high);
         if (all.size() <= 8) {

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A counting detector over a small network: one long run without a crash for its mistakes, many short ones with a crash for its
- * detection times.
+ * Measures a counter-based detector in a {@link CounterNetwork}: one long run without a crash for the mistakes, and
+ * many short runs with a crash for the detection times.
  *
- * @param label in files and legends
- * @param parts who makes a member's part
- * @param thresholds in rounds, rising
- * @param usual the threshold that a group has by default
+ * @param label the name in files and legends
+ * @param parts creates the members
+ * @param thresholds in rounds, ascending
+ * @param usual the default threshold
  */
 record NetworkSweep(String label, CounterNetwork.MemberFactory parts, List<Integer> thresholds, double usual) {
     private static final long WARM_UP_NANOS = Nanos.ofMillis(12_000);
 
-    /** Both detectors that count rounds. */
+    /** Returns the sweeps of both detectors that count rounds. */
     static List<NetworkSweep> all() {
         return List.of(
                 new NetworkSweep("HeartbeatPath", CounterMember::ofPath, List.of(1, 2, 3, 4, 5, 6, 8, 10, 14, 20), 4),
@@ -32,7 +32,7 @@ record NetworkSweep(String label, CounterNetwork.MemberFactory parts, List<Integ
                         16));
     }
 
-    /** Its quality at each threshold. */
+    /** Measures the detector at each threshold. */
     Curve over(Conditions conditions, long intervalNanos, long durationNanos, int crashes, long seed) {
         CounterHistory calm =
                 new CounterNetwork(parts, conditions, intervalNanos, durationNanos, seed).run(durationNanos);
@@ -52,7 +52,7 @@ record NetworkSweep(String label, CounterNetwork.MemberFactory parts, List<Integ
         for (int i = 0; i < crashes; i++) {
             int member = random.nextInt(CounterNetwork.MEMBERS);
             long at = WARM_UP_NANOS + random.nextLong(30 * intervalNanos);
-            // Far longer than the run, so that the one outage is not part of it.
+            // Far longer than the run, so that the outage in the middle of this period is never reached.
             long never = 1_000 * after;
             CounterNetwork network = new CounterNetwork(parts, conditions, intervalNanos, never, random.nextLong());
             network.crash(member, at);

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where files go; made when the first is written. */
+/** The folder for output files, created on the first write. */
 record OutputFolder(Path path) {
-    /** Writes a file there, and says which. */
+    /** Writes a file into the folder and returns its path. */
     Path write(String name, String text) {
         Path file = path.resolve(name);
         try {

@@ -10,15 +10,15 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * What is tried: every detector under all conditions, and PhiAccrual at several intervals. Deterministic: the same seed and durations
- * give the same figures.
+ * Measures single observers: every detector under all conditions, and PhiAccrual at several intervals. Deterministic:
+ * the same seed and durations give the same figures.
  *
- * @param tried under which conditions
- * @param traceNanos how long a subject is watched by those that judge arrivals
- * @param networkNanos how long the small network runs
- * @param crashes in the small network, each in a run of its own
- * @param seed of all chance
- * @param progress told what comes next
+ * @param tried the conditions to measure under
+ * @param traceNanos the length of a generated trace, for detectors that need only arrival times
+ * @param networkNanos how long the {@link CounterNetwork} runs
+ * @param crashes the number of crashes in that network, each in a separate run
+ * @param seed the random seed
+ * @param progress called with the name of each stage before it starts
  */
 record PairExperiment(
         List<Conditions> tried, long traceNanos, long networkNanos, int crashes, long seed, Consumer<String> progress) {
@@ -26,7 +26,7 @@ record PairExperiment(
     private static final List<Long> INTERVALS_MILLIS = List.of(50L, 100L, 200L, 500L, 1_000L, 2_000L);
     private static final double USUAL_PHI = 8;
 
-    /** Every detector, under each of the conditions. */
+    /** Measures every detector under each of the conditions. */
     List<Figure> detectors() {
         List<Figure> figures = new ArrayList<>();
         for (Conditions conditions : tried) {
@@ -41,13 +41,13 @@ record PairExperiment(
         return figures;
     }
 
-    /** Every detector that judges arrivals, over a given trace. */
+    /** Measures every arrival-based detector on a recorded trace. */
     Figure given(Arrivals arrivals) {
         progress.accept(arrivals.key());
         return new Figure(arrivals.key(), arrivals.title(), curves(arrivals));
     }
 
-    /** PhiAccrual at its usual threshold: for each of the conditions a curve for each interval, of one point. */
+    /** Measures PhiAccrual at its default threshold. Each figure has one single-point curve per interval. */
     List<Figure> intervals() {
         List<Figure> figures = new ArrayList<>();
         for (Conditions conditions : tried) {
@@ -65,7 +65,7 @@ record PairExperiment(
         return figures;
     }
 
-    /** What an observer with PhiAccrual suspects at the usual interval, at a few thresholds. */
+    /** Measures one PhiAccrual observer at the default interval and a few thresholds. */
     Curve oneObserver(Conditions conditions) {
         return ThresholdSweep.ofFew().over(generated(conditions, INTERVAL_NANOS));
     }

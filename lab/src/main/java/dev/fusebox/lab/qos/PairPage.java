@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** The page about what single observers suspect. */
+/** Renders the HTML page for single observers. */
 final class PairPage {
     private static final ChartLabels LABELS = QosLevel.PAIR.labels();
 
@@ -61,7 +61,7 @@ final class PairPage {
                 rows);
     }
 
-    /** The columns that tables of all levels share. */
+    /** Returns the columns that tables of all levels share. */
     static List<String> row(String label, QosMetrics q) {
         return List.of(
                 label,
@@ -79,7 +79,7 @@ final class PairPage {
         return Double.isNaN(nanos) ? "" : String.format(Locale.ROOT, "%.0f", nanos / 1e6);
     }
 
-    /** The interval is the other dial: each curve is PhiAccrual at its usual threshold, each point an interval. */
+    /** Appends the interval charts: each curve is PhiAccrual at its default threshold, each point an interval. */
     private static void intervals(HtmlPage page, List<Figure> intervals) {
         if (intervals.isEmpty()) {
             return;

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Single observers: every detector over generated and given traces. */
+/** The report on single observers: every detector on generated and recorded traces. */
 record PairReport(PairExperiment experiment, List<Path> traces) {
-    /** Runs it and writes the files; the page. */
+    /** Runs the experiment, writes the files, and returns the path of the HTML page. */
     Path into(OutputFolder folder, String command) {
         List<Figure> figures = new ArrayList<>();
         for (Path trace : traces) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code ./fusebox lab qos}: the efficiency and accuracy dial of every detector, as a table and as charts. */
+/** {@code ./fusebox lab qos}: every detector's trade-off between speed and accuracy, as tables and charts. */
 @Command(
         name = "qos",
         description = {
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 public final class QosCommand implements Runnable {
     private static final double MAX_HOURS = 240;
 
-    /** For comparison a few hours of a single observer are enough. */
+    /** The longest observation time of the single-observer reference curve; a few hours are enough for comparison. */
     private static final double REFERENCE_HOURS = 4;
 
     @Option(names = "--out", paramLabel = "DIR", description = "where the files go (default: ${DEFAULT-VALUE})")
@@ -140,7 +140,7 @@ public final class QosCommand implements Runnable {
         return named("--detector", detectors, List.of(DetectorKind.values()), DetectorKind::specName);
     }
 
-    /** Those of the names, in their own order; all if none is named. */
+    /** Returns the named elements in the order of {@code all}, or all of them if no name is given. */
     private static <T> List<T> named(String option, List<String> names, List<T> all, Function<T, String> name) {
         List<String> known = all.stream().map(name).toList();
         for (String wanted : names) {

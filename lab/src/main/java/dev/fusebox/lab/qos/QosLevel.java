@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Whose word is judged, and how one speaks of it. */
+/** The level at which quality of service is measured, with its chart labels. */
 enum QosLevel {
     PAIR(
             "pair",
@@ -40,13 +40,13 @@ enum QosLevel {
                     "burns without a cause"));
 
     /**
-     * How charts speak of it.
+     * The chart labels of a level.
      *
-     * @param parameter what stands before a dial's place
-     * @param detection the axis to the right
-     * @param rate the axis upwards, if mistakes are counted
-     * @param duration likewise, if they are timed
-     * @param mistakes many
+     * @param parameter the text before the value of the swept parameter
+     * @param detection the label of the x axis
+     * @param rate the label of the y axis for the mistake rate
+     * @param duration the label of the y axis for the mistake duration
+     * @param mistakes the plural noun for mistakes
      */
     record ChartLabels(String parameter, String detection, String rate, String duration, String mistakes) {}
 
@@ -62,7 +62,7 @@ enum QosLevel {
         this.labels = labels;
     }
 
-    /** The one of that key. */
+    /** Returns the level with the given key. */
     static QosLevel of(String key) {
         return Arrays.stream(values())
                 .filter(l -> l.key.equals(key))
@@ -72,17 +72,17 @@ enum QosLevel {
                         + key));
     }
 
-    /** On the command line, and in files. */
+    /** Returns the name used on the command line and in files. */
     String key() {
         return key;
     }
 
-    /** How long is watched if nobody says. */
+    /** Returns the default observation time. */
     double usualHours() {
         return usualHours;
     }
 
-    /** What of a group is judged; empty if it is a single observer. */
+    /** Returns the group level, or empty for a single observer. */
     Optional<GroupLevel> group() {
         return group;
     }

@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One detector and the thresholds it is tried at.
+ * One detector and the thresholds at which it is measured.
  *
- * @param label in files and legends
- * @param detector as replay calls it
- * @param set parameters besides threshold and interval
- * @param thresholds rising
- * @param usual the threshold that a group has by default
+ * @param label the name in files and legends
+ * @param detector the detector's name in {@code lab replay}
+ * @param set parameters other than threshold and interval
+ * @param thresholds ascending
+ * @param usual the default threshold
  */
 record ThresholdSweep(String label, String detector, Map<String, String> set, List<Double> thresholds, double usual) {
     private static final Map<String, String> NOTHING = Map.of();
 
-    /** All detectors that judge arrivals alone. */
+    /** Returns the sweeps of all detectors that need only arrival times. */
     static List<ThresholdSweep> all() {
         List<Double> phi =
                 List.of(0.5, 1.0, 2.0, 3.0, 4.0, 6.0, 8.0, 12.0, 16.0, 24.0, 40.0, 72.0, 120.0, 200.0, 300.0);
@@ -52,17 +52,17 @@ record ThresholdSweep(String label, String detector, Map<String, String> set, Li
                         1));
     }
 
-    /** PhiAccrual as groups use it, at that level only. */
+    /** Returns a sweep of the default PhiAccrual at a single threshold. */
     static ThresholdSweep phi(double threshold) {
         return new ThresholdSweep("PhiAccrual normal", "phi", NOTHING, List.of(threshold), threshold);
     }
 
-    /** PhiAccrual as groups use it, at the thresholds that are tried in groups. */
+    /** Returns a sweep of the default PhiAccrual at the thresholds that the group experiments use. */
     static ThresholdSweep ofFew() {
         return new ThresholdSweep("one observer, each 200 ms", "phi", NOTHING, List.of(1.0, 4.0, 8.0, 16.0, 40.0), 8);
     }
 
-    /** The detector for a subject that sends at this interval. */
+    /** Returns the detector for a subject that sends at this interval. */
     TraceDetector at(double threshold, long intervalNanos) {
         Map<String, String> all = new TreeMap<>(set);
         all.put("threshold", Double.toString(threshold));
@@ -70,7 +70,7 @@ record ThresholdSweep(String label, String detector, Map<String, String> set, Li
         return TraceDetector.of(detector, all);
     }
 
-    /** Its quality at each threshold. */
+    /** Measures the detector at each threshold. */
     Curve over(Arrivals arrivals) {
         return new Curve(
                 label,

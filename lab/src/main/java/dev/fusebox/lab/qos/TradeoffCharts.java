@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
-/** Charts of figures: mean detection time to the right, what it is paid with upwards. */
+/** The kinds of chart. Each has the mean detection time on the x axis and one accuracy metric on the y axis. */
 enum TradeoffCharts {
     RATE("Mistake rate", "none", ChartLabels::rate, QosMetrics::mistakesPerHour),
     WRONG_ANSWERS("Wrong answers", "0", w -> "1 - query accuracy", q -> 1 - q.queryAccuracy()),
@@ -31,12 +31,12 @@ enum TradeoffCharts {
         this.price = price;
     }
 
-    /** A curve for each detector, a point for each threshold. */
+    /** Returns a chart with one curve per detector and one point per threshold. */
     Chart thresholds(Figure figure, ChartLabels labels) {
         return thresholds(figure, labels, title);
     }
 
-    /** The same under another title. */
+    /** Returns a chart with one curve per detector and one point per threshold, under the given title. */
     Chart thresholds(Figure figure, ChartLabels labels, String otherTitle) {
         List<Line> lines = new ArrayList<>();
         for (Curve curve : figure.curves()) {
@@ -51,7 +51,7 @@ enum TradeoffCharts {
         return new Chart(otherTitle, labels.detection(), label.apply(labels), lane, lines);
     }
 
-    /** A curve for each of the figures, a point for each of its intervals. */
+    /** Returns a chart with one curve per figure and one point per interval. */
     Chart intervals(List<Figure> figures, ChartLabels labels) {
         List<Line> lines = new ArrayList<>();
         for (Figure figure : figures) {

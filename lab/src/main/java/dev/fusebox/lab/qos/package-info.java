@@ -1,7 +1,8 @@
 /**
- * The efficiency and accuracy dial: every detector over the same arrivals, over a sweep of thresholds, in the metrics of Chen, Toueg
- * and Aguilera (On the quality of service of failure detectors, IEEE ToC 2002, section 2). Conditions describe sender and link; a trace
- * or a small network is made of them; a meter or a tally measures; a chart shows.
+ * Measures the trade-off between speed and accuracy. Runs every detector on the same arrivals over a range of
+ * thresholds, with the metrics of Chen, Toueg and Aguilera (On the quality of service of failure detectors, IEEE ToC
+ * 2002, section 2). Conditions describe the sender and the link, and generate a trace or a small network. The results
+ * are written as charts and tables.
  */
 @NullMarked
 package dev.fusebox.lab.qos;

@@ -9,20 +9,20 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds a trace to one detector and prints what it would have said: {@code <millis> TAB <level> TAB trust|suspect} for each {@code
- * level} line. The watch begins with the first beat; before it the level is 0.
+ * Feeds a trace to one detector and prints {@code <millis> TAB <level> TAB trust|suspect} for each {@code level} line.
+ * The detector starts at the first heartbeat; before that the level is 0.
  */
 public final class Replay {
     private final TraceDetector choice;
     private @Nullable Detector detector;
     private long sequence;
 
-    /** Nothing was fed yet. */
+    /** Creates a replay for the given detector. */
     public Replay(TraceDetector choice) {
         this.choice = choice;
     }
 
-    /** Reads to the end. */
+    /** Replays the whole trace. */
     public void run(TraceReader trace, PrintWriter out) {
         for (Optional<TraceLine> line = trace.next(); line.isPresent(); line = trace.next()) {
             switch (line.get()) {

@@ -4,15 +4,15 @@ import java.util.OptionalLong;
 
 /** One line of a trace. */
 public sealed interface TraceLine {
-    /** The time as it was written, in milliseconds. */
+    /** Returns the time as it was written, in milliseconds. */
     String millis();
 
-    /** The same in nanoseconds. */
+    /** Returns the time in nanoseconds. */
     long atNanos();
 
-    /** A heartbeat, or a reply, arrived; without a number it has the next one. */
+    /** A heartbeat or a reply arrived. A missing sequence number means the next one. */
     record Beat(String millis, long atNanos, OptionalLong sequence) implements TraceLine {}
 
-    /** The level at this moment is asked for. */
+    /** A query for the suspicion level at this time. */
     record Level(String millis, long atNanos) implements TraceLine {}
 }

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a trace, one line at a time: {@code <millis> beat [<sequence>]} or {@code <millis> level}. Times do not fall; they may have up
- * to six digits after the point. Empty lines, and lines that begin with {@code #}, are passed over.
+ * Parses a trace line by line: {@code <millis> beat [<sequence>]} or {@code <millis> level}. Times must not decrease,
+ * and may have up to six decimals. Skips blank lines and lines that begin with {@code #}.
  */
 public final class TraceReader {
     private static final Pattern LINE = Pattern.compile("(\\S+)\\s+(?:(level)|beat(?:\\s+(\\S+))?)");
@@ -24,15 +24,15 @@ public final class TraceReader {
     private long lastNanos;
 
     /**
-     * A reader that has read nothing.
+     * Creates a reader.
      *
-     * @param name of the file, for messages
+     * @param name the file name, for error messages
      */
     public TraceReader(Reader in, String name) {
         this.lines = new InputLines(in, name);
     }
 
-    /** The next line, or none at the end. */
+    /** Returns the next line, or empty at the end of the input. */
     public Optional<TraceLine> next() {
         return lines.next().map(this::parse);
     }

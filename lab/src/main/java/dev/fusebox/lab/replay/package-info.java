@@ -1,4 +1,4 @@
-/** What a detector would have said: traces of arrivals, read line by line, and the levels at the moments that were asked for. */
+/** Replays a trace of arrivals through a detector, and prints the suspicion level at the requested times. */
 @NullMarked
 package dev.fusebox.lab.replay;
 

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the watch graph of one group looks like.
+ * Statistics of one group's watch graph.
  *
- * @param observersMin distinct observers of the member that has fewest
- * @param observersMax distinct observers of the member that has most
- * @param subjectsMin distinct subjects of the member that has fewest
- * @param subjectsMax distinct subjects of the member that has most
- * @param sameNode edges whose observer and subject are on one node
- * @param edgesChangedByOneJoin edges that appear plus edges that disappear when the next member joins
+ * @param observersMin the smallest number of distinct observers of a member
+ * @param observersMax the largest number of distinct observers of a member
+ * @param subjectsMin the smallest number of distinct subjects of a member
+ * @param subjectsMax the largest number of distinct subjects of a member
+ * @param sameNode the number of edges with observer and subject on the same node
+ * @param edgesChangedByOneJoin the number of edges that appear or disappear when one more member joins
  */
 public record RingCounts(
         int observersMin, int observersMax, int subjectsMin, int subjectsMax, int sameNode, int edgesChangedByOneJoin) {
@@ -27,11 +27,11 @@ public record RingCounts(
     private record Edge(MemberId observer, MemberId subject) {}
 
     /**
-     * Counts the graph of members m0, m1, ... dealt out over nodes n0, n1, ... in turn.
+     * Computes the statistics for members m0, m1, ..., assigned round robin to nodes n0, n1, ...
      *
      * @param members 1 or more
      * @param observers K, 1 or more
-     * @param nodes 1 or more; a joiner goes to the next in turn
+     * @param nodes 1 or more; the joining member continues the round robin
      */
     public static RingCounts of(int members, int observers, int nodes) {
         List<RosterMember> withJoiner = members(members + 1, nodes);
@@ -60,7 +60,7 @@ public record RingCounts(
                 without(edges, after) + without(after, edges));
     }
 
-    /** Without nodes to share: each member on its own, the joiner too. */
+    /** Computes the statistics with every member, including the joining one, on its own node. */
     public static RingCounts of(int members, int observers) {
         return of(members, observers, members + 1);
     }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code ./fusebox lab rings}: the watch graph of a group, counted. */
+/** {@code ./fusebox lab rings}: statistics of a group's watch graph. */
 @Command(
         name = "rings",
         description = {

@@ -1,4 +1,4 @@
-/** Who watches whom in a group of a given size: what the rings give, counted. */
+/** Statistics of the watch graph that the rings produce for a group of a given size. */
 @NullMarked
 package dev.fusebox.lab.rings;
 

@@ -5,15 +5,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A range of whole numbers, seeds or sizes, both ends included.
+ * An inclusive range of seeds or group sizes.
  *
- * @param from the first
- * @param to the last
+ * @param from the first value
+ * @param to the last value
  */
 public record LongRange(long from, long to) {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,18})\\.\\.([0-9]{1,18})");
 
-    /** From A..B, as that option has it. */
+    /** Parses {@code A..B}. The option's name is used in error messages. */
     public static LongRange parse(String option, String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
@@ -26,7 +26,7 @@ public record LongRange(long from, long to) {
         return range;
     }
 
-    /** How many. */
+    /** Returns the number of values in the range. */
     public long count() {
         return to - from + 1;
     }

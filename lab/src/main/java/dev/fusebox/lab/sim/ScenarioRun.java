@@ -30,9 +30,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** One scenario with one seed: run, watched by every invariant, and reported. */
+/** Runs one scenario with one seed, checks every invariant, and builds the report. */
 public final class ScenarioRun {
-    /** A reform takes up to 2 s, an epoch that cannot form 10 s and a pause of 4 s, an agent's back-off up to 30 s. */
+    /**
+     * Time allowed to recover: re-forming takes up to 2 s, an epoch that cannot form takes 10 s plus a pause of 4 s,
+     * and an agent's back-off takes up to 30 s.
+     */
     private static final long CONVERGENCE_NANOS = 30_000_000_000L;
 
     private static final long WITH_OPERATOR_DOWN_NANOS = 60_000_000_000L;
@@ -84,7 +87,7 @@ public final class ScenarioRun {
         this.simulation = new Simulation(scenario, seed, truth, bounds, listeners);
     }
 
-    /** Runs it and reports; more watchers may look on. */
+    /** Runs the scenario, with optional extra listeners, and returns the report. */
     public static RunReport of(Scenario scenario, long seed, RunListener... more) {
         ScenarioRun run = new ScenarioRun(scenario, seed, List.of(more));
         run.simulation.run();

@@ -13,12 +13,12 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Members die, one or many. */
+/** The rows in which one or more members die. */
 final class CrashRows {
-    /** With 40 seeds, more than 1000 crashes over all sizes. */
+    /** With 40 seeds, this gives more than 1000 crashes over all sizes. */
     private static final int CRASHES_PER_SEED = 5;
 
-    /** So many of those that live must report one and the same set. */
+    /** The share of the survivors that must report the same set. */
     private static final double ONE_SET = 0.99;
 
     private CrashRows() {}
@@ -101,7 +101,7 @@ final class CrashRows {
         if (n > runner.largest()) {
             return true;
         }
-        // Fate None keeps the epoch, so that every member's conclusions are seen to their end.
+        // Fate None keeps the epoch alive, so that every member reaches all of its verdicts.
         RunStatistics o = runner.run(
                 "{members: %d, duration: 20s, fate: None, faults: [{at: 10s, crash: %s}]}".formatted(n, names(dead)));
         int due = (n - dead.size()) * dead.size() * o.reports().size();
@@ -138,7 +138,7 @@ final class CrashRows {
                 o.aboutFaulty() >= due && o.falseVerdicts() == 0 && o.clean());
     }
 
-    /** Who watches that member in the first epoch. */
+    /** Returns the subject's observers in the first epoch. */
     static List<Integer> observers(int members, int subject) {
         List<RosterMember> roster = IntStream.range(0, members)
                 .mapToObj(i -> new RosterMember(new MemberId("m" + i), "m" + i, "m" + i, "n" + i, "z0", 1))

@@ -6,7 +6,7 @@ import dev.fusebox.lab.sim.watch.RunListener;
 import java.util.HashSet;
 import java.util.Set;
 
-/** How long after its last member started a group is intact in the eyes of all. */
+/** Measures the time from the last member's start until all members report the fuse as intact. */
 final class FormationTimer implements RunListener {
     private final int members;
     private final Set<Integer> intact = new HashSet<>();
@@ -29,7 +29,7 @@ final class FormationTimer implements RunListener {
         }
     }
 
-    /** In milliseconds; infinite if it never was. */
+    /** Returns the measured time, or infinity if the group never became intact. */
     double intactAfterMillis() {
         return allIntactNanos == Long.MAX_VALUE ? Double.POSITIVE_INFINITY : (allIntactNanos - lastStartNanos) / 1e6;
     }

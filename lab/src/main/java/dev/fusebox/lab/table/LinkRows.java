@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Links, sides of a partition, and single members' directions fail. */
+/** The rows for bad links, partitions and one-way loss. */
 final class LinkRows {
     private LinkRows() {}
 
@@ -87,7 +87,7 @@ final class LinkRows {
                 p99 <= 1_200 && p99OneWay <= 1_200 && missing == 0 && both.clean() && oneWay.clean());
     }
 
-    /** Nothing that the near side says reaches the far side. */
+    /** Returns faults that drop all messages from the near side to the far side. */
     private static String deafSide(List<Integer> far, List<Integer> near) {
         List<String> links = new ArrayList<>();
         for (int one : near) {

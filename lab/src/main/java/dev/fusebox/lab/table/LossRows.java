@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Every link loses a share of what it carries. */
+/** The rows in which links lose or delay messages. */
 final class LossRows {
     private LossRows() {}
 
@@ -38,7 +38,7 @@ final class LossRows {
                 network: {loss: 0.1, links: %s}
                 faults: [{at: 10min, crash: [m3]}]
                 """.formatted(links), seeds);
-        // The ten minutes once more in short, so that the crash has enough samples.
+        // A short version of the ten-minute scenario, to get enough samples of the crash.
         RunStatistics crash = runner.run(
                 "{members: 16, duration: 35s, network: {loss: 0.1, links: %s}, faults: [{at: 30s, crash: [m3]}]}"
                         .formatted(links));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/** Members that stop and go, lie, come and leave; and what all of it costs. */
+/** The rows for members that pause, lie, join and leave, and for the traffic of a group. */
 final class MemberBehaviourRows {
     private MemberBehaviourRows() {}
 
@@ -50,7 +50,7 @@ final class MemberBehaviourRows {
         boolean large = runner.largest() >= 128;
         int n = large ? 128 : 32;
         List<String> texts = new ArrayList<>();
-        // As in Lifeguard: verdicts about members that are not stopped, whoever came to them.
+        // As in Lifeguard: counts verdicts about members that are not stopped, from any observer.
         int falseWhenShort = 0;
         boolean met = true;
         for (int count : large ? List.of(1, 4, 16, 32) : List.of(1, 4, 8)) {
@@ -141,7 +141,7 @@ final class MemberBehaviourRows {
     private static RowResult deadJoiner(ScenarioRunner runner) {
         RunStatistics o =
                 runner.run("{members: 8, duration: 20s, faults: [{at: 10s, join: [m8]}, {at: 10015ms, crash: [m8]}]}");
-        // Who dies before it has a stream to anybody is noticed by nobody, and missed after its grace.
+        // A joiner that dies before it has any stream gets no verdict; it is reported missing after its grace period.
         long noticed = o.reports().size() - o.unnoticed(1);
         double worst = o.firstVerdict(1, 1);
         return new RowResult(
@@ -160,8 +160,7 @@ final class MemberBehaviourRows {
                     .reports()
                     .getFirst()
                     .traffic();
-            // The second counts: what is sent from the eleventh second after the death on. No burn: the group stays as
-            // it is.
+            // The crash comes before traffic is counted. With fate None nothing burns, so the roster stays the same.
             RunReport.Traffic dead = runner.run(
                             "{members: %d, duration: 60s, fate: None, faults: [{at: 500ms, crash: [m1]}]}".formatted(n),
                             1)

@@ -7,9 +7,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Situations that people report: networks, nodes and starts as they are in practice. Most must lead to nothing. */
+/** The rows for network, node and start-up problems that are reported from practice. Most must cause no burn. */
 final class RealWorldRows {
-    /** One run of these is minutes long. */
+    /** Limits the seeds, because one run of these scenarios is minutes long. */
     private static final int MOST_SEEDS = 16;
 
     private RealWorldRows() {}
@@ -122,14 +122,14 @@ final class RealWorldRows {
         int verdicts = quiet.falseVerdicts() + quiet.aboutFaulty();
         boolean met = verdicts == 0 && isQuiet(quiet);
         List<String> texts = new ArrayList<>();
-        // Who is cut off with its node does not hear of it from the operator either.
+        // A member on a partitioned node cannot learn of the burn from the operator either.
         String cut = "partition: [[m0, m1, m2, m4, m5, m6, m7], [m3]]}, {at: 6s, operator: down";
         for (String fault : List.of("crash: [m3]", "kill: [m3]", cut)) {
             RunStatistics o = runner.runAtAllPhases(
                     at -> "{members: 8, duration: 20s, faults: [%s, {at: %s, %s}]}"
                             .formatted(busy.replace("10s", "5s"), at, fault),
                     runner.seeds());
-            // Whoever is cut off with its node lives, and is told as well.
+            // A partitioned member is alive and must be notified too.
             int survivors = fault.startsWith("partition") ? 8 : 7;
             met &= isNotifiedOnce(o, 1, survivors) && o.lastNotice(1, 1) <= 2_500 && o.clean();
             texts.add(fault.replaceAll(":.*", "") + " " + describeNotifications(o, 1, survivors));
@@ -166,7 +166,7 @@ final class RealWorldRows {
         return o.told() == 0 && o.clean();
     }
 
-    /** Nobody missed the burn after that fault, and there was no other one. */
+    /** Returns whether every survivor was notified of the burn after the fault, and there was no other burn. */
     private static boolean isNotifiedOnce(RunStatistics o, int fault, int survivors) {
         return o.missing() == 0
                 && o.unnoticed(fault) == 0

@@ -5,13 +5,13 @@ import java.util.function.Function;
 /**
  * One row of the table.
  *
- * @param name by which the command names it
- * @param scenario what is done
- * @param bound what must come of it; empty where a figure is only given
- * @param measured does it
+ * @param name the name on the command line
+ * @param scenario a description of the scenario
+ * @param bound the required result; empty if the row only reports a figure
+ * @param measured runs the row
  */
 record Row(String name, String scenario, String bound, Function<ScenarioRunner, RowResult> measured) {
-    /** A row whose scenarios are run one after the other. */
+    /** Creates a row that runs its scenarios sequentially. */
     static Row of(String name, String scenario, String bound, Function<ScenarioRunner, RowResult> measured) {
         return new Row(name, scenario, bound, measured);
     }

@@ -1,9 +1,9 @@
 package dev.fusebox.lab.table;
 
 /**
- * What a row came to.
+ * The result of one row.
  *
- * @param text for people, in a table's cell
+ * @param text the content of the table cell
  * @param met whether the bound holds
  */
 record RowResult(String text, boolean met) {}

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What several runs came to. Times are milliseconds from a fault's beginning; NaN where no run has the figure.
+ * Statistics over several runs. Times are milliseconds from the start of a fault, or NaN if no run has a value.
  *
  * @param reports one for each run
  */
@@ -23,24 +23,24 @@ record RunStatistics(List<RunReport> reports) {
         reports = List.copyOf(reports);
     }
 
-    /** Both. */
+    /** Returns the statistics over both sets of runs. */
     RunStatistics and(RunStatistics other) {
         List<RunReport> all = new ArrayList<>(reports);
         all.addAll(other.reports);
         return new RunStatistics(all);
     }
 
-    /** Of one fault's first verdicts, over all runs. */
+    /** Returns a percentile of the time from the fault to the first verdict. */
     double firstVerdict(int fault, double share) {
         return percentile(fault, f -> f.firstVerdictMillis().stream(), share);
     }
 
-    /** Of the last member's notice of one fault, over all runs. */
+    /** Returns a percentile of the time from the fault to the last notification. */
     double lastNotice(int fault, double share) {
         return percentile(fault, f -> f.notice().last().stream(), share);
     }
 
-    /** Runs without a verdict after that fault. */
+    /** Returns the number of runs without a verdict after the fault. */
     long unnoticed(int fault) {
         return reports.stream()
                 .map(r -> r.faults().get(fault))
@@ -48,12 +48,12 @@ record RunStatistics(List<RunReport> reports) {
                 .count();
     }
 
-    /** Live members that were not told. */
+    /** Returns the number of live members that were not notified, over all runs. */
     int missing() {
         return sum(r -> r.faults().stream().mapToInt(f -> f.notice().missing()).sum());
     }
 
-    /** Verdicts about healthy members, whoever came to them. */
+    /** Returns the number of verdicts about healthy members, from any observer. */
     int falseVerdicts() {
         return sum(r -> r.verdicts().healthyAboutHealthy() + r.verdicts().faultyAboutHealthy());
     }
@@ -74,12 +74,12 @@ record RunStatistics(List<RunReport> reports) {
         return sum(RunReport::flaps);
     }
 
-    /** Members that reported the set that most of their run reported, summed over all runs. */
+    /** Returns the number of members that reported their run's most common set, summed over all runs. */
     int agreeing() {
         return sum(r -> r.cuts().stream().mapToInt(RunReport.Cut::seenBy).max().orElse(0));
     }
 
-    /** Runs in which all reported sets together are not exactly those members. */
+    /** Returns the number of runs in which the union of the reported sets differs from the dead members. */
     long inexactUnions(List<Integer> dead) {
         Set<String> exact = dead.stream().map(MemberNames::name).collect(Collectors.toSet());
         return reports.stream()
@@ -90,12 +90,12 @@ record RunStatistics(List<RunReport> reports) {
                 .count();
     }
 
-    /** Runs in which an invariant did not hold. */
+    /** Returns the number of runs that violated an invariant. */
     long violated() {
         return reports.stream().filter(r -> !r.invariantsViolated().isEmpty()).count();
     }
 
-    /** Whether nothing is wrong beyond the row's own figure. */
+    /** Returns whether no run violated an invariant. */
     boolean clean() {
         return violated() == 0;
     }
@@ -116,12 +116,12 @@ record RunStatistics(List<RunReport> reports) {
         return sorted.isEmpty() ? Double.NaN : sorted.get(Math.max(0, (int) Math.ceil(share * sorted.size()) - 1));
     }
 
-    /** Milliseconds for people. */
+    /** Formats milliseconds for the table. */
     static String ms(double millis) {
         return Double.isNaN(millis) ? "-" : String.format(Locale.ROOT, "%.0f ms", millis);
     }
 
-    /** What is added to a row's text where invariants did not hold. */
+    /** Returns the note to append to a row's text if invariants were violated, otherwise an empty string. */
     String violations() {
         return clean() ? "" : "; **invariants violated in %d of %d runs**".formatted(violated(), reports.size());
     }

@@ -16,25 +16,25 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * How much is run: so many seeds of each scenario, fewer of large groups, and groups up to a size.
+ * Runs each scenario of the table with a number of seeds, fewer for large groups.
  *
- * @param largest groups with more members are left out
+ * @param largest groups with more members are skipped
  * @param workers runs the seeds
- * @param progress hears of each scenario that is done
+ * @param progress called after each scenario
  */
 record ScenarioRunner(int seeds, int largest, ExecutorService workers, Consumer<String> progress) {
-    /** The default, which these scenarios keep. */
+    /** The default interval, which these scenarios use. */
     private static final long HEARTBEAT_INTERVAL_MILLISECONDS = 200;
 
     /** Groups up to this size are run with every seed. */
     private static final int FULL_EFFORT_SIZE = 32;
 
-    /** Which of these sizes are run. */
+    /** Returns the sizes that do not exceed {@code largest}. */
     List<Integer> sizes(Integer... sizes) {
         return List.of(sizes).stream().filter(n -> n <= largest).toList();
     }
 
-    /** So many seeds for a group of that size: what one run costs grows with it. */
+    /** Returns the number of seeds for a group size. Larger groups get fewer, because each run costs more. */
     int seeds(int members) {
         return Math.max(1, seeds * FULL_EFFORT_SIZE / Math.max(FULL_EFFORT_SIZE, members));
     }
@@ -44,21 +44,21 @@ record ScenarioRunner(int seeds, int largest, ExecutorService workers, Consumer<
         return run(yaml, seeds(ScenarioFile.parse("table", yaml).members()));
     }
 
-    /** Runs a scenario with so many seeds, from 1 on. */
+    /** Runs a scenario with seeds 1 to {@code howMany}. */
     RunStatistics run(String yaml, int howMany) {
         return runWatched(yaml, howMany, () -> new RunListener() {});
     }
 
-    /** The same, and each run has somebody who looks on. */
+    /** Runs a scenario with seeds 1 to {@code howMany}, and with an extra listener for each run. */
     RunStatistics runWatched(String yaml, int howMany, Supplier<RunListener> listeners) {
         Scenario scenario = ScenarioFile.parse("table", yaml);
         return run(howMany, seed -> scenario, listeners);
     }
 
     /**
-     * Runs a scenario with so many seeds, from 1 on; what happens in it comes at all phases of the heartbeats alike.
+     * Runs a scenario with seeds 1 to {@code howMany}, spreading the fault's time evenly over one heartbeat interval.
      *
-     * @param yaml takes the time at which it happens, about 10 s
+     * @param yaml builds the scenario from the fault's time, which is about 10 s
      */
     RunStatistics runAtAllPhases(Function<String, String> yaml, int howMany) {
         return run(

@@ -1,4 +1,7 @@
-/** {@code ./fusebox lab table}: what the protocol must show, row by row: scenarios, many seeds, one figure and its bound. */
+/**
+ * {@code ./fusebox lab table}: checks the protocol's requirements. Each row runs scenarios with many seeds and compares
+ * a figure with its bound.
+ */
 @NullMarked
 package dev.fusebox.lab.table;
 

@@ -1,10 +1,10 @@
 package dev.fusebox.lab.text;
 
-/** Input that cannot be used; the message is one line for people: file, line, what was expected. */
+/** Signals unusable input. The message is one line for the user: file, line, and what was expected. */
 public final class BadInput extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Because of this. */
+    /** Creates an exception with a one-line message. */
     public BadInput(String message) {
         super(message);
     }

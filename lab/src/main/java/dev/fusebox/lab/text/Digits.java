@@ -4,14 +4,14 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 
-/** Numbers as C's {@code printf} writes them, so that other programs print the same. */
+/** Formats numbers like C's {@code printf}, so that the output can be compared with that of other programs. */
 public final class Digits {
     private static final int SIGNIFICANT = 6;
     private static final int SMALLEST_PLAIN_EXPONENT = -4;
 
     private Digits() {}
 
-    /** As {@code %.6g}: six significant digits without trailing zeros, an exponent below 1e-4 and from 1e6 on. */
+    /** Formats like {@code %.6g}: six significant digits, no trailing zeros, an exponent below 1e-4 and from 1e6 on. */
     public static String six(double value) {
         if (value == 0) {
             return "0";

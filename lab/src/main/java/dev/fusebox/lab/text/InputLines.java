@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.Optional;
 
-/** Lines of a text that people or programs wrote, with their numbers. Not thread-safe. */
+/** Reads text line by line and tracks the line number for error messages. Not thread-safe. */
 public final class InputLines {
-    /** In the year 2096: milliseconds since 1970 are welcome, and nanoseconds stay below 2^62. */
+    /** The largest timestamp, in the year 2096: Unix times in milliseconds fit, and nanoseconds stay below 2^62. */
     public static final long MAX_MILLIS = 4_000_000_000_000L;
 
     private static final int LONGEST_SHOWN = 60;
@@ -18,16 +18,16 @@ public final class InputLines {
     private long line;
 
     /**
-     * Nothing has been read yet.
+     * Creates a reader.
      *
-     * @param name of the file, for messages
+     * @param name the file name, for error messages
      */
     public InputLines(Reader in, String name) {
         this.in = new BufferedReader(in);
         this.name = name;
     }
 
-    /** The next line, without space around it, or none at the end. Empty lines, and those that begin with {@code #}, are passed over. */
+    /** Returns the next line, stripped, or empty at the end. Skips blank lines and lines that begin with {@code #}. */
     public Optional<String> next() {
         try {
             for (String text = in.readLine(); text != null; text = in.readLine()) {
@@ -43,18 +43,18 @@ public final class InputLines {
         }
     }
 
-    /** What is wrong with the line read last. */
+    /** Returns an error about the line that was read last. */
     public BadInput error(String message) {
         return new BadInput(name + ":" + line + ": " + message);
     }
 
-    /** What stands there, quoted, and cut if it is long. */
+    /** Quotes the text for an error message, and truncates it if it is long. */
     public static String quoted(String text) {
         return "'" + (text.length() <= LONGEST_SHOWN ? text : text.substring(0, LONGEST_SHOWN - CUT.length()) + CUT)
                 + "'";
     }
 
-    /** What is said of a time that falls; both as they were written, in milliseconds. */
+    /** Returns the error for a timestamp that is earlier than the previous one. Both are milliseconds, as written. */
     public BadInput timeWentBackwards(String lastMillis, String millis) {
         return error("expected a time of at least " + lastMillis + " ms, which is that before, not " + millis);
     }

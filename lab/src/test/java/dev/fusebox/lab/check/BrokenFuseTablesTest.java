@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Books that get one rule wrong: the checker finds each of them out. */
+/** The checker must reject each of these fuse tables, which break one rule each. */
 class BrokenFuseTablesTest {
     private static final SearchBounds TWO_FAULTS = SearchBounds.of(3, true, 2);
 
-    /** The right book, to be got wrong in one place. */
+    /** Delegates to the real table; a subclass breaks one rule. */
     private abstract static class DelegatingRules implements FuseTableRules {
         private final FuseTableRules right = new RealFuseTable(ModelGroup.rosters(TWO_FAULTS));
 

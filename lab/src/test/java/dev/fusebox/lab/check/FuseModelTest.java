@@ -11,10 +11,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FuseModelTest {
     @ParameterizedTest
     @CsvSource({
-        "2, false, 1", // everything that can happen to two while they form
+        "2, false, 1", // any single fault while two members form
         "2, true, 2", // two faults at once in a formed pair
-        "3, true, 1", // one in a formed three
-        "3, false, 0", // three that form, with every message late or lost: nobody is told of a failure
+        "3, true, 1", // one fault in a formed group of three
+        "3, false, 0", // three members form with delay and loss only: no burn
     })
     void noRuleIsBrokenAndEveryoneIsTold(int members, boolean formed, int faults) {
         SearchBounds bounds = SearchBounds.of(members, formed, faults);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Graphs small enough to see what is right. */
+/** Uses graphs that are small enough to check by eye. */
 class SearchTest {
     private static SearchResult search(TinyModel model) {
         return new Search(model, 1_000, states -> {}).run();

@@ -3,7 +3,7 @@ package dev.fusebox.lab.check;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A graph written down by hand: states are letters, the first is the beginning; small letters are unsettled. */
+/** An explicit graph. States are letters, the first is the initial state, and lower-case states are unsettled. */
 final class TinyModel implements Model {
     private record Edge(char from, char to, int step) {}
 
@@ -16,13 +16,13 @@ final class TinyModel implements Model {
         this.initial = initial;
     }
 
-    /** A step; number 0 is a fault. */
+    /** Adds a step; step 0 is a fault. */
     TinyModel edge(int step, String fromTo) {
         edges.add(new Edge(fromTo.charAt(0), fromTo.charAt(1), step));
         return this;
     }
 
-    /** That step is owed in those states. */
+    /** Marks the step as owed in the given states. */
     TinyModel owes(int step, String in) {
         in.chars().forEach(state -> owed.add(new Edge((char) state, '-', step)));
         return this;

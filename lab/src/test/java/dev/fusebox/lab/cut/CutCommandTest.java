@@ -44,7 +44,7 @@ class CutCommandTest {
         assertThat(run.code()).isZero();
     }
 
-    /** Convicted after 250 ms, reported when 500 ms have brought no other verdict. */
+    /** The verdict comes after 250 ms, and is reported after 500 ms without another verdict. */
     @Test
     void enoughVotesConvictWhenTheyHaveStoodFor250Milliseconds() {
         prints(votes("x", 0, 8) + "time 749");
@@ -54,7 +54,7 @@ class CutCommandTest {
         prints("time 1000\n" + votes("x", 0, 8) + "time 1750", "verdict x");
     }
 
-    /** They must stand at the same time for the whole dwell: what the first had to wait for the last is no dwell. */
+    /** The dwell starts with the vote that completes the quorum, not with the first vote. */
     @Test
     void theDwellCountsFromWhenThereWereEnough() {
         prints(votes("x", 0, 7) + "time 300\n" + votes("x", 7, 8) + "time 1049");
@@ -161,7 +161,7 @@ class CutCommandTest {
         prints(votes("x", 0, 8) + "vouch yo0 x\ntime 750", "verdict x");
     }
 
-    /** Without marks the quorum is the protocol's: of five observers four at once, or two in the end; of one, that one. */
+    /** The protocol's quorum applies: four of five observers quickly, two of five eventually, or a sole observer. */
     @Test
     void withoutMarksTheNumberOfObserversDecides() {
         String five = "observers x a,b,c,d,e\nvote a x\nvote b x\nvote c x\n";

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The page for people says what the code enforces. */
+/** The reference page must match the ranges that the code enforces. */
 class DetectorsReferenceTest {
     private static final Path PAGE = Path.of("../docs/reference/detectors.md");
 
-    /** What follows another parameter is described so instead of by a number. */
+    /** The page describes derived defaults with these texts instead of numbers. */
     private static final Map<String, String> FOLLOWS =
             Map.of("firstIntervalMillis", "follows `intervalMillis`", "minStdDevMillis", "a fifth of the interval");
 

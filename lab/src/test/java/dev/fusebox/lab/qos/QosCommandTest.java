@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
-/** One short run, looked at from all sides. */
+/** Checks all outputs of one short run. */
 class QosCommandTest {
     @TempDir
     static Path folder = Path.of("");

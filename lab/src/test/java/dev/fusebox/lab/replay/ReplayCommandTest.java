@@ -45,7 +45,7 @@ class ReplayCommandTest {
                 .isEqualTo("0\t0\ttrust\n5000\t0\ttrust\n9000000\t0\ttrust\n");
     }
 
-    /** Mean and population deviation by the book, over the first estimate's two samples and what was fed. */
+    /** Uses the textbook mean and population deviation of the two initial samples and the trace's intervals. */
     @Test
     void phiOfANormalWindowIsWhatTheFormulaSays() {
         String trace = "0 beat\n1000 beat\n1900 beat\n3100 beat\n4100 beat\n5500 level\n6100 level\n";
@@ -66,7 +66,7 @@ class ReplayCommandTest {
         }
     }
 
-    /** P(Z > z) by Simpson's rule, which knows nothing of the detector's way to it. */
+    /** Computes P(Z > z) by Simpson's rule, independently of the detector's method. */
     private static double upperTail(double z) {
         int steps = 200_000;
         double h = 30.0 / steps;

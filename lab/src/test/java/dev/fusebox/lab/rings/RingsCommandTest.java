@@ -49,7 +49,7 @@ class RingsCommandTest {
         assertThat(counts.get("edgesChangedByOneJoin").asInt()).isBetween(1, 8 * Math.max(2, observers));
     }
 
-    /** Five members on one node: everyone watches four neighbours; the sixth comes to watch and to be watched. */
+    /** Five members on one node each watch four peers; a sixth member adds edges in both directions. */
     @Test
     void onOneNodeNeighboursWatchEachOther() throws Exception {
         JsonNode counts = counts("--members 5 --observers 5 --nodes 1");

@@ -47,7 +47,7 @@ class DeterminismTest {
                 .isEqualTo(ScenarioRun.of(RandomScenario.of(seed), seed).hash());
     }
 
-    /** Sets and maps of the platform iterate in another order in each process: nothing may depend on it. */
+    /** The iteration order of the JDK's sets and maps differs between JVMs; a run must not depend on it. */
     @Test
     void another_process_does_the_same(@TempDir Path folder) throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("s.yaml"), SCENARIO);

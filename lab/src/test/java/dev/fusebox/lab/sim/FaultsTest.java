@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Each kind of fault, once, alone: that the world does what the scenario says, seen by what members make of it. */
+/** Injects each kind of fault alone, and checks its effect through the members' reactions. */
 class FaultsTest {
     @Test
     void without_a_fault_nobody_is_told_anything() {
@@ -87,7 +87,7 @@ class FaultsTest {
         assertThat(heard).startsWith(10_000.0, 11_000.0);
     }
 
-    /** It hears of the failure only when it is back, and by then the pod is ready again. */
+    /** The operator learns of the failure only when it is back, and by then the pod is ready again. */
     @Test
     void an_operator_that_was_down_goes_by_what_pods_are_now() {
         RunReport report =
@@ -99,7 +99,7 @@ class FaultsTest {
 
     @Test
     void a_deaf_member_isolates_itself() {
-        // The operator would tell it of the next epoch before.
+        // A running operator would inform m3 of the next epoch first.
         String timeline = Scenarios.timeline(
                 yaml("- {at: 10s, until: 20s, dropIngress: [m3]}\n- {at: 9s, until: 20s, operator: down}", 15), 1);
 
@@ -130,7 +130,7 @@ class FaultsTest {
         assertThat(report.verdicts().aboutFaulty()).isZero();
     }
 
-    /** Helpers are asked, connect and get an answer before the round ends: also where every way takes long. */
+    /** Helpers connect and get a reply before the round ends, even if every link is slow. */
     @Test
     void a_bad_link_convicts_nobody_where_the_network_is_slow() {
         String slow = """
@@ -221,7 +221,7 @@ class FaultsTest {
                 .isEmpty();
     }
 
-    /** It comes while the operator finds out that another is gone. */
+    /** One member returns while the operator finds out that another is gone. */
     @Test
     void who_joins_a_group_that_forms_stays_in_it() {
         RunReport report = run("- {at: 10s, until: 23s, application: [m2]}\n- {at: 11s, crash: [m3]}", 60);
@@ -229,7 +229,7 @@ class FaultsTest {
         assertThat(report.outcome().healthyRemoved()).isEmpty();
     }
 
-    /** All that m3 says comes late: the operator knows that it is in the epoch, and the others never do. */
+    /** All messages from m3 are late: the operator knows that m3 is in the epoch, but the peers never learn it. */
     @Test
     void a_group_that_forms_waits_for_nobody_who_died_before_the_others_heard_it() {
         run("""

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.lab.sim.report.RunReport;
 import org.junit.jupiter.api.Test;
 
-/** What is flooded costs a message to every member; if each of them answers to every member, the group talks itself to death. */
+/** A flooded message reaches every member. If each member flooded a reply, the traffic would overload the group. */
 class LargeGroupTest {
     /**
      * 67 messages per member and second, 27 of which are said in a quiet group; it was 488 when every answer to a refuted vote was passed on,
@@ -20,7 +20,8 @@ class LargeGroupTest {
     }
 
     /**
-     * Their observers vote and take it back about once a second: 147 messages per member and second, 311 where everybody is told of each.
+     * The observers vote and withdraw about once a second. This costs 147 messages per member and second, or 311 if
+     * each vote is flooded.
      */
     @Test
     void two_members_that_lose_most_of_what_they_send_cost_no_storm() {
@@ -30,7 +31,9 @@ class LargeGroupTest {
         assertThat(report.traffic().messagesPerMemberPerSecond()).isLessThan(180);
     }
 
-    /** 45 messages per member and second; it was 389 when observers found no helpers, and told everybody of each vote that came and went. */
+    /**
+     * 45 messages per member and second; it was 389 when observers found no helpers and flooded each short-lived vote.
+     */
     @Test
     void two_members_that_hear_little_of_what_is_sent_to_them_cost_no_storm() {
         RunReport report = Scenarios.run(of100("dropIngress: [m1, m2], probability: 0.8"), 1);
@@ -40,8 +43,8 @@ class LargeGroupTest {
     }
 
     /**
-     * 27 messages per member and second, as in a quiet group: helpers get through, and nobody votes. 32 where most of the helpers that are
-     * asked are not there.
+     * 27 messages per member and second, as in a quiet group: helpers get through, and no observer votes. The figure is
+     * 32 if most of the chosen helpers are absent.
      */
     @Test
     void one_bad_link_costs_no_storm() {

@@ -15,7 +15,7 @@ final class Scenarios {
         return ScenarioRun.of(ScenarioFile.parse("test.yaml", yaml), seed);
     }
 
-    /** What is told in such a run, line by line. */
+    /** Runs the YAML with a seed and returns the timeline. */
     static String timeline(String yaml, long seed) {
         StringWriter text = new StringWriter();
         ScenarioRun.of(ScenarioFile.parse("test.yaml", yaml), seed, new Timeline(new PrintWriter(text)));

@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DigitsTest {
-    /** What {@code printf '%.6g'} says. */
+    /** The expected values are the output of {@code printf '%.6g'}. */
     @ParameterizedTest
     @CsvSource({
         "0, 0",

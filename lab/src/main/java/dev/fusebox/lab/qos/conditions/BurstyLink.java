@@ -2,7 +2,7 @@ package dev.fusebox.lab.qos.conditions;
 
 import java.util.random.RandomGenerator;
 
-/** Quiet, but for some 1.5 s each half minute, in which it loses six of ten and is 60 ms late. */
+/** A quiet link with bursts of about 1.5 s every 30 s, in which it loses 60 % and delays by 60 ms on average. */
 final class BurstyLink implements Link {
     private static final double MILLI = 1e6;
 

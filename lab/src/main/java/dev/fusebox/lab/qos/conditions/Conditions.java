@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** What heartbeats go through: how a sender keeps its time, and how a link loses and delays. */
+/** The conditions of an experiment: how punctual a sender is, and how a link loses and delays heartbeats. */
 public enum Conditions {
     QUIET("quiet", "Quiet LAN: jitter of 5 %, a delay of 0.3 ms, once in 2000 some milliseconds more"),
     LOSSY("lossy", "Lossy: the quiet LAN, and 10 % of the heartbeats lost, each for itself"),
@@ -14,13 +14,13 @@ public enum Conditions {
     THROTTLED("throttled", "Throttled: for 10 of 30 s the sender waits for its CPU share, whole periods of 100 ms"),
     OUTAGE("outage", "One long outage: the quiet LAN, and in the middle the sender stands still for 60 s");
 
-    /** How long the one outage lasts; a suspicion within it is right. */
+    /** The length of the outage. A suspicion during the outage is correct. */
     public static final long OUTAGE_NANOS = Nanos.ofMillis(60_000);
 
     private static final long THROTTLE_CYCLE_NANOS = Nanos.ofMillis(30_000);
     private static final long PERIOD_NANOS = Nanos.ofMillis(100);
 
-    /** So long runs a process whose share is used up within moments. */
+    /** How long a throttled process runs before its CPU quota is used up. */
     private static final long SHARE_NANOS = Nanos.ofMillis(5);
 
     private static final double JITTER = 0.05;
@@ -34,23 +34,23 @@ public enum Conditions {
         this.title = title;
     }
 
-    /** In files. */
+    /** Returns the name in output files. */
     public String key() {
         return key;
     }
 
-    /** For people. */
+    /** Returns the display title. */
     public String title() {
         return title;
     }
 
-    /** When the subject is really down, in a run of this length. */
+    /** Returns the periods in which the subject is really down, in a run of this length. */
     public List<Span> down(long durationNanos) {
         long middle = durationNanos / 2;
         return this == OUTAGE ? List.of(new Span(middle, middle + OUTAGE_NANOS)) : List.of();
     }
 
-    /** A sender's clock: fixed delay with jitter, as the protocol has it, disturbed as these conditions say. */
+    /** Returns a send schedule: a fixed delay with jitter, as in the protocol, disturbed by these conditions. */
     public SendSchedule ticks(long intervalNanos, long durationNanos, RandomGenerator random) {
         SendSchedule steady = last -> last + Math.round(intervalNanos * (1 + JITTER * (2 * random.nextDouble() - 1)));
         return switch (this) {
@@ -64,7 +64,7 @@ public enum Conditions {
         };
     }
 
-    /** A link of its own. */
+    /** Creates an independent link. */
     public Link link(RandomGenerator random) {
         return switch (this) {
             case QUIET, PAUSES, THROTTLED, OUTAGE -> new QuietLink(random);
@@ -74,8 +74,8 @@ public enum Conditions {
     }
 
     /**
-     * When a whole process stands still, in a run of this length: it neither sends nor hears nor thinks. What {@link #ticks} says of one
-     * that only sends. The outage is one member's, and not among these.
+     * Returns the periods in which a whole process is stalled and neither sends, receives nor runs timers. This is the
+     * counterpart of {@link #ticks}, which models only sending. Excludes the outage, which affects only one member.
      */
     public List<Span> stalls(long durationNanos, RandomGenerator random) {
         return switch (this) {
@@ -89,7 +89,9 @@ public enum Conditions {
         return new Pauses(random, 15_000 * MILLI, 120 * MILLI, 2_000 * MILLI);
     }
 
-    /** Its share of each period lets it run for a moment; every other period, by chance, others had it all. */
+    /**
+     * Returns the waits of a throttled process, which runs briefly per period and misses half the periods at random.
+     */
     private static List<Span> waits(long durationNanos, RandomGenerator random) {
         List<Span> waits = new ArrayList<>();
         long phase = random.nextLong(THROTTLE_CYCLE_NANOS);
@@ -104,7 +106,10 @@ public enum Conditions {
         return waits;
     }
 
-    /** In ten seconds of thirty the tick waits to the end of the period, and of one more with a chance of a half each. */
+    /**
+     * Delays a tick during 10 s of every 30 s: to the end of the period, and by each further period with probability
+     * 1/2.
+     */
     private static long throttled(long due, long phase, RandomGenerator random) {
         return (due + phase) % THROTTLE_CYCLE_NANOS < THROTTLE_CYCLE_NANOS / 3 ? nextShare(due, random) : due;
     }

@@ -1,17 +1,17 @@
 package dev.fusebox.lab.qos.conditions;
 
-/** What happens to messages on their way; a datagram link, each message for itself. Times of sending do not fall from call to call. */
+/** A datagram link that decides loss and delay per message. Send times must not decrease between calls. */
 public interface Link {
-    /** It never arrives. */
+    /** The arrival time of a lost message. */
     long LOST = -1;
 
-    /** Whether a message sent now is lost; asked once for each. */
+    /** Returns whether a message sent now is lost. Call once per message. */
     boolean loses(long sentNanos);
 
-    /** How long a message takes that is sent now and not lost. */
+    /** Returns how long a message takes that is sent now and not lost. */
     long delayNanos(long sentNanos);
 
-    /** When a message sent now arrives, or {@link #LOST}. */
+    /** Returns when a message sent now arrives, or {@link #LOST}. */
     default long arrives(long sentNanos) {
         return loses(sentNanos) ? LOST : sentNanos + delayNanos(sentNanos);
     }

@@ -2,7 +2,7 @@ package dev.fusebox.lab.qos.conditions;
 
 import java.util.random.RandomGenerator;
 
-/** Loses one in ten, each for itself. */
+/** A link that loses 10 % of the messages, independently. */
 final class LossyLink implements Link {
     private final RandomGenerator random;
     private final Link quiet;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Spans at random: gaps and lengths are exponentially distributed, lengths up to a longest. Asked in the order of time. */
+/** Random pauses with exponentially distributed gaps and lengths; lengths are capped. Query in time order. */
 final class Pauses {
     private final RandomGenerator random;
     private final double meanGapNanos;
@@ -26,12 +26,12 @@ final class Pauses {
         return new Span(start, start + Math.round(length));
     }
 
-    /** Whether a span covers that time. */
+    /** Returns whether a span covers that time. */
     boolean covers(long nanos) {
         return at(nanos).contains(nanos);
     }
 
-    /** The span that covers that time, or the next one. */
+    /** Returns the span that covers that time, or the next one. */
     private Span at(long nanos) {
         while (next.endNanos() <= nanos) {
             next = after(next.endNanos());
@@ -39,7 +39,7 @@ final class Pauses {
         return next;
     }
 
-    /** All that begin before that time. */
+    /** Returns all pauses that begin before the given time. */
     List<Span> upTo(long nanos) {
         List<Span> spans = new ArrayList<>();
         while (next.startNanos() < nanos) {
@@ -49,7 +49,7 @@ final class Pauses {
         return spans;
     }
 
-    /** Ticks that fall into a span happen at its end. */
+    /** Returns a schedule in which a tick during a pause is delayed to the end of the pause. */
     SendSchedule disturb(SendSchedule ticks) {
         return last -> {
             long due = ticks.next(last);

@@ -2,7 +2,7 @@ package dev.fusebox.lab.qos.conditions;
 
 import java.util.random.RandomGenerator;
 
-/** Loses nothing; once in 2000 a message takes some milliseconds. */
+/** A link without loss, on which one message in 2000 is some milliseconds late. */
 record QuietLink(RandomGenerator random) implements Link {
     private static final double MILLI = 1e6;
     private static final int RARELY = 2_000;

@@ -1,8 +1,8 @@
 package dev.fusebox.lab.qos.conditions;
 
-/** When a sender sends. */
+/** The times at which a sender sends heartbeats. */
 @FunctionalInterface
 public interface SendSchedule {
-    /** The next time after the last, which rises from call to call. */
+    /** Returns the send time that follows {@code lastNanos}, which must increase between calls. */
     long next(long lastNanos);
 }

@@ -1,4 +1,4 @@
-/** What heartbeats go through: how a process keeps its time, when it stands still, and how a link loses and delays. */
+/** The conditions of an experiment: send times, process stalls, and the loss and delay of links. */
 @NullMarked
 package dev.fusebox.lab.qos.conditions;
 

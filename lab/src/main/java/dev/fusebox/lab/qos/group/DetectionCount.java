@@ -1,9 +1,9 @@
 package dev.fusebox.lab.qos.group;
 
 /**
- * What became of real failures.
+ * Counts real failures and their detections.
  *
- * @param causes how many there were; a crash that meets a burnt fuse is none
- * @param found how many all live members knew of in the end
+ * @param causes the number of failures; a crash while the fuse is already burnt does not count
+ * @param found the number of failures that all live members eventually learnt of
  */
 public record DetectionCount(int causes, int found) {}

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a group is told. A burn of an epoch that somebody had called intact, while nothing had failed, is a mistake; it lasts until all
- * members are intact together again, in an epoch that the operator formed. A failure is found when the last live member is told that the
- * epoch that met it burnt.
+ * Measures the notifications of a group. A burn without a failure is a mistake if any member had reported the epoch as
+ * intact. The mistake lasts until all members are intact in the same new epoch. A failure is detected when the last
+ * live member is notified that the affected epoch burnt.
  */
 final class FuseMeter implements LevelMeter {
     private static final long NONE = 0;
@@ -130,7 +130,7 @@ final class FuseMeter implements LevelMeter {
         return upNanos;
     }
 
-    /** The last member's; if the group was not intact when it was struck, there was nothing to be told. */
+    /** Adds the time until the last member was notified. Adds nothing if the group was not intact at the failure. */
     @Override
     public void addTo(DetectionTimes times) {
         int dead = cause.map(InjectedFailure::member).orElse(-1);

@@ -4,7 +4,7 @@ import dev.fusebox.lab.qos.metrics.Curve;
 import java.util.List;
 
 /**
- * A curve, and what became of real failures at each of its points.
+ * A curve, with the count of detected failures at each point.
  *
  * @param found in the order of the points
  */

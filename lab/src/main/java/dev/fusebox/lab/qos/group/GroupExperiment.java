@@ -13,16 +13,16 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * Every detector that a group can select, under all conditions, at one level: of each setting one long run in which nobody dies, for its
- * mistakes, and short ones with a crash at a random moment, for its detection times. Deterministic: the same seed and durations give the
- * same figures.
+ * Measures every detector that a group can select, under all conditions, at one level. Each setting gets one long run
+ * without a crash for the mistakes, and short runs with a crash at a random time for the detection times.
+ * Deterministic: the same seed and durations give the same figures.
  *
- * @param conditions under which
- * @param detectors which of them
- * @param calmNanos how long the long run is
- * @param crashes how many short ones; all settings meet the same
- * @param seed of all chance
- * @param progress told what comes next
+ * @param conditions the conditions to measure under
+ * @param detectors the detectors to measure
+ * @param calmNanos the length of the long run
+ * @param crashes the number of short runs; all settings get the same crashes
+ * @param seed the random seed
+ * @param progress called with the name of each stage before it starts
  */
 public record GroupExperiment(
         GroupLevel level,
@@ -34,12 +34,12 @@ public record GroupExperiment(
         Consumer<String> progress) {
     private static final long SPREAD_NANOS = 30_000_000_000L;
 
-    /** No detector at any setting needs longer, whatever the conditions; what is not found by then counts so long. */
+    /** Time allowed for detection, enough for every setting. An undetected crash counts up to the end of its run. */
     private static final long LONGEST_NANOS = 20_000_000_000L;
 
     private static final int LONGEST_INTERVALS = 40;
 
-    /** One figure for each of the conditions. */
+    /** Runs the experiment and returns one figure for each of the conditions. */
     public List<GroupFigure> figures() {
         List<GroupFigure> figures = new ArrayList<>();
         for (Conditions each : conditions) {

@@ -4,17 +4,17 @@ import dev.fusebox.lab.qos.metrics.Figure;
 import java.util.List;
 
 /**
- * The curves of groups under some conditions.
+ * The curves of groups under one set of conditions.
  *
- * @param key in files
- * @param title for people
+ * @param key the name in output files
+ * @param title the display title
  */
 public record GroupFigure(String key, String title, List<GroupCurve> curves) {
     public GroupFigure {
         curves = List.copyOf(curves);
     }
 
-    /** Its curves alone. */
+    /** Returns the curves without the detection counts. */
     public Figure figure() {
         return new Figure(key, title, curves.stream().map(GroupCurve::curve).toList());
     }

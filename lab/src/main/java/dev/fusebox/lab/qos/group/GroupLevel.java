@@ -4,11 +4,11 @@ import dev.fusebox.core.roster.Fate;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What of a group is judged. */
+/** The level at which a group is measured. */
 public enum GroupLevel {
-    /** What members conclude of each other, in a group in which that has no consequence. */
+    /** The members' verdicts about each other, in a group in which verdicts burn nothing. */
     VERDICT(Fate.NONE, VerdictMeter::new),
-    /** What members are told, in a group that goes on in the next epoch. */
+    /** The burn notifications, in a group that continues with the next epoch. */
     FUSE(Fate.NOTIFY, FuseMeter::new);
 
     private final Fate fate;

@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One group of {@value #MEMBERS} members on as many nodes, under some conditions: each process stands still when they say, each link is
- * one of theirs, and at most one member fails. The same course gives the same run.
+ * One simulated run of {@value #MEMBERS} members, each on its own node. The conditions determine process stalls and
+ * links, and at most one member fails. Equal parameters give the same run.
  *
- * @param fate None: verdicts change nothing, and nobody is told; else the fuse burns and the operator forms the next epoch
- * @param durationNanos how long it runs at most
- * @param cause what really fails, if anything does
- * @param seed of all chance
+ * @param fate None: verdicts burn nothing; otherwise the fuse burns and the operator forms the next epoch
+ * @param durationNanos the maximum length of the run
+ * @param cause the real failure, if any
+ * @param seed the random seed
  */
 record GroupRun(
         Conditions conditions,
@@ -37,19 +37,19 @@ record GroupRun(
         long seed) {
     static final int MEMBERS = 8;
 
-    /** A group forms, and detectors learn; nothing counts before. */
+    /** Time for the group to form and for detectors to learn. Nothing is counted during it. */
     static final long WARM_UP_NANOS = 15_000_000_000L;
 
     private static final NetworkSettings PERFECT_NETWORK = new NetworkSettings(0, 0, 0, 0, 0, Links.DATAGRAM);
 
-    /** Nobody dies; under {@link Conditions#OUTAGE} the first member stands still for that long. */
+    /** Returns a run without a crash. Under {@link Conditions#OUTAGE}, member 0 is stalled during the outage. */
     static GroupRun calm(Conditions conditions, DetectionSettings detection, Fate fate, long durationNanos, long seed) {
         Optional<InjectedFailure> outage =
                 conditions.down(durationNanos).stream().findFirst().map(down -> new InjectedFailure(0, down));
         return new GroupRun(conditions, detection, fate, durationNanos, outage, seed);
     }
 
-    /** Runs it before that meter, until the meter has seen enough. */
+    /** Runs the simulation until it ends or the meter has seen enough. */
     void run(LevelMeter meter) {
         new Simulation(
                         scenario(),

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One detector as a group can select it, and the settings it is tried at: PhiAccrual's threshold at several intervals; timeouts; and for
- * those whose level a group cannot choose, the interval.
+ * One detector that a group can select, and the settings at which it is measured. The swept parameter is the threshold
+ * for PhiAccrual (at several intervals), the timeout where there is one, and otherwise the interval.
  *
- * @param label in files and legends
- * @param usual the dial's place by default, or not a number
- * @param settings in the order of the dial
+ * @param label the name in files and legends
+ * @param usual the default value of the swept parameter, or NaN
+ * @param settings ordered by the swept parameter
  */
 record GroupSweep(String label, double usual, List<SweepPoint> settings) {
     private static final DetectionSettings DEFAULTS = DetectionSettings.DEFAULTS;
@@ -19,7 +19,7 @@ record GroupSweep(String label, double usual, List<SweepPoint> settings) {
     private static final List<Integer> PHI_INTERVALS_MILLIS = List.of(100, 200, 500);
     private static final List<Integer> INTERVALS_MILLIS = List.of(100, 200, 400);
 
-    /** Of these. */
+    /** Returns the sweeps of the given detectors. */
     static List<GroupSweep> of(List<DetectorKind> detectors) {
         return Stream.of(
                         PHI_INTERVALS_MILLIS.stream().map(GroupSweep::phi),
@@ -37,7 +37,7 @@ record GroupSweep(String label, double usual, List<SweepPoint> settings) {
                 .toList();
     }
 
-    /** Which it is: the same at every setting. */
+    /** Returns the detector, which is the same in every setting. */
     private DetectorKind detector() {
         return settings.getFirst().detection().detector();
     }
@@ -69,7 +69,7 @@ record GroupSweep(String label, double usual, List<SweepPoint> settings) {
                         .toList());
     }
 
-    /** The rest as by default; the time from the first vote to a verdict may not be shorter than an interval. */
+    /** Returns settings with defaults for the rest. The suspicion timeout must be at least one interval. */
     private static DetectionSettings at(DetectorKind kind, int intervalMillis, int phiMilli) {
         return new DetectionSettings(
                 kind,

@@ -4,18 +4,18 @@ import dev.fusebox.lab.qos.conditions.Span;
 import dev.fusebox.lab.sim.scenario.Fault;
 
 /**
- * A failure that a group is right to find.
+ * A real failure, which the group should detect.
  *
- * @param member whose
- * @param down from when to when; a crash has no end
+ * @param member the member that fails
+ * @param down the period of the failure; a crash never ends
  */
 record InjectedFailure(int member, Span down) {
-    /** What is said within so long of the end still comes of it: the loop notices its stall, streams open again. */
+    /** For this long after a failure, events are still attributed to it: the loop notices its stall, streams reopen. */
     private static final long AFTERMATH_NANOS = 3_000_000_000L;
 
     private static final long NEVER = Long.MAX_VALUE - AFTERMATH_NANOS;
 
-    /** It dies, and nothing answers any more. */
+    /** Returns a permanent crash, after which the host does not answer either. */
     static InjectedFailure crash(int member, long atNanos) {
         return new InjectedFailure(member, new Span(atNanos, NEVER));
     }
@@ -24,22 +24,22 @@ record InjectedFailure(int member, Span down) {
         return down.endNanos() == NEVER;
     }
 
-    /** Whether that is when it begins: the world says so for each fault. */
+    /** Returns whether the fault that the simulator reports is the start of this failure. */
     boolean isBegunBy(long atNanos, Fault fault) {
         return atNanos == down.startNanos() && fault.action().members().contains(member);
     }
 
-    /** Whether what happens then may come of it. */
+    /** Returns whether an event at the given time can be attributed to this failure. */
     boolean explains(long atNanos) {
         return down.contains(atNanos) || (atNanos >= down.endNanos() && atNanos - down.endNanos() < AFTERMATH_NANOS);
     }
 
-    /** Whether that member is the one, and then. */
+    /** Returns whether this failure affects the given member at the given time. */
     boolean explains(int who, long atNanos) {
         return who == member && explains(atNanos);
     }
 
-    /** For how long of that time it is an explanation. */
+    /** Returns how much of the period overlaps this failure and its aftermath. */
     long within(long fromNanos, long toNanos) {
         return new Span(down.startNanos(), down.endNanos() + AFTERMATH_NANOS).within(fromNanos, toNanos);
     }

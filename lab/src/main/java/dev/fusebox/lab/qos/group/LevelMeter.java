@@ -3,26 +3,26 @@ package dev.fusebox.lab.qos.group;
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
 import dev.fusebox.lab.sim.watch.RunListener;
 
-/** Watches one {@link GroupRun} and counts what is right and wrong at its level. */
+/** Listens to one {@link GroupRun} and counts detections and mistakes at one level. */
 interface LevelMeter extends RunListener {
-    /** Whether the rest of the run can tell no more: there was a crash, and everybody knows. */
+    /** Returns whether the run can stop, because all live members have detected the crash. */
     boolean sawEnough();
 
-    /** How many statements were wrong: nothing had failed. */
+    /** Returns the number of verdicts or burns that no failure explains. */
     long mistakes();
 
-    /** How long these stood, all together. */
+    /** Returns the total duration of the mistakes. */
     double mistakeNanos();
 
-    /** How long statements about what had not failed were watched, all together. */
+    /** Returns the total failure-free observation time. */
     double upNanos();
 
-    /** Whether the group was in a state to find anything when the cause came. */
+    /** Returns whether a failure occurred while the group was able to detect it. */
     boolean failureApplies();
 
-    /** Whether all that live found the cause that there was. */
+    /** Returns whether all live members detected the failure. */
     boolean detectedByAll();
 
-    /** How long the cause took to be found. Adds nothing if the group was in no state to find anything. */
+    /** Adds the detection times. Adds nothing if the group was not able to detect the failure. */
     void addTo(DetectionTimes times);
 }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What each member concludes of each other one: from its verdict until it calls that member recovered. A verdict about a member that has
- * not failed is a mistake; what a member says of itself is not counted here.
+ * Measures each member's verdicts about its peers. A verdict about a healthy peer is a mistake, which lasts until the
+ * member reports the peer as recovered. A member's verdicts about itself are not counted.
  */
 final class VerdictMeter implements LevelMeter {
     private final Optional<InjectedFailure> cause;
@@ -30,7 +30,7 @@ final class VerdictMeter implements LevelMeter {
         this.cause = cause;
     }
 
-    /** Who calls it failed already is right from now on. */
+    /** Turns existing wrong verdicts about the failing member into detections. */
     @Override
     public void faultBegan(long atNanos, Fault fault) {
         if (cause.filter(c -> c.isBegunBy(atNanos, fault)).isEmpty()) {

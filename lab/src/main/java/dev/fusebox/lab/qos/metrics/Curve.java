@@ -3,11 +3,11 @@ package dev.fusebox.lab.qos.metrics;
 import java.util.List;
 
 /**
- * One detector under some conditions, as its dial is turned.
+ * The metrics of one detector over a range of thresholds.
  *
- * @param label of the detector
- * @param usual the threshold that a group has by default
- * @param points in the order of the threshold
+ * @param label the detector's name
+ * @param usual the default threshold
+ * @param points ordered by threshold
  */
 public record Curve(String label, double usual, List<QosMetrics> points) {
     public Curve {

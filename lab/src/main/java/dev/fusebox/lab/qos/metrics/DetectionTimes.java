@@ -1,6 +1,9 @@
 package dev.fusebox.lab.qos.metrics;
 
-/** Detection times as a histogram of milliseconds, each with the time during which a crash would have had it as its weight. */
+/**
+ * A histogram of detection times in milliseconds. A sample's weight is the length of the period in which a crash would
+ * have had that detection time.
+ */
 public final class DetectionTimes {
     private static final int LONGEST_MILLIS = 60_000;
     private static final double NANOS_PER_MILLI = 1e6;
@@ -10,14 +13,14 @@ public final class DetectionTimes {
     private double total;
     private double sum;
 
-    /** A crash took that long to be detected. */
+    /** Adds one detection time. */
     public void add(double nanos, double weight) {
         weights[(int) Math.min(LONGEST_MILLIS, Math.max(0, nanos) / NANOS_PER_MILLI)] += weight;
         sum += Math.max(0, nanos) * weight;
         total += weight;
     }
 
-    /** A crash at any moment between two heartbeats, after the first of which it would be suspected at that time. */
+    /** Adds crashes spread evenly between two heartbeats, all of which are suspected at {@code suspectedNanos}. */
     public void addCrashBetween(long sentNanos, long nextSentNanos, long suspectedNanos) {
         double span = nextSentNanos - sentNanos;
         for (int i = 0; i < SAMPLES_PER_SPAN; i++) {
@@ -26,17 +29,17 @@ public final class DetectionTimes {
         }
     }
 
-    /** Whether nothing was added. */
+    /** Returns whether nothing was added. */
     public boolean isEmpty() {
         return total == 0;
     }
 
-    /** On average; 0 if there were none. */
+    /** Returns the weighted mean, or 0 if the histogram is empty. */
     public double meanNanos() {
         return total == 0 ? 0 : sum / total;
     }
 
-    /** So much of the weight lies at or below it. */
+    /** Returns the weighted quantile for a share between 0 and 1. */
     public double quantileNanos(double share) {
         double below = 0;
         for (int millis = 0; millis <= LONGEST_MILLIS; millis++) {

@@ -3,18 +3,18 @@ package dev.fusebox.lab.qos.metrics;
 import java.util.List;
 
 /**
- * The curves under some conditions.
+ * The curves under one set of conditions.
  *
- * @param key in files
- * @param title for people
- * @param curves one for each detector
+ * @param key the name in output files
+ * @param title the display title
+ * @param curves one per detector
  */
 public record Figure(String key, String title, List<Curve> curves) {
     public Figure {
         curves = List.copyOf(curves);
     }
 
-    /** The title up to its explanation. */
+    /** Returns the title up to its colon. */
     public String shortTitle() {
         int colon = title.indexOf(':');
         return colon < 0 ? title : title.substring(0, colon);

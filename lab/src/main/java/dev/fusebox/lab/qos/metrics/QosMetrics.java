@@ -1,14 +1,14 @@
 package dev.fusebox.lab.qos.metrics;
 
 /**
- * The quality of one detector at one threshold under some conditions (Chen, Toueg, Aguilera 2002, section 2.2).
+ * The quality of service of one detector at one threshold (Chen, Toueg, Aguilera 2002, section 2.2).
  *
- * @param threshold level from which the subject is suspected
- * @param detectionMeanNanos T_D: from a crash at a random moment to the suspicion that lasts, on average; not a number if none was tried
- * @param detectionP99Nanos and in 99 of 100 crashes at most
- * @param mistakes suspicions about a live subject
- * @param mistakeNanos how long these lasted in total
- * @param upNanos how long a live subject was watched in total
+ * @param threshold the level from which the subject is suspected
+ * @param detectionMeanNanos T_D: the mean time from a random crash to permanent suspicion; NaN without crashes
+ * @param detectionP99Nanos the 99th percentile of T_D
+ * @param mistakes the number of suspicions of a live subject
+ * @param mistakeNanos the total duration of the mistakes
+ * @param upNanos the total time for which a live subject was observed
  */
 public record QosMetrics(
         double threshold,
@@ -19,27 +19,27 @@ public record QosMetrics(
         double upNanos) {
     private static final double NANOS_PER_HOUR = 3_600e9;
 
-    /** Lambda_M, per hour. */
+    /** Returns lambda_M, the mistake rate, per hour. */
     public double mistakesPerHour() {
         return mistakes / hours();
     }
 
-    /** How long a live subject was watched, in hours. */
+    /** Returns how long a live subject was watched, in hours. */
     public double hours() {
         return upNanos / NANOS_PER_HOUR;
     }
 
-    /** T_MR in seconds: from one mistake to the next; not a number if there was none. */
+    /** Returns T_MR, the mean time between mistakes, or NaN if there was no mistake. */
     public double recurrenceSeconds() {
         return mistakes == 0 ? Double.NaN : upNanos / mistakes / 1e9;
     }
 
-    /** T_M in milliseconds; not a number if there was no mistake. */
+    /** Returns T_M, the mean duration of a mistake, or NaN if there was no mistake. */
     public double durationMillis() {
         return mistakes == 0 ? Double.NaN : mistakeNanos / mistakes / 1e6;
     }
 
-    /** P_A: how likely a question about a live subject is answered rightly. */
+    /** Returns P_A, the probability that a query about a live subject is answered correctly. */
     public double queryAccuracy() {
         return 1 - mistakeNanos / upNanos;
     }

@@ -1,34 +1,34 @@
 package dev.fusebox.lab.sim.engine;
 
-/** What can happen in a simulated world. Target and other are members' numbers; the number's meaning stands with each. */
+/** The kinds of simulator event. Target and other are member indexes; each kind states what its number means. */
 public enum EventKind {
-    /** A member's next deadline; number: its start. */
+    /** A member's deadline is due; number: the member's start count. */
     TIMER,
-    /** A member's process gets a processor; number: its start. */
+    /** A member's process gets the CPU; number: the member's start count. */
     WAKE,
     /** A message reaches target from other; number: the connection. */
     MESSAGE,
-    /** The first segment of a lost stretch is sent again from target to other; number: the connection. */
+    /** Target retransmits the first lost segment to other; number: the connection. */
     RETRANSMISSION,
-    /** Other wants a stream with target; number: the connection. */
+    /** Other's connection request reaches target; number: the connection. */
     CONNECT,
-    /** Other's process has a stream with target; number: the connection. */
+    /** Other's process accepted target's stream; number: the connection. */
     CONNECTED,
     /** Target tries to connect to other again, or gives up; number: the connection. */
     CONNECT_RETRY,
-    /** Other ended, or does not know, that connection with target; number: the connection. */
+    /** Other closed, or does not know, its connection with target; number: the connection. */
     RESET,
-    /** Other's host took target's connection, and its process has not answered on it; number: the connection. */
+    /** Other's host accepted target's connection, but the process has not answered yet; number: the connection. */
     HOST_ACCEPTED,
-    /** Other wants to connect to target, for a probe; number: the call. */
+    /** Other's connection request for a probe reaches target; number: the call. */
     PROBE_CONNECT,
-    /** Other's host took target's connection for a probe; number: the call. */
+    /** Other's host accepted target's probe connection; number: the call. */
     PROBE_ACCEPTED,
-    /** Target's connection for its question to other stands; number: the call. */
+    /** Target's connection for its probe query to other is ready; number: the call. */
     PROBE_SETTLED,
-    /** A probe of other's on a path of its own reaches target; number: the call. */
+    /** Other's probe query reaches target on a separate connection; number: the call. */
     PROBE,
-    /** Its answer reaches target from other; number: the call. */
+    /** Other's probe reply reaches target; number: the call. */
     PROBE_ANSWER,
     /** Other's host refused target's probe; number: the call. */
     PROBE_REFUSED,
@@ -36,16 +36,16 @@ public enum EventKind {
     PROBE_RETRY,
     /** A lost part of a probe is sent again from target to other; number: the call. */
     SEGMENT_RETRY,
-    /** A fault begins, ends or turns; target: which; number: the step. */
+    /** A fault begins, ends or toggles; target: the fault's index; number: the step. */
     FAULT,
-    /** A member starts; number: 1 if it keeps its state. */
+    /** A member starts for the first time. */
     START,
-    /** A member that left is gone. */
+    /** The pod of a member that left disappears. */
     GONE,
-    /** The operator hears from a member. */
+    /** An agent's message reaches the operator, or an agent tries to attach again. */
     REPORT,
-    /** A member hears from the operator. */
+    /** The operator's message reaches an agent. */
     ORDER,
-    /** The operator looks again. */
+    /** The operator's timer fires. */
     OPERATOR
 }

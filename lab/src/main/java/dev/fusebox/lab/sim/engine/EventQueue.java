@@ -3,10 +3,10 @@ package dev.fusebox.lab.sim.engine;
 import java.util.Arrays;
 
 /**
- * What is still to happen, by time, and at one time in the order of its scheduling: a binary heap over parallel arrays, so that an event
- * costs no object. O(log n) per event. Not thread-safe.
+ * The pending events, ordered by time and then by insertion. A binary heap over parallel arrays, so that an event needs
+ * no allocation. O(log n) per event. Not thread-safe.
  *
- * <p>After {@link #next} the accessors describe the event that was taken.
+ * <p>After {@link #next}, the accessors describe the current event.
  *
  * @param <K> the kinds of events
  */
@@ -36,17 +36,17 @@ public final class EventQueue<K extends Enum<K>> {
     private long takenNumber;
     private Object takenContent = NOTHING;
 
-    /** Nothing is to happen yet. */
+    /** Creates an empty queue. */
     public EventQueue(Class<K> kinds) {
         this.kindsByOrdinal = kinds.getEnumConstants();
     }
 
-    /** Something without content will happen. */
+    /** Schedules an event without content. */
     public void add(long atNanos, K what, int toTarget, int aboutOther, long withNumber) {
         add(atNanos, what, toTarget, aboutOther, withNumber, NOTHING);
     }
 
-    /** Something will happen at that time, never before now. */
+    /** Schedules an event. A time in the past is replaced by the current time. */
     public void add(long atNanos, K what, int toTarget, int aboutOther, long withNumber, Object withContent) {
         int slot = freeCount > 0 ? free[--freeCount] : newSlot();
         kind[slot] = what.ordinal();
@@ -57,7 +57,7 @@ public final class EventQueue<K extends Enum<K>> {
         push(Math.max(atNanos, takenTime), scheduled++, slot);
     }
 
-    /** Takes the earliest event, if there is one and it is not later than that. */
+    /** Removes the earliest event and makes it current. Returns false if none is due by {@code untilNanos}. */
     public boolean next(long untilNanos) {
         if (size == 0 || heapTime[0] > untilNanos) {
             return false;
@@ -78,37 +78,37 @@ public final class EventQueue<K extends Enum<K>> {
         return true;
     }
 
-    /** When it happens. */
+    /** Returns the time of the current event. */
     public long atNanos() {
         return takenTime;
     }
 
-    /** What happens. */
+    /** Returns the kind of the current event. */
     public K kind() {
         return kindsByOrdinal[takenKind];
     }
 
-    /** To whom. */
+    /** Returns the target of the current event. */
     public int target() {
         return takenTarget;
     }
 
-    /** Who else is concerned. */
+    /** Returns the other member involved in the current event. */
     public int other() {
         return takenOther;
     }
 
-    /** A number whose meaning depends on the kind. */
+    /** Returns the number of the current event; its meaning depends on the kind. */
     public long number() {
         return takenNumber;
     }
 
-    /** What comes along. */
+    /** Returns the content of the current event. */
     public Object content() {
         return takenContent;
     }
 
-    /** How many are still to happen. */
+    /** Returns the number of pending events. */
     public int size() {
         return size;
     }
@@ -135,7 +135,7 @@ public final class EventQueue<K extends Enum<K>> {
         while (hole > 0) {
             int parent = (hole - 1) >>> 1;
             if (heapTime[parent] <= time) {
-                // An older event of the same time was scheduled before: its order is lower.
+                // On equal times the parent stays ahead, because it was scheduled earlier.
                 break;
             }
             move(parent, hole);

@@ -1,32 +1,30 @@
 package dev.fusebox.lab.sim.engine;
 
-/**
- * A member's monotonic clock: it starts anywhere, and may run faster or slower than the world's. Not thread-safe.
- */
+/** A member's monotonic clock, with its own offset and rate relative to simulation time. Not thread-safe. */
 public final class LocalClock {
     private double rate = 1;
     private long worldNanos;
     private long localNanos;
 
-    /** A clock that shows that time when the world's begins, at 0. */
+    /** Creates a clock that reads {@code startNanos} at simulation time 0. */
     public LocalClock(long startNanos) {
         this.localNanos = startNanos;
     }
 
-    /** From now on it runs at that rate; 1 is right. */
+    /** Changes the rate from now on; 1 means no drift. */
     public void runAt(double newRate, long nowNanos) {
         localNanos = local(nowNanos);
         worldNanos = nowNanos;
         rate = newRate;
     }
 
-    /** What it shows. */
+    /** Converts simulation time to local time. */
     public long local(long atNanos) {
         long passed = atNanos - worldNanos;
         return localNanos + (rate == 1 ? passed : (long) (passed * rate));
     }
 
-    /** The first time of the world at which it shows that, or {@link Long#MAX_VALUE}. */
+    /** Returns the earliest simulation time at which the local time is reached. Preserves {@link Long#MAX_VALUE}. */
     public long world(long localTimeNanos) {
         if (localTimeNanos == Long.MAX_VALUE) {
             return Long.MAX_VALUE;

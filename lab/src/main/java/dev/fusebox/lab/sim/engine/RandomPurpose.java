@@ -1,6 +1,6 @@
 package dev.fusebox.lab.sim.engine;
 
-/** What randomness is drawn for. Each (seed, entity, purpose) has a stream of its own. */
+/** The uses of random numbers. Each (seed, entity, purpose) has its own stream. */
 public enum RandomPurpose {
     /** A member's own draws: session, phases, jitter, back-off, nonces. */
     MEMBER,
@@ -10,18 +10,18 @@ public enum RandomPurpose {
     DELAY,
     /** Where a member's monotonic clock starts. */
     CLOCK,
-    /** The secret by which a member proves what it says. */
+    /** The key with which a member signs probe replies. */
     SECRET,
     /** Delays between a member and the operator, and the member's reconnects. */
     OPERATOR,
-    /** What a liar makes up. */
+    /** The values that a lying member forges. */
     LIE,
-    /** Choices of a fault. */
+    /** The start times of the members. */
     FAULT,
-    /** What a generated scenario consists of. */
+    /** The contents of a generated scenario. */
     SCENARIO,
-    /** How long a member on a busy node waits for a processor. */
+    /** How long a member on a busy node waits for the CPU. */
     PROCESSOR,
-    /** How busy a busy node is in a second. */
+    /** The load of a busy node during one second. */
     BUSY_SECOND
 }

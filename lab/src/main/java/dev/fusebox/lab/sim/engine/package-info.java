@@ -1,4 +1,4 @@
-/** Virtual time: the event queue, the hash over what happened, and randomness that each purpose has to itself. */
+/** Virtual time: the event queue, the hash over all events, and a separate random stream for each purpose. */
 @NullMarked
 package dev.fusebox.lab.sim.engine;
 

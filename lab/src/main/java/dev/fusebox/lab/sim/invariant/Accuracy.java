@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** No healthy member calls a healthy member Unreachable while fewer than H of its observers are faulty. */
+/**
+ * No healthy member declares a healthy subject Unreachable while fewer than H of the subject's observers are faulty.
+ */
 public final class Accuracy implements Invariant, RunListener {
     private final GroundTruth truth;
     private final TimeBounds bounds;
@@ -34,9 +36,10 @@ public final class Accuracy implements Invariant, RunListener {
     private final List<Violation> violations = new ArrayList<>();
 
     /**
-     * What comes within these bounds after a fault may come of it.
+     * Creates the invariant. A verdict within the bounds after a fault is attributed to that fault.
      *
-     * @param lossyPair two members over streams that lose segments: nobody can tell a long stall from a death, and no third can help
+     * @param lossyPair whether the group is two members on lossy streams, where a long stall cannot be distinguished
+     *     from a crash and no helper exists
      */
     public Accuracy(GroundTruth truth, TimeBounds bounds, boolean lossyPair) {
         this.truth = truth;
@@ -61,7 +64,7 @@ public final class Accuracy implements Invariant, RunListener {
 
     @Override
     public void started(long atNanos, int member, Session session) {
-        // The first start of all, or a later one without what was on the disk: it knows no epoch.
+        // A restart with counter 1 means that the persisted state was lost: the member knows no epoch.
         if (!started.add(member) && session.counter() == 1) {
             lostState.add(member);
         }
@@ -80,8 +83,7 @@ public final class Accuracy implements Invariant, RunListener {
         long epoch = failed.groupEpoch().epoch();
         Roster roster = rosters.get(epoch);
         Set<MemberId> before = convicted.computeIfAbsent(epoch, e -> new HashSet<>());
-        // Whoever has moved on to a later epoch, or has forgotten this one with its disk, is right to say nothing in
-        // it.
+        // A subject that is in a later epoch, or has lost its persisted state, is rightly silent in this epoch.
         boolean there = !lostState.contains(MemberNames.number(subject))
                 && latestEpoch.getOrDefault(MemberNames.number(subject), 0L) <= epoch;
         boolean bothHealthy = there && healthy(member, atNanos) && healthy(MemberNames.number(subject), atNanos);
@@ -95,7 +97,10 @@ public final class Accuracy implements Invariant, RunListener {
         before.add(subject);
     }
 
-    /** Whether H of its observers are faulty, in the graph of all, or of those without a verdict. */
+    /**
+     * Returns whether H of the subject's observers are faulty, in the full watch graph or in the graph of the members
+     * without a verdict.
+     */
     private boolean excused(Roster roster, Set<MemberId> before, MemberId subject, long atNanos) {
         WatchGraph everyone = new WatchGraph(
                 roster.groupEpoch(), roster.members(), roster.detection().observersPerMember());
@@ -110,7 +115,7 @@ public final class Accuracy implements Invariant, RunListener {
                         atNanos);
     }
 
-    /** An observer behind a bad link to the subject is none that sees it: it counts as faulty, for this subject. */
+    /** Returns whether a quorum of the observers is faulty. One with a bad link to the subject counts as faulty. */
     private boolean enoughFaulty(MemberId subject, Set<MemberId> observers, Map<MemberId, String> nodes, long atNanos) {
         Quorum quorum = Quorum.of(observers, nodes);
         List<MemberId> faulty = observers.stream()

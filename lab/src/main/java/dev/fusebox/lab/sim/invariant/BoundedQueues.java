@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Queues are bounded: what waits for an acknowledgement never spans more than a reliable link's window of numbers, and what waits at a
- * process is no more than its sockets hold.
+ * Queues are bounded: unacknowledged messages never span more than a reliable link's sequence window, and a process
+ * never has more queued inputs than its sockets hold.
  */
 public final class BoundedQueues implements Invariant, RunListener.OfMessages {
     private static final int MAX_VIOLATIONS = 20;
@@ -20,7 +20,7 @@ public final class BoundedQueues implements Invariant, RunListener.OfMessages {
     private final int mostWaiting;
     private final List<Violation> violations = new ArrayList<>();
 
-    /** At most so many inputs wait at a process. */
+    /** Creates the invariant with the maximum number of queued inputs per process. */
     public BoundedQueues(int mostWaiting) {
         this.mostWaiting = mostWaiting;
     }

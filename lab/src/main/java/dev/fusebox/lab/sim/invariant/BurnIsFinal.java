@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Nothing un-burns: after a member was told, neither a notice nor its view says again that the epoch, or one before it, holds. */
+/**
+ * A burn is final: once a member is notified, no notice or view of it shows that epoch, or an earlier one, as unburnt.
+ */
 public final class BurnIsFinal implements Invariant, RunListener {
     private final StateGenerations generations = new StateGenerations();
     private final Map<MemberGeneration, Long> burnt = new HashMap<>();

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A member that dies in an otherwise healthy, intact group is convicted by every live member within B, unless the group has gone on to
- * its next epoch by then; and that takes a burn.
+ * If a member dies in an otherwise healthy, intact group, every live member declares it failed within the bound B,
+ * unless the group has burnt and moved to the next epoch by then.
  */
 public final class Completeness implements Invariant, RunListener {
     private final GroundTruth truth;
@@ -49,7 +49,7 @@ public final class Completeness implements Invariant, RunListener {
         }
     }
 
-    /** Within these bounds. */
+    /** Creates the invariant with the given time bounds. */
     public Completeness(GroundTruth truth, TimeBounds bounds) {
         this.truth = truth;
         this.bounds = bounds;
@@ -86,7 +86,7 @@ public final class Completeness implements Invariant, RunListener {
         lastFaultNanos = atNanos;
         List<Integer> dead = fault.action().members();
         boolean all = intact.containsAll(roster) && roster.containsAll(dead);
-        // A majority of the group is left, and somebody watches each of the dead.
+        // A majority survives, and each dead member still has an observer.
         if (death && calm && all && dead.size() * 3 < roster.size()) {
             Set<Integer> survivors = new HashSet<>(roster);
             dead.forEach(survivors::remove);

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** After so much calm the group is intact again, with exactly the live members in its roster, and each of them says so. */
+/** After a long enough fault-free period, every live member is in the roster and reports the epoch as intact. */
 public final class Convergence implements Invariant, RunListener {
     private final GroundTruth truth;
     private final long calmNanos;
@@ -26,7 +26,7 @@ public final class Convergence implements Invariant, RunListener {
     private long epoch;
     private Set<Integer> roster = Set.of();
 
-    /** A group needs so much calm. */
+    /** Creates the invariant with the fault-free time that a group is given to recover. */
     public Convergence(GroundTruth truth, long calmNanos) {
         this.truth = truth;
         this.calmNanos = calmNanos;

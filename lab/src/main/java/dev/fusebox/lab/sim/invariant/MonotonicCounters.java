@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Within a session incarnations never fall, and heartbeats on one stream are numbered upwards. */
+/** Within a session, incarnations never decrease, and heartbeat sequence numbers on one stream increase. */
 public final class MonotonicCounters implements Invariant, RunListener.OfMessages {
     private static final int MAX_VIOLATIONS = 20;
 

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A group without fault, signal or loss above 40 %, since shortly before the epoch began, is not told of a burn. */
+/** A burn needs a cause since shortly before the epoch began: a fault, a signal, or loss above 40 %. */
 public final class NoBurnWithoutCause implements Invariant, RunListener {
     private final GroundTruth truth;
     private final TimeBounds bounds;
@@ -23,7 +23,7 @@ public final class NoBurnWithoutCause implements Invariant, RunListener {
     private final Map<Long, Roster> rosters = new HashMap<>();
     private final List<Violation> violations = new ArrayList<>();
 
-    /** What comes within these bounds after a fault may come of it. */
+    /** Creates the invariant. A burn within the bounds after a fault is attributed to that fault. */
     public NoBurnWithoutCause(GroundTruth truth, TimeBounds bounds) {
         this.truth = truth;
         this.bounds = bounds;

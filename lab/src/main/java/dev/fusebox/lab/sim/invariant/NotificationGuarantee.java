@@ -17,9 +17,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The FUSE promise: if any live member is told, every live member that has acknowledged the epoch is told within B. Members that were
- * frozen count from when they go on, sessions that began later from their acknowledgement; who ended in between is excused. Of a starved
- * member it counts when that came by which it is told: a burn that waits for a process without processor time has arrived.
+ * The FUSE guarantee: if any live member is notified, every live member that acknowledged the epoch is notified within
+ * the bound B.
+ *
+ * <p>For a frozen member, B counts from when it resumes; for a later session, from its acknowledgement. A member that
+ * stops in between is exempt. For a CPU-starved member, the arrival of the input that causes the notification counts,
+ * not the time at which the input is processed.
  */
 public final class NotificationGuarantee implements Invariant, RunListener {
     private final GroundTruth truth;
@@ -41,7 +44,7 @@ public final class NotificationGuarantee implements Invariant, RunListener {
         final Map<Integer, Long> resumedBefore = new TreeMap<>();
     }
 
-    /** Within these bounds. */
+    /** Creates the invariant with the given time bounds. */
     public NotificationGuarantee(GroundTruth truth, TimeBounds bounds) {
         this.truth = truth;
         this.bounds = bounds;
@@ -57,17 +60,17 @@ public final class NotificationGuarantee implements Invariant, RunListener {
         return violations;
     }
 
-    /** Members that had to be told of a burn, one for each burn. */
+    /** Returns the number of members that had to be notified, summed over all burns. */
     public int expected() {
         return expected;
     }
 
-    /** Members that were told, one for each burn. */
+    /** Returns the number of members that were notified, summed over all burns. */
     public int notified() {
         return notified;
     }
 
-    /** Members that were not told, or too late. */
+    /** Returns the number of members that were notified too late or never. */
     public int liveNotTold() {
         return liveNotTold;
     }
@@ -127,8 +130,8 @@ public final class NotificationGuarantee implements Invariant, RunListener {
         from = Math.max(from, resumedAt.getOrDefault(member, 0L));
         long deadline = from + bounds.promiseNanos();
         if (!epoch.intact.contains(member)) {
-            // Its fuse never was more than forming. A founder hears of the burn once its streams stand. Of a joiner
-            // that nobody reaches nothing is promised: it was never told that the epoch holds.
+            // The member's fuse never left Forming. A founder learns of the burn once its streams are open. An
+            // unreachable joiner has no deadline, because it never reported the epoch as intact.
             deadline = epoch.founders.contains(member)
                     ? Math.max(deadline, acknowledgedNanos + TimeBounds.FORM_NANOS)
                     : Long.MAX_VALUE;
@@ -151,8 +154,8 @@ public final class NotificationGuarantee implements Invariant, RunListener {
     }
 
     /**
-     * Whether a fault kept it from all who knew. Its own fuse must burn of that, unless it was still forming or nobody is left whom it
-     * could miss: then nothing is promised.
+     * Returns whether a fault exempts the member. A member that is cut off from all notified members must burn its own
+     * fuse, unless it was still forming or all of those members have stopped.
      */
     private boolean excusedByFault(Epoch epoch, int member, long from, long deadline) {
         boolean allNotifiedStopped = epoch.notified.entrySet().stream()

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** An application is told of a burn at most once per epoch, restarts with kept state included. */
+/** An application is notified of a burn at most once per epoch, even across restarts with persisted state. */
 public final class NotifiedOnce implements Invariant, RunListener {
     private final StateGenerations generations = new StateGenerations();
     private final Set<Notification> notifications = new HashSet<>();

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Which lives of a member share what they know: sessions that found the state of the one before are of one lineage; a session that found
- * nothing, and therefore counts from 1 again, begins another.
+ * Numbers the generations of each member's persisted state. A session that restores the previous session's state
+ * belongs to the same generation. A session without state, which counts from 1 again, starts a new one.
  */
 final class StateGenerations {
     private final Map<Integer, Integer> current = new HashMap<>();

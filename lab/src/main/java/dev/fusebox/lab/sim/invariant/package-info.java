@@ -1,4 +1,4 @@
-/** What must hold in every run, one class each, checked over the same stream of events. */
+/** The invariants of every run, one per class, all checked on the same stream of events. */
 @NullMarked
 package dev.fusebox.lab.sim.invariant;
 

@@ -3,7 +3,7 @@ package dev.fusebox.lab.sim.network;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.lab.sim.engine.EventKind;
 
-/** Each message for itself: what is lost is gone. */
+/** Sends each message as a datagram: a lost message is not retransmitted. */
 public record DatagramLinks(NetworkMedium medium) implements LinkModel {
     private static final int HANDSHAKE_ATTEMPTS = 5;
     private static final long HANDSHAKE_RETRY_NANOS = 50_000_000L;
@@ -17,7 +17,7 @@ public record DatagramLinks(NetworkMedium medium) implements LinkModel {
         }
     }
 
-    /** The first word belongs to the handshake: it is sent again until it gets through, or nothing would follow. */
+    /** Sends the Hello with retries, as part of the handshake, because no other message can follow without it. */
     private void sendHello(Link link, Message hello) {
         for (int attempt = 0; attempt < HANDSHAKE_ATTEMPTS; attempt++) {
             if (!medium.lost(link)) {
@@ -30,7 +30,7 @@ public record DatagramLinks(NetworkMedium medium) implements LinkModel {
 
     @Override
     public void retransmit(Link link, long connection) {
-        // Nothing is ever sent again.
+        // Datagrams are never retransmitted.
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.fusebox.lab.sim.network;
 
-/** What one direction between two members does to messages, beyond what the scenario says of all of them. Asked in the order of time. */
+/** Extra loss and delay in one direction of one link, on top of the scenario's network. Queried in time order. */
 public interface DirectionFault {
-    /** Nothing. */
+    /** No extra loss or delay. */
     DirectionFault PLAIN = new DirectionFault() {
         @Override
         public boolean loses(long nowNanos) {
@@ -15,16 +15,16 @@ public interface DirectionFault {
         }
     };
 
-    /** Whether what is sent now is lost. */
+    /** Returns whether a message sent now is lost. */
     boolean loses(long nowNanos);
 
-    /** By how much later it arrives. */
+    /** Returns the extra delay of a message sent now. */
     long addsNanos(long nowNanos);
 
-    /** Which way it is from one member to another. */
+    /** Supplies the fault of each direction. */
     @FunctionalInterface
     interface Map {
-        /** Called once for each direction. */
+        /** Returns the fault of one direction. Called once per direction. */
         DirectionFault between(int from, int to);
     }
 }

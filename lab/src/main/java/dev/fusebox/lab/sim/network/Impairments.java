@@ -5,39 +5,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What is broken in the network right now, by the fault that broke it. Not thread-safe. */
+/** The active network faults, by fault index. Not thread-safe. */
 public final class Impairments {
     private final Map<Integer, Fault.Action> active = new TreeMap<>();
     private final double everywhere;
     private int version = 1;
 
     /**
-     * Nothing is broken.
+     * Creates a network without active faults.
      *
-     * @param everywhere loss of every link
+     * @param everywhere the base loss probability of every link
      */
     public Impairments(double everywhere) {
         this.everywhere = everywhere;
     }
 
-    /** That fault begins: a loss, a bad link, a partition or a delay; others change nothing here. */
+    /** Activates a fault. Only drops, bad links, partitions and delays have an effect here. */
     public void begin(int fault, Fault.Action action) {
         active.put(fault, action);
         version++;
     }
 
-    /** That fault is over. */
+    /** Deactivates a fault. */
     public void end(int fault) {
         active.remove(fault);
         version++;
     }
 
-    /** Changes whenever anything here does. */
+    /** Returns a number that changes whenever a fault begins or ends. */
     public int version() {
         return version;
     }
 
-    /** The probability that a message from one to the other is lost now. */
+    /** Returns the current loss probability of one direction. */
     public double loss(int from, int to) {
         double arrives = 1 - everywhere;
         for (Fault.Action action : active.values()) {
@@ -46,7 +46,7 @@ public final class Impairments {
         return 1 - arrives;
     }
 
-    /** By how much everything from that member is late now. */
+    /** Returns the current extra delay of all messages from the member. */
     public long lateNanos(int from) {
         long late = 0;
         for (Fault.Action action : active.values()) {
@@ -70,7 +70,7 @@ public final class Impairments {
         };
     }
 
-    /** In which of the sets that member is; those not named are in the first. */
+    /** Returns the index of the set that contains the member. Unlisted members are in the first set. */
     public static int side(List<List<Integer>> sets, int member) {
         for (int i = 1; i < sets.size(); i++) {
             if (sets.get(i).contains(member)) {

@@ -16,15 +16,15 @@ public final class Link {
     final RandomStream delayDraws;
     final DirectionFault directionFault;
 
-    /** The connection that the sending end believes to have with the other. */
+    /** The connection that the sender considers open. */
     private long connection = NONE;
 
-    /** The connection that it is trying to open. */
+    /** The connection that the sender is trying to open. */
     private long dialling = NONE;
 
     private long dialledNanos;
 
-    /** Whether the other end's host took that connection; its process has not answered yet. */
+    /** Whether the peer's host has accepted the dialled connection; the peer's process has not answered yet. */
     public boolean hostAccepted;
 
     long lastArrivalNanos;
@@ -32,7 +32,7 @@ public final class Link {
     long lateNanos;
     private int knownVersion;
 
-    // Only of stream links: what waits behind a lost segment.
+    // Stream links only: the messages queued behind a lost segment.
     final ArrayDeque<Message> stalled = new ArrayDeque<>();
     boolean stalling;
     boolean headArrived;
@@ -47,35 +47,35 @@ public final class Link {
         this.delayDraws = new RandomStream(seed, RandomStream.pair(from, to), RandomPurpose.DELAY);
     }
 
-    /** The connection that the sending end believes to have. */
+    /** Returns the connection that the sender considers open. */
     public long connection() {
         return connection;
     }
 
-    /** The connection that it is trying to open. */
+    /** Returns the connection that the sender is trying to open. */
     public long dialling() {
         return dialling;
     }
 
-    /** When it began to try. */
+    /** Returns when the current dial began. */
     public long dialledNanos() {
         return dialledNanos;
     }
 
-    /** It tries to open that connection. */
+    /** Closes the current connection and starts dialling a new one. */
     public void dial(long attempt, long atNanos) {
         close();
         dialling = attempt;
         dialledNanos = atNanos;
     }
 
-    /** It has that connection from now on. */
+    /** Replaces the current connection with an established one. */
     public void open(long established) {
         close();
         connection = established;
     }
 
-    /** It has none any more, and what waited is lost. */
+    /** Closes the connection and drops the queued messages. */
     public void close() {
         connection = NONE;
         dialling = NONE;

@@ -2,17 +2,17 @@ package dev.fusebox.lab.sim.network;
 
 import dev.fusebox.core.message.Message;
 
-/** What becomes of messages on a link that is not perfect. */
+/** Models how a lossy link carries messages. */
 public sealed interface LinkModel permits DatagramLinks, StreamLinks {
-    /** A message on the connection that the sending end has. */
+    /** Sends a message on the sender's current connection. */
     void send(Link link, Message message);
 
-    /** The time of a retransmission on that connection has come. */
+    /** Handles a retransmission timeout on the connection. */
     void retransmit(Link link, long connection);
 
-    /** A part of a probe, which goes over a connection of its own. */
+    /** Sends a part of a probe, which uses its own connection. */
     void send(Link link, Segment segment);
 
-    /** Whether a connection must stand before a question goes over it. */
+    /** Returns whether a connection must be established before a probe query is sent. */
     boolean handshakes();
 }

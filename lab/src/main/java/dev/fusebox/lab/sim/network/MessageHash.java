@@ -7,11 +7,11 @@ import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.lab.sim.engine.RandomStream;
 
-/** A number for what a message says, for the hash over a run: from values alone, the same in every process. */
+/** Hashes the content of a message for the run's hash. Depends only on values, so it is the same in every JVM. */
 public final class MessageHash {
     private MessageHash() {}
 
-    /** What it says, in 64 bits. */
+    /** Returns a 64-bit hash of the message. */
     public static long of(Message message) {
         return switch (message) {
             case Message.Hello hello -> hello.session().random() ^ hello.incarnation();
@@ -56,7 +56,7 @@ public final class MessageHash {
         };
     }
 
-    /** What a cause says, in 64 bits. */
+    /** Returns a 64-bit hash of the cause. */
     public static long cause(Cause cause) {
         long hash = cause.kind().ordinal()
                 + 31L * cause.verdict().map(Enum::ordinal).orElse(-1);
@@ -80,7 +80,7 @@ public final class MessageHash {
         return RandomStream.mix(who ^ evidence.sequence()) ^ evidence.incarnation() ^ statement;
     }
 
-    /** The hash of a text is fixed by the language. */
+    /** Uses {@link String#hashCode}, which is specified and therefore the same in every JVM. */
     private static long text(String text) {
         return text.hashCode();
     }

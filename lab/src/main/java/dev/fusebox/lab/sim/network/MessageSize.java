@@ -10,9 +10,9 @@ import dev.fusebox.core.roster.GroupEpoch;
 import java.util.List;
 
 /**
- * How many bytes a message takes on a stream: its protobuf encoding by the fields of {@code proto/}, 5 bytes of gRPC and 9 of the
- * HTTP/2 frame. Without TLS, TCP and IP, which depend on how messages share segments. A pod's UID has 36 characters where the
- * simulator's names have 2 to 4: ids are counted with 36, and proofs with a certificate and a signature.
+ * Estimates the size of a message on a stream: its protobuf encoding according to {@code proto/}, 5 bytes for gRPC and
+ * 9 for the HTTP/2 frame. Excludes TLS, TCP and IP, which depend on how messages share segments. Ids are counted as pod
+ * UIDs of 36 characters, although simulated names have 2 to 4. A proof is counted as a certificate and a signature.
  */
 public final class MessageSize {
     private static final int FRAMING = 5 + 9;
@@ -23,7 +23,7 @@ public final class MessageSize {
 
     private MessageSize() {}
 
-    /** In bytes. */
+    /** Returns the size in bytes. */
     public static int of(Message message) {
         int body =
                 switch (message) {
@@ -134,7 +134,7 @@ public final class MessageSize {
         return FIXED64 + varint(reply.incarnation()) + (reply.proof().equals(Proof.NONE) ? 0 : PROOF);
     }
 
-    /** With its tag and length. */
+    /** Returns the size including tag and length. */
     private static int groupEpoch(GroupEpoch groupEpoch) {
         return 2 + text(groupEpoch.group()) + GROUP_EPOCH_NUMBER;
     }
@@ -143,12 +143,12 @@ public final class MessageSize {
         return text.isEmpty() ? 0 : nested(text.length());
     }
 
-    /** A nested message of that size, with its tag and length. */
+    /** Returns the size of a nested message, including tag and length. */
     private static int nested(int size) {
         return 1 + lengthOfVarint(size) + size;
     }
 
-    /** A number with its tag; absent if 0. */
+    /** Returns the size of a number with its tag. A value of 0 is not encoded. */
     private static int varint(long value) {
         return value == 0 ? 0 : 1 + lengthOfVarint(value);
     }

@@ -6,11 +6,11 @@ import dev.fusebox.lab.sim.scenario.NetworkSettings;
 import java.util.Arrays;
 
 /**
- * Carries single messages over links: loses them, and decides when they arrive. What is sent over a link arrives in order, except what
- * is chosen to be overtaken. Not thread-safe.
+ * Carries single messages over links, and decides their loss and arrival time. Messages on one link arrive in order,
+ * except those chosen for reordering. Not thread-safe.
  */
 public final class NetworkMedium {
-    /** A message that is overtaken is later by up to so many times the usual way. */
+    /** A reordered message is delayed by up to this multiple of the normal delay. */
     private static final int OVERTAKEN = 8;
 
     private final EventQueue<EventKind> events;
@@ -21,13 +21,13 @@ public final class NetworkMedium {
     private Link[][] links;
     private long worstDelayNanos;
 
-    /** A network in which everyone may send to everyone. */
+    /** Creates a fully connected network. */
     public NetworkMedium(
             EventQueue<EventKind> events, NetworkSettings settings, Impairments impairments, int members, long seed) {
         this(events, settings, impairments, members, seed, (from, to) -> DirectionFault.PLAIN);
     }
 
-    /** The same, and each direction has ways of its own. */
+    /** Creates a fully connected network with extra loss and delay per direction. */
     public NetworkMedium(
             EventQueue<EventKind> events,
             NetworkSettings settings,
@@ -44,7 +44,7 @@ public final class NetworkMedium {
         this.worstDelayNanos = settings.delayNanos() + settings.jitterNanos();
     }
 
-    /** That direction between two members. */
+    /** Returns the link for one direction, creating it on first use. */
     public Link link(int from, int to) {
         Link[] row = links[from];
         if (row == null) {
@@ -59,7 +59,7 @@ public final class NetworkMedium {
         return link;
     }
 
-    /** Every link that somebody has used from that member. */
+    /** Returns the member's outgoing links that have been used. */
     public Iterable<Link> linksFrom(int member) {
         Link[] row = links[member];
         return row == null
@@ -67,7 +67,7 @@ public final class NetworkMedium {
                 : Arrays.stream(row).filter(java.util.Objects::nonNull).toList();
     }
 
-    /** The longest way that a message took until now, without loss. */
+    /** Returns the longest one-way delay so far, excluding retransmissions. */
     public long worstDelayNanos() {
         return worstDelayNanos;
     }
@@ -77,7 +77,7 @@ public final class NetworkMedium {
         return link.lossDraws.happens(link.loss) || link.directionFault.loses(events.atNanos());
     }
 
-    /** How long the way takes this time. */
+    /** Draws the delay of one message. */
     long delayNanos(Link link) {
         link.refresh(impairments);
         long delay = settings.delayNanos()
@@ -88,7 +88,7 @@ public final class NetworkMedium {
         return delay;
     }
 
-    /** One message, once: lost, or on its way. */
+    /** Sends a message once. Returns false if it is lost. */
     public boolean send(Link link, EventKind kind, long number, Object content) {
         if (lost(link)) {
             return false;
@@ -97,12 +97,12 @@ public final class NetworkMedium {
         return true;
     }
 
-    /** The same without content. */
+    /** Sends a message without content once. Returns false if it is lost. */
     public boolean send(Link link, EventKind kind, long number) {
         return send(link, kind, number, "");
     }
 
-    /** A datagram: it may also be doubled, or overtaken. */
+    /** Sends a datagram, which may be lost, duplicated or reordered. */
     void sendDatagram(Link link, EventKind kind, long number, Object content) {
         if (lost(link)) {
             return;
@@ -120,7 +120,7 @@ public final class NetworkMedium {
     }
 
     void deliver(Link link, EventKind kind, long number, Object content, long atNanos) {
-        // What is late by a fault does not hold up what comes after the fault: a datagram network may reorder that.
+        // A message delayed by a fault does not block those sent after the fault: datagrams may be reordered.
         long orderly = link.lateNanos == 0 ? Math.max(atNanos, link.lastArrivalNanos) : atNanos;
         if (link.lateNanos == 0) {
             link.lastArrivalNanos = orderly;
@@ -128,7 +128,7 @@ public final class NetworkMedium {
         events.add(orderly, kind, link.to, link.from, number, content);
     }
 
-    /** In order, whatever happens: for streams. */
+    /** Schedules the arrival after all earlier messages on the link, as a stream requires. */
     void deliverInOrder(Link link, EventKind kind, long number, Object content, long atNanos) {
         link.lastArrivalNanos = Math.max(atNanos, link.lastArrivalNanos);
         events.add(link.lastArrivalNanos, kind, link.to, link.from, number, content);

@@ -3,15 +3,15 @@ package dev.fusebox.lab.sim.network;
 import dev.fusebox.lab.sim.engine.EventKind;
 
 /**
- * A part of a probe on its way.
+ * A part of a probe in flight.
  *
- * @param kind what arrives
- * @param number its call
- * @param deadlineNanos by when the connection has ended: nothing is sent from then on
- * @param timeoutNanos after so long it is sent again, if it was lost
+ * @param kind the event that its arrival causes
+ * @param number the probe's call number
+ * @param deadlineNanos when the connection ends; nothing is sent from then on
+ * @param timeoutNanos the retransmission timeout
  */
 public record Segment(EventKind kind, long number, Object content, long deadlineNanos, long timeoutNanos) {
-    /** One that is sent for the first time. */
+    /** Creates a segment for its first transmission. */
     public static Segment of(EventKind kind, long number, Object content, long deadlineNanos) {
         return new Segment(kind, number, content, deadlineNanos, StreamLinks.TIMEOUT_NANOS);
     }

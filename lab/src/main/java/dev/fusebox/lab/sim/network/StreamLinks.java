@@ -4,25 +4,25 @@ import dev.fusebox.core.message.Message;
 import dev.fusebox.lab.sim.engine.EventKind;
 
 /**
- * Messages on TCP connections: nothing is lost or reordered, but a lost segment holds up all that follows until it is sent again, after
- * 200 ms and twice as long each time (RFC 6298 with Linux' minimum). Acknowledgements get lost as well: where none has come for that
- * long, the connection sends nothing new, so that a loss in one direction silences both.
+ * Models TCP: no message is lost or reordered, but a lost segment blocks all later ones until it is retransmitted. The
+ * timeout starts at 200 ms and doubles (RFC 6298 with the Linux minimum). Acknowledgements are lost too. A connection
+ * without an acknowledgement for one timeout sends nothing new, so loss in one direction silences both.
  */
 public final class StreamLinks implements LinkModel {
-    /** Linux' minimum. */
+    /** The minimum retransmission timeout of Linux. */
     public static final long TIMEOUT_NANOS = 200_000_000L;
 
-    /** Linux' maximum. */
+    /** The maximum retransmission timeout of Linux. */
     static final long MAX_TIMEOUT_NANOS = 120_000_000_000L;
 
-    /** So many messages wait behind a lost segment at most: an agent's own queues are full by then. */
+    /** The maximum number of messages queued behind a lost segment; an agent's own queues are full by then. */
     public static final int MAX_STALLED = 2_048;
 
     private final NetworkMedium medium;
     private int mostStalled;
     private long overflows;
 
-    /** Over that network. */
+    /** Creates streams over the given medium. */
     public StreamLinks(NetworkMedium medium) {
         this.medium = medium;
     }
@@ -90,12 +90,12 @@ public final class StreamLinks implements LinkModel {
         return true;
     }
 
-    /** The most messages that ever waited on one link. */
+    /** Returns the longest queue seen on any link. */
     public int mostStalled() {
         return mostStalled;
     }
 
-    /** Messages that found the queue full. */
+    /** Returns the number of messages dropped because a queue was full. */
     public long overflows() {
         return overflows;
     }

@@ -1,4 +1,4 @@
-/** How messages get from member to member: links that lose, delay, duplicate, reorder or stall, and what is broken right now. */
+/** The simulated network: links that lose, delay, duplicate, reorder or stall messages, and their active faults. */
 @NullMarked
 package dev.fusebox.lab.sim.network;
 

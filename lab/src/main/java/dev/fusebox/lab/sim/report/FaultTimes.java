@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** When each fault was suspected, judged, and told to the applications of the epoch that it met. */
+/** Records, for each fault, the first suspicion, the first verdict, and the notifications in the affected epoch. */
 public final class FaultTimes implements RunListener {
     private final GroundTruth truth;
     private final Fate fate;
@@ -45,7 +45,7 @@ public final class FaultTimes implements RunListener {
         }
     }
 
-    /** Of a group with that fate. */
+    /** Creates a recorder for a group with the given fate. */
     public FaultTimes(GroundTruth truth, Fate fate) {
         this.truth = truth;
         this.fate = fate;
@@ -97,7 +97,7 @@ public final class FaultTimes implements RunListener {
         }
     }
 
-    /** One report for each fault that began, in the order of the file. */
+    /** Returns one report for each fault that began, in the order of the scenario file. */
     public List<RunReport.FaultReport> reports() {
         return records.stream()
                 .sorted(java.util.Comparator.comparingInt(r -> r.fault.index()))
@@ -154,7 +154,7 @@ public final class FaultTimes implements RunListener {
                 || action instanceof Fault.Starve;
     }
 
-    /** Nearest rank. */
+    /** Returns the nearest-rank percentile in milliseconds. */
     static Optional<Double> percentile(long[] sortedNanos, double share) {
         if (sortedNanos.length == 0) {
             return Optional.empty();

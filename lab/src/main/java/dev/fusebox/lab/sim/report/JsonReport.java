@@ -12,7 +12,7 @@ public final class JsonReport {
 
     private JsonReport() {}
 
-    /** One line, without its end. */
+    /** Formats the report as one line, without a line terminator. */
     public static String line(RunReport report) {
         return object(report).toString();
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The outcome of one run; names and order as the JSON has them. Times are milliseconds from the fault's {@code at}.
+ * The outcome of one run, with names and order as in the JSON. Times are milliseconds from the fault's {@code at}.
  *
- * @param hash over everything that happened; equal seeds, equal hashes
- * @param events how many things happened
+ * @param hash the hash over all events; equal seeds give equal hashes
+ * @param events the number of events
  */
 public record RunReport(
         long seed,
@@ -23,7 +23,7 @@ public record RunReport(
         Final outcome,
         List<String> invariantsViolated) {
 
-    /** What one fault led to. */
+    /** The detection times of one fault. */
     public record FaultReport(
             int index,
             String kind,
@@ -32,28 +32,28 @@ public record RunReport(
             Optional<Double> firstVerdictMillis,
             NoticeTimes notice) {}
 
-    /** When applications were told, and how many live ones never were. */
+    /** When applications were notified, and how many live ones never were. */
     public record NoticeTimes(Optional<Double> p50, Optional<Double> p99, Optional<Double> last, int missing) {}
 
-    /** Verdicts that are failures, by the ground truth at their time; of partitions, the smaller sides are faulty. */
+    /** Failure verdicts, classified by the ground truth at their time. The smaller sides of a partition are faulty. */
     public record Verdicts(int aboutFaulty, int healthyAboutHealthy, int faultyAboutHealthy) {}
 
-    /** Members that had to be told of burns and were, one for each burn. */
+    /** Expected and actual notifications, summed over all burns. */
     public record Burns(int expected, int told, int liveNotTold, int toldTwice, int withoutCause) {}
 
-    /** One reported set, and by how many members. */
+    /** A set of members reported as failed together, and how many members reported it. */
     public record Cut(List<String> members, int seenBy) {}
 
-    /** A link that was named bad: {@code from} does not hear {@code to}. */
+    /** A link reported as degraded: {@code from} does not hear {@code to}. */
     public record BadLink(String from, String to) {}
 
-    /** What members send, from the fifth second on. */
+    /** The members' traffic after the first five seconds. */
     public record Traffic(
             double messagesPerMemberPerSecond,
             double bytesPerMemberPerSecond,
             double maxBytesPerMemberPerSecond,
             double wakeUpsPerMemberPerSecond) {}
 
-    /** How it ends: live members outside the roster in force, dead ones inside. */
+    /** The final state: healthy members outside the current roster, and dead members inside it. */
     public record Final(List<String> healthyRemoved, List<String> faultyKept) {}
 }

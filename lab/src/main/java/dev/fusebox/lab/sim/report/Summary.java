@@ -6,23 +6,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Many runs of one scenario in one line. Percentiles are over all runs' faults that had the figure. */
+/** Summarises many runs of one scenario in one line. Percentiles cover all faults that have a value. */
 public final class Summary {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<RunReport> reports = new ArrayList<>();
 
-    /** One more run. */
+    /** Adds a run. */
     public void add(RunReport report) {
         reports.add(report);
     }
 
-    /** Whether an invariant was violated in any of them. */
+    /** Returns whether any run violated an invariant. */
     public boolean violated() {
         return reports.stream().anyMatch(r -> !r.invariantsViolated().isEmpty());
     }
 
-    /** One line of JSON, without its end. */
+    /** Formats the summary as one line of JSON, without a line terminator. */
     public String json() {
         ObjectNode root = JSON.createObjectNode();
         root.put("runs", reports.size());
@@ -39,7 +39,7 @@ public final class Summary {
         return line.toString();
     }
 
-    /** For people: one line. */
+    /** Formats the summary as one line of text. */
     public String text() {
         return "%d runs, %d with violations: first verdict p50 %s, p99 %s ms; last notice p50 %s, p99 %s ms; missing %d; healthy about healthy %d%n"
                 .formatted(
@@ -53,7 +53,7 @@ public final class Summary {
                         healthyAboutHealthy());
     }
 
-    /** Over all faults of all runs. */
+    /** Returns a percentile of the time to the first verdict, over all faults of all runs. */
     public Optional<Double> firstVerdict(double share) {
         return percentile(
                 reports.stream()
@@ -64,7 +64,7 @@ public final class Summary {
                 share);
     }
 
-    /** Over all faults of all runs. */
+    /** Returns a percentile of the time to the last notification, over all faults of all runs. */
     public Optional<Double> lastNotice(double share) {
         return percentile(
                 reports.stream()
@@ -75,7 +75,7 @@ public final class Summary {
                 share);
     }
 
-    /** Live members that were not told, in all runs. */
+    /** Returns the number of live members that were not notified, over all runs. */
     public int missing() {
         return reports.stream()
                 .flatMap(r -> r.faults().stream())
@@ -83,7 +83,7 @@ public final class Summary {
                 .sum();
     }
 
-    /** False verdicts, in all runs. */
+    /** Returns the number of verdicts by healthy members about healthy members, over all runs. */
     public int healthyAboutHealthy() {
         return reports.stream()
                 .mapToInt(r -> r.verdicts().healthyAboutHealthy())

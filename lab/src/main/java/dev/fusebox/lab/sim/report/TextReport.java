@@ -2,11 +2,11 @@ package dev.fusebox.lab.sim.report;
 
 import java.util.Optional;
 
-/** A report for people. */
+/** Formats a report as readable text. */
 public final class TextReport {
     private TextReport() {}
 
-    /** Some lines. */
+    /** Returns the report as several lines. */
     public static String of(RunReport report) {
         StringBuilder text = new StringBuilder();
         line(text, "seed %d, hash %s, %d events", report.seed(), report.hash(), report.events());

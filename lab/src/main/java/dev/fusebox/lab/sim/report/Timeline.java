@@ -10,11 +10,14 @@ import dev.fusebox.lab.sim.watch.MemberNames;
 import dev.fusebox.lab.sim.watch.RunListener;
 import java.io.PrintWriter;
 
-/** Prints what happens, one line each: milliseconds, who, what. Of messages only what may change a verdict or a fuse. */
+/**
+ * Prints one line per event: milliseconds, source, description. Prints only those messages that can change a verdict or
+ * a fuse.
+ */
 public final class Timeline implements RunListener.OfMessages {
     private final PrintWriter out;
 
-    /** To that. */
+    /** Creates a timeline that prints to {@code out}. */
     public Timeline(PrintWriter out) {
         this.out = out;
     }
@@ -60,7 +63,7 @@ public final class Timeline implements RunListener.OfMessages {
 
     @Override
     public void sent(long atNanos, int from, int to, Session session, Message message) {
-        // What arrives is told.
+        // Messages are printed when they arrive.
     }
 
     @Override

@@ -16,7 +16,7 @@ public final class TrafficCount implements RunListener.OfMessages {
     private final long[] livedNanos;
     private final boolean[] runs;
 
-    /** Of so many members. */
+    /** Creates counters for the given number of members. */
     public TrafficCount(int members) {
         messages = new long[members];
         bytes = new long[members];

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Counts verdicts by what was really the case, flaps, reported sets, and links that were named bad. */
+/** Counts verdicts, classified by the ground truth, as well as flaps, reported sets and degraded links. */
 public final class VerdictCounts implements RunListener {
     private final GroundTruth truth;
     private final TimeBounds bounds;
@@ -33,7 +33,7 @@ public final class VerdictCounts implements RunListener {
 
     private record VerdictKey(int observer, int subject, Session session, long epoch) {}
 
-    /** What comes within these bounds after a fault may come of it. */
+    /** Creates the counters. A verdict within the bounds after a fault is attributed to that fault. */
     public VerdictCounts(GroundTruth truth, TimeBounds bounds) {
         this.truth = truth;
         this.bounds = bounds;
@@ -70,7 +70,7 @@ public final class VerdictCounts implements RunListener {
     private void failed(long atNanos, int observer, Notice.MemberFailed failed) {
         int subject = MemberNames.number(failed.verdict().subject());
         if (latestEpoch.getOrDefault(subject, 0L) > failed.groupEpoch().epoch()) {
-            // In an epoch that has burnt, about somebody who has moved on to the next: neither right nor wrong.
+            // The epoch has burnt and the subject is in a later one: the verdict is neither right nor wrong.
             return;
         }
         boolean faultySubject = faulty(subject, atNanos);

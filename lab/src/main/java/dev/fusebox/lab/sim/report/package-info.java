@@ -1,4 +1,4 @@
-/** What a run amounts to: times per fault, verdicts, burns and traffic, as JSON and for people. */
+/** The results of a run: times per fault, verdicts, burns and traffic, as JSON and as text. */
 @NullMarked
 package dev.fusebox.lab.sim.report;
 

@@ -22,12 +22,12 @@ final class Durations {
 
     private Durations() {}
 
-    /** In nanoseconds; 0 to a year. */
+    /** Parses a duration of 0 to one year into nanoseconds. Returns empty if the text is invalid. */
     static Optional<Long> parse(String text) {
         return signed(text).filter(nanos -> nanos >= 0);
     }
 
-    /** In nanoseconds, backwards as well. */
+    /** Parses a possibly negative duration into nanoseconds. Returns empty if the text is invalid. */
     static Optional<Long> signed(String text) {
         if (text.equals("0")) {
             return Optional.of(0L);
@@ -44,7 +44,7 @@ final class Durations {
                 : Optional.of(nanos.setScale(0, RoundingMode.HALF_UP).longValueExact());
     }
 
-    /** For people: the shortest form. */
+    /** Formats a duration in whole seconds if possible, otherwise in milliseconds. */
     static String text(long nanos) {
         if (nanos % 1_000_000_000L == 0) {
             return nanos / 1_000_000_000L + "s";

@@ -3,49 +3,50 @@ package dev.fusebox.lab.sim.scenario;
 import java.util.List;
 
 /**
- * Something that goes wrong, or that somebody does.
+ * A failure or a planned change in a scenario.
  *
- * @param index its place in the file, from 0
- * @param kind the key that names it there
- * @param atNanos when it begins
- * @param untilNanos when it ends; {@link Long#MAX_VALUE} if never
+ * @param index the position in the scenario file, from 0
+ * @param kind the key in the scenario file
+ * @param atNanos the start time
+ * @param untilNanos the end time; {@link Long#MAX_VALUE} if the fault never ends
  */
 public record Fault(int index, String kind, long atNanos, long untilNanos, Action action) {
-    /** What happens. Members are numbers. */
+    /** The effect of a fault. Members are identified by index. */
     public sealed interface Action {
-        /** Whom it happens to. */
+        /** Returns the affected members. */
         List<Integer> members();
     }
 
     /** The host vanishes: nothing is sent, nothing answers. */
     public record Crash(List<Integer> members) implements Action {}
 
-    /** The process is killed: its streams are reset, and its host refuses. */
+    /** The process is killed: its streams are reset, and its host refuses connections. */
     public record Kill(List<Integer> members) implements Action {}
 
-    /** A new session. */
+    /** The agent restarts with a new session. */
     public record Restart(List<Integer> members, boolean keepState) implements Action {}
 
-    /** The process is frozen: its streams stay open, nothing is answered, what comes waits. */
+    /** The process is frozen: its streams stay open, it answers nothing, and its inputs queue up. */
     public record Pause(List<Integer> members) implements Action {}
 
-    /** Paused and running in turn, all in step. */
+    /** The members alternate between paused and running, all at the same times. */
     public record Blink(List<Integer> members, long stoppedNanos, long runningNanos) implements Action {}
 
-    /** Each input costs so much time. */
+    /** Processing each input takes {@code costNanos}. */
     public record Starve(List<Integer> members, long costNanos) implements Action {}
 
     /**
-     * Their nodes are full: they wait for a processor each time they wake up.
+     * The members' nodes are overloaded: each wake-up waits for the CPU.
      *
-     * @param scale how many times as long as measured
+     * @param scale a factor on the measured waits
      */
     public record Busy(List<Integer> members, double scale) implements Action {}
 
     /**
-     * What comes to these members, or from them, is lost.
+     * The members' incoming or outgoing messages are lost.
      *
-     * @param onNanos lossy for so long, then well for {@code offNanos}, in turn; 0 if always lossy
+     * @param onNanos the length of a lossy phase, which alternates with {@code offNanos} without loss; 0 if always
+     *     lossy
      */
     public record Drop(List<Integer> members, boolean incoming, double probability, long onNanos, long offNanos)
             implements Action {}
@@ -69,25 +70,25 @@ public record Fault(int index, String kind, long atNanos, long untilNanos, Actio
     /** Everything from these members arrives later. */
     public record Delay(List<Integer> members, long addNanos) implements Action {}
 
-    /** Their clocks drift; a jump is one of the wall clock, which no member reads. */
+    /** The members' clocks drift. A jump affects only the wall clock, which no member reads. */
     public record Clock(List<Integer> members, double rate, long jumpNanos) implements Action {}
 
-    /** They say of others that those are unreachable, or that they live. */
+    /** The members falsely vote against, or vouch for, the members in {@code about}. */
     public record Lie(List<Integer> members, List<Integer> about, boolean accuse) implements Action {}
 
-    /** Their application burns the fuse. */
+    /** The members' applications burn the fuse. */
     public record Signal(List<Integer> members) implements Action {}
 
-    /** They end as planned. */
+    /** The members leave as planned. */
     public record Leave(List<Integer> members) implements Action {}
 
-    /** Their application's lifeline closes. */
+    /** The lifelines of the members' applications close. */
     public record Application(List<Integer> members) implements Action {}
 
-    /** They are new. */
+    /** New members join. */
     public record Join(List<Integer> members) implements Action {}
 
-    /** Nobody reaches the operator, and it reaches nobody. */
+    /** The operator is unreachable in both directions. */
     public record OperatorDown() implements Action {
         @Override
         public List<Integer> members() {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** Reads the faults of a scenario, one by one, and knows which members there are. */
+/** Parses the faults of a scenario one by one, and tracks which members exist. */
 final class FaultReader {
     private static final List<String> KINDS = List.of(
             "crash",
@@ -80,7 +80,7 @@ final class FaultReader {
         return new Fault(faults++, kind, atNanos, untilNanos, action);
     }
 
-    /** Members may be named before they join; in the end each must exist. */
+    /** Checks that every named member exists. A fault may name a member before the fault in which it joins. */
     void end() {
         unknownYet.forEach((member, node) -> {
             if (member >= everyone) {

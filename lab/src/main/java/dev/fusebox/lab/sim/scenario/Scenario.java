@@ -5,14 +5,14 @@ import dev.fusebox.core.roster.Fate;
 import java.util.List;
 
 /**
- * One simulated group and what happens to it.
+ * One simulated group and its faults.
  *
- * @param name for people: the file
- * @param members how many there are at the start, named m0, m1 and so on
- * @param nodes over which they are dealt out round robin
- * @param zones over which the nodes are dealt out round robin
- * @param durationNanos how long it runs, in virtual time
- * @param startWithinNanos over so long the members start, one after the other
+ * @param name the display name, usually the file name
+ * @param members the number of initial members, named m0, m1 and so on
+ * @param nodes the number of nodes; members are assigned round robin
+ * @param zones the number of zones; nodes are assigned round robin
+ * @param durationNanos the length of the run, in virtual time
+ * @param startWithinNanos the period over which the members' starts are spread
  * @param faults in the order of the file
  */
 public record Scenario(
@@ -26,14 +26,14 @@ public record Scenario(
         Fate fate,
         NetworkSettings network,
         List<Fault> faults) {
-    /** Over so long members start if nothing else is said: together, as people see it. */
+    /** The default start period, in which the members start almost simultaneously. */
     public static final long TOGETHER_NANOS = 20_000_000L;
 
     public Scenario {
         faults = List.copyOf(faults);
     }
 
-    /** Members, those that join later included. */
+    /** Returns the number of members, including those that join later. */
     public int everyone() {
         return members
                 + faults.stream()

@@ -24,11 +24,11 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** Reads a scenario. What cannot be used is one {@link BadInput}: file, line, what was expected. */
+/** Parses a scenario. Invalid input throws a {@link BadInput} with the file, the line and what was expected. */
 public final class ScenarioFile {
     private static final long MAX_BYTES = 1024 * 1024;
 
-    /** No scenario needs more than five levels. */
+    /** The nesting limit. No valid scenario needs more than five levels. */
     private static final int DEEPEST = 20;
 
     private static final long DEFAULT_DURATION_NANOS = 60_000_000_000L;
@@ -41,7 +41,7 @@ public final class ScenarioFile {
         this.source = new YamlSource(file);
     }
 
-    /** The scenario in that file. */
+    /** Reads the scenario from a file. */
     public static Scenario read(Path file) {
         try {
             if (Files.size(file) > MAX_BYTES) {
@@ -57,7 +57,7 @@ public final class ScenarioFile {
         }
     }
 
-    /** The scenario in that text. */
+    /** Parses the scenario from text; {@code file} names it in messages. */
     public static Scenario parse(String file, String text) {
         return new ScenarioFile(file).parse(text);
     }
@@ -119,7 +119,7 @@ public final class ScenarioFile {
         }
     }
 
-    /** What follows calls itself for each level. */
+    /** Rejects deep nesting, because the YAML composer recurses once per level. */
     private void checkDepth(Iterable<Event> events) {
         int depth = 0;
         for (Event event : events) {
@@ -138,7 +138,7 @@ public final class ScenarioFile {
     private NetworkSettings network(Node node) {
         YamlMapping map = new YamlMapping(source, node, "network");
         NetworkSettings defaults = NetworkSettings.DEFAULTS;
-        // Whoever wants messages doubled or overtaken wants datagrams: no stream does that.
+        // Duplication and reordering imply datagrams, because streams do neither.
         boolean datagrams = map.has("duplicate") || map.has("reorder");
         NetworkSettings network = new NetworkSettings(
                 map.duration("delay", defaults.delayNanos()),

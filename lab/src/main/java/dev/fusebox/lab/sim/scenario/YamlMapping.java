@@ -12,7 +12,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** One mapping of a scenario: each key is taken once, and what nobody took is wrong. */
+/** One YAML mapping of a scenario. Each key is consumed once; a key that is never consumed is an error. */
 final class YamlMapping {
     private final YamlSource source;
     private final Node node;
@@ -36,12 +36,12 @@ final class YamlMapping {
         }
     }
 
-    /** Whether that key is there and was not taken. */
+    /** Returns whether the key is present and not yet consumed. */
     boolean has(String key) {
         return entries.containsKey(key);
     }
 
-    /** The value of that key, if it is there. */
+    /** Consumes the key and returns its value, if present. */
     Optional<Node> find(String key) {
         known.add(key);
         return Optional.ofNullable(entries.remove(key)).map(NodeTuple::getValueNode);
@@ -95,7 +95,7 @@ final class YamlMapping {
         return meaning;
     }
 
-    /** Each element of a list. */
+    /** Parses each element of a list. */
     <T> List<T> list(Node value, String key, BiFunction<Node, String, T> element) {
         if (!(value instanceof SequenceNode sequence)) {
             throw source.error(value, key + " must be a list");
@@ -110,7 +110,7 @@ final class YamlMapping {
         throw source.error(value, key + " must be a single value");
     }
 
-    /** Everything must have been taken. */
+    /** Rejects any key that was not consumed. */
     void end() {
         entries.forEach((key, entry) -> {
             String expected = known.isEmpty() ? "nothing" : String.join(", ", known);
@@ -134,7 +134,7 @@ final class YamlMapping {
                 return number;
             }
         } catch (NumberFormatException notANumber) {
-            // The same answer as for a number out of range.
+            // Reported below, like a number out of range.
         }
         throw source.error(value, key + " must be " + expected + ", not " + YamlSource.shown(text));
     }

@@ -1,4 +1,4 @@
-/** What is simulated: a group, its network and its faults, and the YAML file that says so. */
+/** Scenarios (a group, its network and its faults) and the parser of their YAML files. */
 @NullMarked
 package dev.fusebox.lab.sim.scenario;
 

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Makes a scenario out of a seed: a group of 2 to 16 unless another size is asked for, one to five faults of any kind within half a
- * minute, and then calm, in which the group must become whole again. What can last is ended before the calm.
+ * Generates a scenario from a seed: by default 2 to 16 members, one to five faults of any kind within half a minute,
+ * and then a fault-free period in which the group must recover. Lasting faults end before that period.
  */
 public final class RandomScenario {
     private static final long SECOND = 1_000_000_000L;
@@ -24,7 +24,7 @@ public final class RandomScenario {
     private static final long CALM_FROM = 40 * SECOND;
     private static final int KINDS = 20;
 
-    /** The sizes of groups, if no others are asked for. */
+    /** The default range of group sizes. */
     static final int FEWEST = 2;
 
     static final int MOST = 16;
@@ -39,12 +39,12 @@ public final class RandomScenario {
         this.everyone = members;
     }
 
-    /** The scenario of that seed. */
+    /** Generates the scenario for a seed. */
     public static Scenario of(long seed) {
         return of(seed, FEWEST, MOST);
     }
 
-    /** The same in a group of so many members, both ends included, at least 2. */
+    /** Generates the scenario for a seed, with a group size in the inclusive range; {@code fewest} is at least 2. */
     public static Scenario of(long seed, int fewest, int most) {
         return new RandomScenario(seed, fewest, most).make("swarm " + seed);
     }

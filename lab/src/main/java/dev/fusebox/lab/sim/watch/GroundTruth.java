@@ -6,21 +6,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What is really the case, and no member can know: who runs, who is in trouble, and whether anything happened that may burn a fuse.
- * Written by the world, read by watchers. Not thread-safe.
+ * The true state of the simulation, which no member can see: which processes run, which members are faulty, and whether
+ * a burn has a cause. Written by the simulation and read by listeners. Not thread-safe.
  */
 public final class GroundTruth {
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** What a process is doing. */
+    /** The state of a process. */
     public enum Process {
-        /** It never started. */
+        /** The process has not started. */
         ABSENT,
         RUNNING,
         FROZEN,
-        /** It ended without a word. */
+        /** The process crashed or was killed. */
         DEAD,
-        /** It ended as planned. */
+        /** The process left as planned. */
         GONE
     }
 
@@ -35,7 +35,7 @@ public final class GroundTruth {
     private int open;
     private long calmSince;
 
-    /** Nobody has started. */
+    /** Creates the state in which no process has started. */
     public GroundTruth(int members) {
         processes = new Process[members];
         since = new long[members];
@@ -46,12 +46,12 @@ public final class GroundTruth {
         Arrays.fill(faultyUntil, NEVER);
     }
 
-    /** How many members there can be. */
+    /** Returns the number of members, including those that have not started. */
     public int members() {
         return processes.length;
     }
 
-    /** A process changes. */
+    /** Records the new state of a process. */
     public void became(int member, Process process, long atNanos) {
         processes[member] = process;
         since[member] = atNanos;
@@ -61,93 +61,93 @@ public final class GroundTruth {
         return processes[member];
     }
 
-    /** Since when it does that. */
+    /** Returns when the process entered its current state. */
     public long sinceNanos(int member) {
         return since[member];
     }
 
-    /** Whether its application runs and could be told something. */
+    /** Returns whether the member runs, so that its application can be notified. */
     public boolean live(int member) {
         return processes[member] == Process.RUNNING;
     }
 
-    /** A process takes what came to it at that time: it had none to spare before. */
+    /** Records the queueing delay of the input that the member processes now. */
     public void behind(int member, long arrivedNanos, long atNanos) {
         behindNanos[member] = atNanos - arrivedNanos;
     }
 
-    /** How long what a process takes now has waited for it. */
+    /** Returns the queueing delay of the input that the member processes now. */
     public long behindNanos(int member) {
         return behindNanos[member];
     }
 
-    /** Something that is wrong with that member begins. */
+    /** Records that a fault begins to affect the member. */
     public void beginFault(int member, long atNanos) {
         activeFaults[member]++;
         faultyUntil[member] = atNanos;
     }
 
-    /** It is over. */
+    /** Records that a fault no longer affects the member. */
     public void endFault(int member, long atNanos) {
         activeFaults[member]--;
         faultyUntil[member] = atNanos;
     }
 
-    /** Whether something is wrong with that member, or was so lately. */
+    /** Returns whether the member is faulty, or was within the last {@code memoryNanos}. */
     public boolean faulty(int member, long atNanos, long memoryNanos) {
         return activeFaults[member] > 0 || faultyUntil[member] >= atNanos - memoryNanos;
     }
 
-    /** The link between two members becomes bad, in one direction or both. */
+    /** Records that the link between two members became bad, in one direction or both. */
     public void linkBad(int one, int other) {
         badLinks.put(Set.of(one, other), Long.MAX_VALUE);
     }
 
-    /** It is good again. */
+    /** Records that the link recovered. */
     public void linkGood(int one, int other, long atNanos) {
         badLinks.computeIfPresent(Set.of(one, other), (link, until) -> atNanos);
     }
 
-    /** Whether the link between two members was bad at or after that time. */
+    /** Returns whether the link between two members was bad at or after that time. */
     public boolean badLink(int one, int other, long sinceNanos) {
         return badLinks.getOrDefault(Set.of(one, other), NEVER) >= sinceNanos;
     }
 
-    /** Something that may burn a fuse begins. */
+    /** Records the start of a legitimate cause of a burn. */
     public void causeBegins(long atNanos) {
         causes++;
         causedUntil = atNanos;
     }
 
-    /** It is over; its effects need not be. */
+    /** Records the end of a cause. Its effects may last longer. */
     public void causeEnds(long atNanos) {
         causes--;
         causedUntil = atNanos;
     }
 
-    /** Whether anything that may burn a fuse was the case at or after that time. */
+    /** Returns whether a legitimate cause of a burn existed at or after the given time. */
     public boolean causeSince(long atNanos) {
         return causes > 0 || causedUntil >= atNanos;
     }
 
-    /** Something is broken, or somebody came or went, and the group needs time afterwards. */
+    /** Records a one-time disturbance, such as a crash, join or leave, from which the group needs time to recover. */
     public void disturbed(long atNanos) {
         calmSince = atNanos;
     }
 
-    /** Something is broken until {@link #healed}. */
+    /** Records a disturbance that lasts until {@link #healed}. */
     public void broken(long atNanos) {
         open++;
         calmSince = atNanos;
     }
 
-    /** It is well again. */
+    /** Records the end of a lasting disturbance. */
     public void healed(long atNanos) {
         open--;
         calmSince = atNanos;
     }
 
-    /** Since when nothing has been broken; {@link Long#MAX_VALUE} while something is. */
+    /** Returns when the last disturbance ended, or {@link Long#MAX_VALUE} while one lasts. */
     public long calmSinceNanos() {
         return open > 0 ? Long.MAX_VALUE : calmSince;
     }

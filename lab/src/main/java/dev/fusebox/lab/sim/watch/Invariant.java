@@ -2,11 +2,11 @@ package dev.fusebox.lab.sim.watch;
 
 import java.util.List;
 
-/** Something that must hold in every run. */
+/** A property that must hold in every run. */
 public interface Invariant {
-    /** Its name, as reports give it. */
+    /** Returns the name used in reports. */
     String name();
 
-    /** Where it did not hold, in order of time. */
+    /** Returns the violations in time order. */
     List<Violation> violations();
 }

@@ -2,16 +2,16 @@ package dev.fusebox.lab.sim.watch;
 
 import dev.fusebox.core.roster.MemberId;
 
-/** Members have names for the protocol and numbers for the simulator. */
+/** Converts between the protocol's member ids and the simulator's member indexes. */
 public final class MemberNames {
     private MemberNames() {}
 
-    /** The number in mN. */
+    /** Returns N for the id mN. */
     public static int number(MemberId member) {
         return Integer.parseInt(member.value(), 1, member.value().length(), 10);
     }
 
-    /** mN. */
+    /** Returns the name mN for the index N. */
     public static String name(int member) {
         return "m" + member;
     }

@@ -7,47 +7,47 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.scenario.Fault;
 
-/** Sees what happens in a run, in its order. Members are numbers; times are the world's, in nanoseconds from the start. */
+/** Receives the events of a run in order. Members are indexes; times are simulated nanoseconds from the start. */
 public interface RunListener {
-    /** The operator made this roster. */
+    /** Called when the operator publishes a roster. */
     default void rosterMade(long atNanos, Roster roster) {}
 
-    /** A member's process started. */
+    /** Called when a member's process starts. */
     default void started(long atNanos, int member, Session session) {}
 
-    /** A member's process ended. */
+    /** Called when a member's process ends. */
     default void stopped(long atNanos, int member) {}
 
-    /** A frozen member goes on. */
+    /** Called when a frozen member resumes. */
     default void resumed(long atNanos, int member) {}
 
-    /** A fault begins; one that blinks begins again and again. */
+    /** Called when a fault begins; only once for a fault that toggles. */
     default void faultBegan(long atNanos, Fault fault) {}
 
-    /** A fault is over. */
+    /** Called when a lasting fault ends. */
     default void faultEnded(long atNanos, Fault fault) {}
 
-    /** A member's application is told. */
+    /** Called when a member notifies its application. */
     default void onNotice(long atNanos, int member, Session session, Notice notice) {}
 
-    /** A member shows its group. */
+    /** Called with a sample of a member's view of its group. */
     default void viewed(long atNanos, int member, Session session, GroupView view) {}
 
-    /** The run is over. */
+    /** Called at the end of the run. */
     default void onEnd(long atNanos) {}
 
-    /** Sees each message as well; costs more. */
+    /** A listener that also receives every message, which slows the run down. */
     interface OfMessages extends RunListener {
-        /** A member sends a message on a stream, whether it arrives or not. */
+        /** Called when a member sends a message on a stream, whether or not the message arrives. */
         void sent(long atNanos, int from, int to, Session session, Message message);
 
-        /** A member takes a message from a stream. */
+        /** Called when a member reads a message from a stream. */
         default void received(long atNanos, int member, int from, Message message) {}
 
-        /** So many inputs wait at a member that cannot take them. */
+        /** Called when an input is queued at a member, with the new length of the queue. */
         default void waiting(long atNanos, int member, int inputs) {}
 
-        /** A member woke up and did something; more than one thing at one time is one waking up. */
+        /** Called when a member wakes up. Several inputs at the same instant count as one wake-up. */
         default void woke(long atNanos, int member) {}
     }
 }

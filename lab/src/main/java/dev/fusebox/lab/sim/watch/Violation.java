@@ -1,11 +1,11 @@
 package dev.fusebox.lab.sim.watch;
 
 /**
- * Something that must hold did not.
+ * A violation of an invariant.
  *
- * @param invariant its name
- * @param atNanos when that was plain
- * @param what for people: one line
+ * @param invariant the invariant's name
+ * @param atNanos when the violation became evident
+ * @param what a one-line description
  */
 public record Violation(String invariant, long atNanos, String what) {
     @Override

@@ -1,4 +1,4 @@
-/** What is seen of a run, and what must hold in it: watchers see every event and know the ground truth, which members do not. */
+/** The means to observe a run: listeners receive every event and can read the ground truth, which members cannot. */
 @NullMarked
 package dev.fusebox.lab.sim.watch;
 

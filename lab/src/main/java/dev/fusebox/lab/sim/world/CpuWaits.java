@@ -4,15 +4,15 @@ import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
 
 /**
- * How long a process on a busy node waits for a processor each time it wakes up. The distribution is that of agents' event loops beside
- * other pods that use up the processors of their nodes. A node has busy seconds and quiet ones, which all on it share: the place of a
- * wait within the distribution is drawn half for the node's second, half for itself, so that the longest waits come together. A larger
- * draw never makes a shorter wait.
+ * Draws how long a process on a busy node waits for the CPU at each wake-up. The distribution was measured on agents'
+ * event loops next to pods that saturate the node's CPUs. All members on a node share its busy and quiet seconds: a
+ * wait's quantile is drawn half per node and second, and half per wait, so that the longest waits coincide. A larger
+ * draw never gives a shorter wait.
  */
 final class CpuWaits {
     private static final double MILLISECOND = 1e6;
 
-    /** Waits that half, one in ten, in a hundred, in a thousand and in ten thousand of the wake-ups exceed; the last is the longest. */
+    /** The p50, p90, p99, p99.9 and p99.99 of the waits. The last one is also the maximum. */
     private static final double[] EXCEEDED_MILLISECONDS = {2, 14, 99, 272, 789};
 
     private static final long SECOND = 1_000_000_000L;
@@ -21,7 +21,7 @@ final class CpuWaits {
     private final int nodes;
     private final RandomStream[] own;
 
-    /** For so many members, dealt out over the nodes round robin. */
+    /** Creates the generator for members that are assigned to the nodes round robin. */
     CpuWaits(long seed, int members, int nodes) {
         this.seed = seed;
         this.nodes = nodes;
@@ -31,20 +31,20 @@ final class CpuWaits {
         }
     }
 
-    /** How long that member waits if it wakes up now. */
+    /** Draws the wait of a member that wakes up now. */
     long nextNanos(int member, double scale, long nowNanos) {
         long second = RandomStream.pair(member % nodes, (int) (nowNanos / SECOND));
         double shared = new RandomStream(seed, second, RandomPurpose.BUSY_SECOND).nextDouble();
         return Math.round(scale * millis(exceeding(shared, own[member].nextDouble())) * MILLISECOND);
     }
 
-    /** The share of waits that are longer: the distribution of the mean of two even draws is a triangle. */
+    /** Returns the share of waits that are longer. The mean of two uniform draws has a triangular distribution. */
     static double exceeding(double shared, double own) {
         double mean = (shared + own) / 2;
         return mean < 0.5 ? 1 - 2 * mean * mean : 2 * (1 - mean) * (1 - mean);
     }
 
-    /** The wait that this share of all waits exceeds: between the measured points its logarithm grows evenly with that of the share. */
+    /** Returns the wait that this share of all waits exceeds, interpolated log-log between the measured points. */
     static double millis(double share) {
         if (share >= 0.5) {
             return EXCEEDED_MILLISECONDS[0] * 2 * (1 - share);

@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Makes the faults of a scenario happen, and tells the ground truth about them. */
+/** Injects the faults of a scenario and records them in the ground truth. */
 final class FaultInjector {
-    /** A pod that leaves is given so long to say so. */
+    /** The time that a leaving pod has to announce its leave. */
     private static final long LEAVE_NANOS = 1_000_000_000L;
 
-    /** So often a liar lies unasked. */
+    /** The interval at which a lying member sends unsolicited evidence. */
     private static final long LIE_NANOS = 200_000_000L;
 
     private static final int BEGIN = 0;
@@ -65,7 +65,7 @@ final class FaultInjector {
         this.seed = seed;
     }
 
-    /** Schedules them all. */
+    /** Schedules all faults. */
     void schedule() {
         if (faultyMembers.everywhere()) {
             for (int i = 0; i < scenario.everyone(); i++) {
@@ -81,7 +81,7 @@ final class FaultInjector {
         }
     }
 
-    /** A step of a fault is due. */
+    /** Begins, ends or toggles a fault. */
     void step(int index, long step) {
         Fault fault = scenario.faults().get(index);
         if (step == BEGIN) {
@@ -100,7 +100,7 @@ final class FaultInjector {
         return process == GroundTruth.Process.RUNNING || process == GroundTruth.Process.FROZEN;
     }
 
-    /** Whom bad links put in trouble depends on who is there beside. */
+    /** Recomputes which members are faulty because of bad links; this depends on which peers are present. */
     private void updateLinkFaults() {
         TreeSet<Integer> now = faultyMembers.behindBadLinks();
         now.stream().filter(m -> !behindBadLinks.contains(m)).forEach(m -> world.truth.beginFault(m, world.now()));
@@ -122,7 +122,7 @@ final class FaultInjector {
             world.truth.causeBegins(world.now());
         }
         if (fault.action() instanceof Fault.Busy) {
-            // Nothing is broken: a group on full nodes forms and stays whole like any other.
+            // Not a disturbance: a group on busy nodes must form and stay intact like any other.
         } else if (isLasting(fault.action())) {
             world.truth.broken(world.now());
         } else {
@@ -132,7 +132,7 @@ final class FaultInjector {
         notifyListeners(w -> w.faultBegan(world.now(), fault));
         apply(fault);
         if (isDeath(fault.action())) {
-            // Who is dead stays in trouble; what burns later, in an epoch without the dead, needs a cause of its own.
+            // Dead members stay faulty, but a burn of a later epoch without them needs its own cause.
             causeEnds(fault);
         } else if (!isLasting(fault.action())) {
             over(fault);
@@ -179,7 +179,7 @@ final class FaultInjector {
         notifyListeners(w -> w.faultEnded(world.now(), fault));
     }
 
-    /** Its effects on the ground truth end. */
+    /** Removes the fault from the ground truth. */
     private void over(Fault fault) {
         faultyByFault.getOrDefault(fault.index(), List.of()).forEach(m -> world.truth.endFault(m, world.now()));
         causeEnds(fault);
@@ -261,7 +261,7 @@ final class FaultInjector {
         world.events.add(world.now() + afterNanos, EventKind.FAULT, fault.index(), 0, TURN);
     }
 
-    // ---- what they do to members ----
+    // ---- effects on members ----
 
     private void die(SimMember member, boolean hostAnswers) {
         if (member.machine.isEmpty()) {
@@ -278,7 +278,7 @@ final class FaultInjector {
         if (world.truth.process(member.index) != GroundTruth.Process.DEAD) {
             return;
         }
-        // Whatever killed it is over; the kill or crash keeps no one in trouble any longer than this.
+        // The restart ends the member's earlier kill or crash in the ground truth.
         active.stream().filter(i -> isDeath(scenario.faults().get(i).action())).forEach(i -> revive(i, member.index));
         member.refuses = true;
         world.start(member, keepState);
@@ -324,7 +324,7 @@ final class FaultInjector {
         world.events.add(world.now() + LEAVE_NANOS, EventKind.GONE, member.index, 0, member.start);
     }
 
-    /** A pod that left is gone, with its address. */
+    /** Removes the pod of a member that left; its address stops answering. */
     void gone(SimMember member) {
         member.refuses = false;
         if (member.machine.isPresent()) {
@@ -372,7 +372,7 @@ final class FaultInjector {
         return action instanceof Fault.Crash || action instanceof Fault.Kill;
     }
 
-    /** Whether it stays until something ends it. */
+    /** Returns whether the fault lasts until it is ended. */
     private static boolean isLasting(Fault.Action action) {
         return switch (action) {
             case Fault.Pause pause -> true;

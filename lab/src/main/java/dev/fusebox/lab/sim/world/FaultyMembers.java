@@ -14,37 +14,39 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 
 /**
- * Whom a fault makes faulty. Of a partition, those outside its only largest set; of lossy links, whoever has so many of them that a
- * quorum of observers may be behind them; of losses below 40 % nobody. A stream loses nothing: there it is those that are held up for
- * 40 % of the time or more.
+ * Decides which members a fault makes faulty. In a partition, these are the members outside the unique largest set.
+ * With lossy links, a member is faulty if it has enough of them to cut off a quorum of observers. Loss below 40 % makes
+ * no member faulty. A stream loses no messages, so it counts as lossy if it is blocked for at least 40 % of the time.
  */
 final class FaultyMembers {
-    /** The protocol promises nothing above. */
+    /** The protocol guarantees nothing above this loss. */
     static final double TOLERATED_LOSS = 0.4;
 
-    /** A clock this much too fast or slow is no drift any more. */
+    /** A clock that is fast or slow by more than this factor is faulty. */
     private static final double DRIFT = 1.2;
 
     private final Scenario scenario;
     private final IntPredicate there;
     private final Map<Integer, TreeSet<Integer>> badLinks = new HashMap<>();
 
-    /** Of that scenario, in which a member can see and help others while it is there. */
+    /** Creates the classifier. {@code there} tests whether a member is present and so can observe and help. */
     FaultyMembers(Scenario scenario, IntPredicate there) {
         this.scenario = scenario;
         this.there = there;
     }
 
-    /** Everyone, if the network itself is worse than the protocol promises to bear. */
+    /** Returns whether the network's base loss exceeds what the protocol tolerates, which makes all members faulty. */
     boolean everywhere() {
         return missing(scenario.network().loss(), scenario.network().loss()) >= TOLERATED_LOSS;
     }
 
     /**
-     * The share of heartbeats that do not come in time, where segments one way and back are lost with these probabilities. Of datagrams
-     * it is the loss. A stream that lost a segment or its acknowledgement stands still until both get through: a try succeeds unless one
-     * of the two is lost (f), the first comes after a time-out, each further one after twice the time, which makes r / (1 - 2f) on
-     * average, and without end from f = 1/2 on. Until it stands still next it carries 1/f heartbeats.
+     * Returns the share of heartbeats that do not arrive in time, given the loss in each direction. For datagrams this
+     * is the forward loss.
+     *
+     * <p>A stream that loses a segment or its acknowledgement is blocked until both get through. An attempt fails with
+     * probability f. The first retry follows after the timeout r, which then doubles, so a block lasts r / (1 - 2f) on
+     * average, and is unbounded from f = 1/2 on. Between two blocks the stream carries 1/f heartbeats.
      */
     private double missing(double there, double back) {
         if (scenario.network().links() == Links.DATAGRAM) {
@@ -58,7 +60,7 @@ final class FaultyMembers {
         return held / (held + scenario.detection().intervalNanos());
     }
 
-    /** Members that this fault puts in trouble, as it begins. */
+    /** Returns the members that become faulty when the fault begins. */
     List<Integer> of(Fault.Action action) {
         return switch (action) {
             case Fault.Crash crash -> crash.members();
@@ -67,8 +69,7 @@ final class FaultyMembers {
             case Fault.Pause pause -> pause.members();
             case Fault.Blink blink -> blink.members();
             case Fault.Starve starve -> starve.members();
-            // They are well, only late. Whoever waits too long at a time is in trouble just then, which its waiting
-            // says.
+            // Busy members are slow but healthy. ProcessScheduler marks one as faulty during an overlong wait.
             case Fault.Busy busy -> List.of();
             case Fault.Drop drop -> bad(drop.probability(), 0) ? drop.members() : List.of();
             case Fault.Link link -> List.of();
@@ -85,7 +86,7 @@ final class FaultyMembers {
         };
     }
 
-    /** Whether this fault, which puts these members in trouble, may burn the fuse. */
+    /** Returns whether the fault, which makes the given members faulty, is a legitimate cause of a burn. */
     boolean mayBurn(Fault.Action action, List<Integer> troubled) {
         return switch (action) {
             case Fault.Signal signal -> true;
@@ -95,24 +96,27 @@ final class FaultyMembers {
         };
     }
 
-    /** Whether what goes over that link is as good as lost. */
+    /** Returns whether the link loses more than the protocol tolerates. */
     boolean isBad(Fault.Link link) {
         return bad(link.probability(), link.forward() && link.back() ? link.probability() : 0);
     }
 
-    /** That link is bad from now on. */
+    /** Records that the link became bad. */
     void linkFailed(Fault.Link link) {
         badLinks.computeIfAbsent(link.first(), m -> new TreeSet<>()).add(link.second());
         badLinks.computeIfAbsent(link.second(), m -> new TreeSet<>()).add(link.first());
     }
 
-    /** That link is good again. */
+    /** Records that the link recovered. */
     void linkRepaired(Fault.Link link) {
         badLinks.getOrDefault(link.first(), new TreeSet<>()).remove(link.second());
         badLinks.getOrDefault(link.second(), new TreeSet<>()).remove(link.first());
     }
 
-    /** Members that bad links put in trouble, with those that are there now: a link may be all that two of them have left. */
+    /**
+     * Returns the members that bad links make faulty. Counts only present members, because a bad link may be the only
+     * link that two of them have left.
+     */
     TreeSet<Integer> behindBadLinks() {
         TreeSet<Integer> faulty = new TreeSet<>();
         int links = 0;
@@ -144,7 +148,7 @@ final class FaultyMembers {
         return missing(1 - (1 - there) * arrives, 1 - (1 - back) * arrives) >= TOLERATED_LOSS;
     }
 
-    /** Who still reaches whom, directly or over others, by links that are good both ways. */
+    /** Returns the connected components of the present members, over links that are good in both directions. */
     private List<List<Integer>> components() {
         TreeSet<Integer> left = new TreeSet<>();
         for (int member = 0; member < scenario.everyone(); member++) {
@@ -167,7 +171,7 @@ final class FaultyMembers {
         return components;
     }
 
-    /** As many bad links at one member as may convict it. */
+    /** Returns the number of bad links at one member that can produce a verdict against it. */
     private int enough() {
         int observers = Math.min(scenario.detection().observersPerMember(), present() - 1);
         return observers < 2 ? 1 : new Quorum(observers, false).high();
@@ -182,7 +186,7 @@ final class FaultyMembers {
         return outside(List.copyOf(bySide.values()));
     }
 
-    /** Members outside the only largest set; all, if there are two of that size. */
+    /** Returns the members outside the largest set, or all members if several sets share the largest size. */
     private static List<Integer> outside(List<List<Integer>> sets) {
         int largest = sets.stream().mapToInt(List::size).max().orElse(0);
         boolean only = sets.stream().filter(s -> s.size() == largest).count() == 1;

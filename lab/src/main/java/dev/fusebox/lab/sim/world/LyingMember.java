@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Speaks through a member that is otherwise honest: what it says about its targets is replaced, and said again and again. Asked as a
- * helper, it answers for a dead target, and cannot prove it; and it says that the target's host took the connection, which needs no
- * proof.
+ * Makes an otherwise honest member lie: replaces its evidence about the targets, and repeats the lies. As a helper, the
+ * member forges a dead target's reply, without a valid proof. It also claims that the target's host accepted the
+ * connection, which needs no proof.
  */
 final class LyingMember {
     private final SimMember member;
@@ -36,7 +36,7 @@ final class LyingMember {
         this.random = random;
     }
 
-    /** What the member hears, for later use. */
+    /** Records the incarnations in a received message, for later lies. */
     void onMessage(Message message, MemberId from) {
         if (message instanceof Message.Heartbeat beat && about.contains(from)) {
             incarnations.merge(from, beat.incarnation(), Math::max);
@@ -45,7 +45,7 @@ final class LyingMember {
         }
     }
 
-    /** What others hear instead of that message of the member. */
+    /** Returns the messages to send in place of the member's own message. */
     List<Message> distort(Message message) {
         return switch (message) {
             case Evidence evidence when evidence.observer().equals(member.id) -> List.of(falsified(evidence));
@@ -66,12 +66,12 @@ final class LyingMember {
                 new HelpResult(found.nonce(), found.subject(), HelpResult.Outcome.ACCEPTED, Optional.empty()));
     }
 
-    /** It lies no more. What it said stands until the member has something newer to say; only its numbers stay high. */
+    /** Stops lying. Earlier lies stay valid until the member sends newer evidence; sequence numbers stay high. */
     void becomesHonest() {
         honest = true;
     }
 
-    /** What it says about each target now, unasked. */
+    /** Returns an unsolicited lie about each target. */
     List<Evidence> lies(GroupEpoch groupEpoch) {
         List<Evidence> lies = new ArrayList<>();
         if (honest) {
@@ -90,8 +90,7 @@ final class LyingMember {
         if (honest || !about.contains(said.subject())) {
             return numbered(said.groupEpoch(), said.subject(), said.incarnation(), said.statement());
         }
-        // The lie that stands, once more: a new one for each of the member's answers would make two liars answer each
-        // other for ever.
+        // Repeat the current lie: with a new lie for each answer, two liars would answer each other forever.
         return Optional.ofNullable(standing.get(said.subject()))
                 .filter(lie -> lie.groupEpoch().equals(said.groupEpoch()))
                 .orElseGet(() -> lie(said.groupEpoch(), said.subject(), said.incarnation()));
@@ -102,7 +101,7 @@ final class LyingMember {
         return numbered(groupEpoch, target, incarnation, lie);
     }
 
-    /** Far above the member's own numbers: the newest wins. */
+    /** Builds evidence with a sequence number far above the member's own, because the highest number wins. */
     private Evidence numbered(GroupEpoch groupEpoch, MemberId target, long incarnation, Evidence.Statement statement) {
         sequence++;
         return new Evidence(groupEpoch, member.id, target, (1L << 32) + sequence, incarnation, statement);

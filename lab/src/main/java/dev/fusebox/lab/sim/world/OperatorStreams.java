@@ -10,11 +10,11 @@ import dev.fusebox.lab.sim.watch.GroundTruth;
 import java.util.List;
 
 /**
- * The streams between agents and the operator, on a network of their own that loses nothing. While the operator is down nothing passes;
- * afterwards every agent comes back when its back-off lets it.
+ * The streams between agents and the operator, on a separate lossless network. Nothing is delivered while the operator
+ * is down; afterwards each agent attaches again after its back-off.
  */
 final class OperatorStreams {
-    /** One way, at least. */
+    /** The minimum one-way delay. */
     private static final long DELAY_NANOS = 1_000_000L;
 
     private static final long JITTER_NANOS = 4_000_000L;
@@ -31,16 +31,16 @@ final class OperatorStreams {
     private boolean down;
     private long downSinceNanos;
 
-    /** What an agent says. */
+    /** A message from an agent to the operator. */
     sealed interface AgentMessage {
-        /** It attaches, and shows the groups it knows. */
+        /** The agent attaches and reports the groups that it knows. */
         record Attached(List<GroupView> groups) implements AgentMessage {}
 
-        /** It passes on what its application is told. */
+        /** The agent forwards a notice that its application received. */
         record Notified(Notice notice) implements AgentMessage {}
     }
 
-    /** What the operator asks. */
+    /** A query from the operator to an agent. */
     enum OperatorQuery {
         STATUS
     }
@@ -64,7 +64,7 @@ final class OperatorStreams {
         downSinceNanos = world.now();
     }
 
-    /** The operator is back: agents that run attach again, one after the other. */
+    /** Brings the operator back, and schedules each running agent to attach after a random back-off. */
     void up() {
         down = false;
         long backoff = Math.min(MAX_BACKOFF_NANOS, world.now() - downSinceNanos);
@@ -80,7 +80,7 @@ final class OperatorStreams {
         }
     }
 
-    /** An agent started, or its time to try again has come. Who is frozen answers when it goes on. */
+    /** Attaches an agent that has started or is due to retry. A frozen agent attaches after it resumes. */
     void attach(SimMember member) {
         if (down || member.machine.isEmpty()) {
             return;
@@ -105,14 +105,14 @@ final class OperatorStreams {
         }
     }
 
-    /** The operator says something to an agent. */
+    /** Sends an input from the operator to an agent. */
     void order(int member, Input input) {
         if (!down) {
             world.events.add(arrival(member), EventKind.ORDER, member, 0, world.members.get(member).start, input);
         }
     }
 
-    /** The operator asks an agent whether it is there, and what it knows. */
+    /** Asks an agent to confirm that it is alive and to report its groups. */
     void ask(int member) {
         if (!down) {
             world.events.add(
@@ -124,7 +124,7 @@ final class OperatorStreams {
         world.events.add(arrival(member.index), EventKind.REPORT, member.index, 1, member.start, agentMessage);
     }
 
-    /** In order both ways. */
+    /** Returns the arrival time of the next message, preserving order in both directions. */
     private long arrival(int member) {
         long at = world.now() + DELAY_NANOS + draws[member].upTo(JITTER_NANOS);
         lastArrivalNanos[member] = Math.max(at, lastArrivalNanos[member]);

@@ -10,23 +10,26 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Proofs of life that nobody in the world can forge: keyed 64-bit hashes, where agents sign with the key of their certificate. */
+/**
+ * Signs probe replies so that no simulated member can forge them. Uses keyed 64-bit hashes, where real agents sign with
+ * the key of their certificate.
+ */
 final class ProbeSigner {
     private final Map<MemberId, Long> keys = new HashMap<>();
 
-    /** A secret for a member. */
+    /** Registers a member's key. */
     void add(MemberId member, long key) {
         keys.put(member, key);
     }
 
-    /** The subject's word to that asker. */
+    /** Returns the subject's signature for the asker and the nonce. */
     Proof prove(MemberId subject, MemberId asker, long nonce) {
         long key = Objects.requireNonNull(keys.get(subject))
                 ^ RandomStream.mix(asker.value().hashCode());
         return new Proof("%016x".formatted(RandomStream.mix(key ^ RandomStream.mix(nonce))));
     }
 
-    /** Who that member is. */
+    /** Returns the member's identity, which verifies these signatures. */
     Identity identity(MemberId self) {
         return new Identity() {
             @Override

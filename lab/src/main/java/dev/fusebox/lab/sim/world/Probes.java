@@ -11,17 +11,18 @@ import dev.fusebox.lab.sim.network.Segment;
 import java.util.OptionalLong;
 
 /**
- * Probes, each on a connection of its own. The subject's kernel takes the connection, whatever its process does; the answer comes when
- * the process gets to it. Where no process is left the host refuses; a host that vanished says nothing. While a question of an asker
- * waits for a subject, its next probes only connect.
+ * Simulates probes, each on its own connection. The subject's kernel accepts the connection whatever the process is
+ * doing; the reply follows when the process runs. A host without the process refuses, and a vanished host is silent.
+ * While a member's query to a subject is pending, its further probes of that subject only connect.
  *
- * <p>An agent looks at the host first; its question needs another connection, and waits for the settings that the other side sends on it.
+ * <p>An agent first connects to the host. The query needs a second connection, and waits for the peer's settings on
+ * that connection.
  */
 final class Probes {
-    /** Linux' first time-out of a request to connect; twice as long each time. */
+    /** The initial SYN retransmission timeout of Linux, which doubles with each retry. */
     private static final long CONNECT_RETRY_NANOS = 1_000_000_000L;
 
-    /** So long an agent leaves a question on a connection that stands. */
+    /** How long an agent waits for a reply on an established connection. */
     private static final long ANSWER_TIMEOUT_NANOS = 5_000_000_000L;
 
     private static final int ROUND_TRIPS_TO_QUESTION = 2;
@@ -31,7 +32,7 @@ final class Probes {
     private final LinkModel links;
     private long calls;
 
-    /** A probe under way, as its asker's agent knows it. */
+    /** The sender's state of a probe in progress. */
     static final class PendingProbe {
         private final ProbeQuery query;
         private final boolean question;
@@ -48,10 +49,10 @@ final class Probes {
     }
 
     /**
-     * A probe that waits for this member's answer.
+     * A probe that waits for this member's reply.
      *
-     * @param carrier who sent it
-     * @param asker who wants to know
+     * @param carrier the member that sent the probe
+     * @param asker the member on behalf of which the probe was sent
      */
     record Call(int carrier, MemberId asker, long number, long deadlineNanos) {}
 
@@ -63,9 +64,9 @@ final class Probes {
         this.links = links;
     }
 
-    // ---- what members do ----
+    // ---- actions of members ----
 
-    /** Looks whether the subject's host takes connections. */
+    /** Checks whether the subject's host accepts connections. */
     void connectProbe(SimMember asker, SimMember subject, long nonce, long timeoutNanos) {
         ProbeQuery nothing = new ProbeQuery(asker.id, subject.id, nonce, OptionalLong.empty());
         ask(asker, subject, nothing, false, timeoutNanos);
@@ -99,14 +100,14 @@ final class Probes {
         }
     }
 
-    /** A process was killed: its kernel resets the connections that wait for its answer. */
+    /** Resets the probe connections that wait for a killed process, as its kernel would. */
     void processGone(SimMember subject) {
         subject.calls.values().forEach(call -> refuse(subject, call.carrier(), call.number()));
     }
 
-    // ---- what arrives ----
+    // ---- network events ----
 
-    /** A request to connect reaches the subject's host. */
+    /** Handles a connection request at the subject's host. */
     void connecting(SimMember subject, SimMember asker, long call) {
         if (subject.machine.isPresent()) {
             medium.send(medium.link(subject.index, asker.index), EventKind.PROBE_ACCEPTED, call);
@@ -135,7 +136,7 @@ final class Probes {
         }
     }
 
-    /** The connection for the question stands, and the other side's settings have come. */
+    /** Sends the query once its connection is established and the peer's settings have arrived. */
     void settled(SimMember asker, SimMember subject, long call) {
         PendingProbe probe = asker.asked.get(call);
         if (probe != null) {
@@ -143,7 +144,7 @@ final class Probes {
         }
     }
 
-    /** The question itself reaches the subject's host. */
+    /** Handles a query at the subject's host. */
     void asked(SimMember subject, SimMember asker, long call, Object content) {
         if (!links.handshakes() || subject.machine.isEmpty()) {
             connecting(subject, asker, call);
@@ -169,7 +170,7 @@ final class Probes {
         }
     }
 
-    /** A request to connect that nobody has taken is sent again; at its deadline a probe ends. */
+    /** Repeats a connection request that was not accepted, or ends the probe at its deadline. */
     void retry(SimMember asker, SimMember subject, long call) {
         PendingProbe probe = asker.asked.get(call);
         if (probe == null) {
@@ -187,7 +188,7 @@ final class Probes {
         retry(asker, subject, call, Math.min(probe.deadlineNanos, world.now() + probe.retryNanos));
     }
 
-    /** A probe is over; whether that was before its deadline. */
+    /** Ends a probe. Returns whether it was still pending and within its deadline. */
     private boolean ended(SimMember asker, SimMember subject, long call) {
         asker.questions.remove(subject.index, call);
         PendingProbe probe = asker.asked.remove(call);

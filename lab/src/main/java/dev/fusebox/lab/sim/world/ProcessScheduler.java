@@ -8,13 +8,14 @@ import dev.fusebox.lab.sim.watch.GroundTruth;
 import java.util.Collections;
 
 /**
- * When a member's process gets to what has come for it. Whatever comes waits until the process has a processor; then it takes all that
- * waits, and only then looks at its deadlines, as an agent does: what has arrived is read before anybody is judged.
+ * Decides when a member's process handles its inputs. Inputs queue up until the process gets the CPU. Like a real
+ * agent, the process then drains the queue before it checks its deadlines, so that it suspects no peer because of
+ * unread messages.
  */
 final class ProcessScheduler {
     private static final Input TIMER = new Input.TimerFired();
 
-    /** Who gets no processor for so long is in trouble: it cannot be told from one that is frozen. */
+    /** A process that waits this long for the CPU counts as faulty: it is indistinguishable from a frozen one. */
     private static final long STARVED_NANOS = 1_500_000_000L;
 
     private final World world;
@@ -25,12 +26,12 @@ final class ProcessScheduler {
         this.waits = waits;
     }
 
-    /** Something comes to a member. */
+    /** Queues an input for a member. */
     void deliver(SimMember member, Input input) {
         add(member, input, Link.NONE);
     }
 
-    /** A member's kernel took a connection, which becomes a stream when the process gets to it. */
+    /** Queues a connection that the member's kernel accepted, to become a stream when the process handles it. */
     void connect(SimMember member, Input.StreamOpened opened, long connection) {
         add(member, opened, connection);
     }
@@ -48,7 +49,7 @@ final class ProcessScheduler {
         wake(member);
     }
 
-    /** Wakes a member at its next deadline, unless it is woken before. */
+    /** Schedules a timer for the member's next deadline, unless an earlier timer is pending. */
     void arm(SimMember member, Member machine) {
         long due = member.clock.world(machine.nextDeadlineNanos());
         if (due < member.timerAtNanos) {
@@ -57,7 +58,7 @@ final class ProcessScheduler {
         }
     }
 
-    /** The deadline that the event stood for may have moved. */
+    /** Handles a timer event. The deadline may have moved since the timer was scheduled. */
     void timer(SimMember member, long start) {
         if (start != member.start || member.timerAtNanos != world.now() || member.machine.isEmpty()) {
             return;
@@ -71,14 +72,14 @@ final class ProcessScheduler {
         }
     }
 
-    /** A frozen process goes on: it finds the time passed, and what came meanwhile. */
+    /** Resumes a frozen process, which then sees the elapsed time and its queued inputs. */
     void resume(SimMember member) {
         member.timerAtNanos = SimMember.NO_TIMER;
         member.batch = 0;
         wake(member);
     }
 
-    /** The process has a processor. */
+    /** Runs a process that has got the CPU. */
     void woken(SimMember member, long start) {
         if (start != member.start || member.machine.isEmpty()) {
             return;
@@ -124,7 +125,7 @@ final class ProcessScheduler {
         }
     }
 
-    /** Asks for a processor, once. */
+    /** Requests the CPU, unless a request is pending or the process is frozen. */
     private void wake(SimMember member) {
         if (member.wakes || isFrozen(member)) {
             return;
@@ -132,7 +133,7 @@ final class ProcessScheduler {
         member.wakes = true;
         long at = member.busyUntilNanos;
         if (at <= world.now()) {
-            // It slept; one that still runs has a processor.
+            // Only a sleeping process waits; one that is still running already has the CPU.
             long wait = waitNanos(member);
             at = world.now() + wait;
             if (wait >= STARVED_NANOS) {
@@ -150,7 +151,7 @@ final class ProcessScheduler {
         return waits.nextNanos(member.index, Collections.max(member.busy.values()), world.now());
     }
 
-    /** A process got a processor, or needs none any more. */
+    /** Clears the starved flag of a process that got the CPU or ended. */
     void endStarvation(SimMember member) {
         if (member.starved) {
             member.starved = false;

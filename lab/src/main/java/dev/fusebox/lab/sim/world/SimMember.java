@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** One member as a process on a host: its machine, its clock, its disk, and what waits for it. */
+/** One member as a process on a host: its state machine, clock, disk and input queue. */
 final class SimMember {
-    /** What waits at a process that cannot take it: so much do its sockets hold. */
+    /** The capacity of the input queue, which models the socket buffers. */
     static final int MAX_WAITING = 16_384;
 
     /** No deadline is scheduled. */
@@ -35,12 +35,12 @@ final class SimMember {
     final Map<Long, Probes.Call> calls = new LinkedHashMap<>();
     final Map<Long, Probes.PendingProbe> asked = new HashMap<>();
 
-    /** Calls of its questions that wait, by subject. */
+    /** The call numbers of this member's pending probe queries, by subject. */
     final Map<Integer, Long> questions = new HashMap<>();
 
     final Set<MemberId> rosterMembers = new HashSet<>();
 
-    /** How busy its node is, by the fault that makes it so. */
+    /** The scale of the CPU waits, by the index of each active busy fault. */
     final Map<Integer, Double> busy = new HashMap<>();
 
     PersistedState disk = PersistedState.NONE;
@@ -53,26 +53,26 @@ final class SimMember {
     long busyUntilNanos;
     long wokeAtNanos = -1;
 
-    /** Whether its process has asked for a processor. */
+    /** Whether the process is waiting for the CPU. */
     boolean wakes;
 
-    /** Whether it has waited for a processor longer than anybody may bear with. */
+    /** Whether the current CPU wait is longer than peers have to tolerate. */
     boolean starved;
 
-    /** So much of what waits is taken before it looks at its deadlines, and since when the first of it waited. */
+    /** The number of inputs to process before deadlines are checked, and the arrival time of the first one. */
     int batch;
 
     long batchSinceNanos;
     long droppedInputs;
 
-    /** Its host is up, and refuses what comes for a process that is not. */
+    /** Whether the host is up and refuses connections while the process is down. */
     boolean refuses;
 
     /**
-     * What the process has not taken yet.
+     * An input that the process has not handled yet.
      *
-     * @param connection the one that becomes a stream by it; {@link Link#NONE} of any other input
-     * @param sinceNanos when it came
+     * @param connection the connection that this input turns into a stream; {@link Link#NONE} for other inputs
+     * @param sinceNanos the arrival time
      */
     record QueuedInput(Input input, long connection, long sinceNanos) {}
 
@@ -84,7 +84,7 @@ final class SimMember {
         this.clock = clock;
     }
 
-    /** Whether that member stands in one of its rosters; a transport refuses streams of others. */
+    /** Returns whether the other member is in this member's roster. The transport refuses streams from non-members. */
     boolean knows(MemberId other) {
         return rosterMembers.contains(other);
     }
@@ -94,7 +94,7 @@ final class SimMember {
         roster.members().stream().map(RosterMember::id).forEach(rosterMembers::add);
     }
 
-    /** Its process ended: what was in its memory is lost. */
+    /** Ends the process and clears its in-memory state. */
     void end() {
         machine = Optional.empty();
         waiting.clear();

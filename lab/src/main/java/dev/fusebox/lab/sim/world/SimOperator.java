@@ -19,24 +19,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The operator as one more entity: it knows what agents tell it, and nothing else. It makes rosters, raises the revision for joins and
- * leaves, and after a burn asks the agents whether they are there, and forms the next epoch from those that answer. Reform is Automatic.
+ * The simulated operator, which sees only agent messages and pod changes. Publishes rosters and raises the revision
+ * for joins and leaves. After a burn, polls the agents and forms the next epoch from those that answer. Reform is
+ * Automatic.
  */
 final class SimOperator {
-    /** So long it waits for more agents to report a burn. */
+    /** How long the operator waits for more agents to report a burn. */
     private static final long GATHER_NANOS = 2_000_000_000L;
 
-    /** An epoch that burnt sooner was no success: the operator waits before the next, twice as long each time. */
+    /** If an epoch burns sooner than this, the operator backs off exponentially before the next one. */
     private static final long SUCCESS_NANOS = 10_000_000_000L;
 
     private static final long FIRST_PAUSE_NANOS = 1_000_000_000L;
 
     private static final long LONGEST_PAUSE_NANOS = 4_000_000_000L;
 
-    /** A group that forms for so long has its members asked whether they are there still. */
+    /** After a group has been forming for this long, the operator checks whether the founders are still alive. */
     private static final long FORMING_NANOS = 10_000_000_000L;
 
-    /** Fewer are no group. */
+    /** The smallest group size. */
     private static final int MIN_MEMBERS = 2;
 
     private final World world;
@@ -44,7 +45,7 @@ final class SimOperator {
     private final Scenario scenario;
     private final String group;
 
-    /** The members of the roster in force, and since which revision. */
+    /** The members of the current roster, with the revision in which each joined. */
     private final TreeMap<Integer, Long> inRoster = new TreeMap<>();
 
     /** Agents that wait for the next epoch, or the next revision. */
@@ -56,10 +57,10 @@ final class SimOperator {
     /** Agents that have attached at some time. */
     private final TreeSet<Integer> started = new TreeSet<>();
 
-    /** Agents that said they are in the epoch in force, and whom nobody there misses. */
+    /** Agents that acknowledged the current epoch and are not reported as missing. */
     private final TreeSet<Integer> acknowledged = new TreeSet<>();
 
-    /** Agents that were asked whether they are there, and have not said so yet. */
+    /** Agents that were polled and have not answered yet. */
     private final TreeSet<Integer> unanswered = new TreeSet<>();
 
     private Optional<Roster> roster = Optional.empty();
@@ -77,12 +78,12 @@ final class SimOperator {
         this.group = group;
     }
 
-    /** The roster in force, if there has been one. */
+    /** Returns the current roster, or empty before the first one. */
     Optional<Roster> roster() {
         return roster;
     }
 
-    /** The first epoch: of all members that are to be there. */
+    /** Publishes the first epoch, with all initial members. */
     void start() {
         for (int i = 0; i < scenario.members(); i++) {
             inRoster.put(i, 1L);
@@ -90,7 +91,7 @@ final class SimOperator {
         publish(1, 1);
     }
 
-    /** An agent says something. */
+    /** Handles a message from an agent. */
     void onMessage(int member, OperatorStreams.AgentMessage agentMessage) {
         if (left.contains(member)) {
             return;
@@ -112,7 +113,7 @@ final class SimOperator {
         }
     }
 
-    /** A pod is being deleted as planned: whoever is in the group hears that it is no failure. */
+    /** Informs all members that a pod is being deleted as planned, so that its exit is no failure. */
     void podLeaves(int member) {
         roster.ifPresent(r -> {
             Input fact = new Input.FactReported(
@@ -124,7 +125,7 @@ final class SimOperator {
         });
     }
 
-    /** It is gone: the roster is without it from now on. */
+    /** Removes a deleted pod from the roster. */
     void podGone(int member) {
         left.add(member);
         ready.remove(member);
@@ -133,13 +134,13 @@ final class SimOperator {
         }
     }
 
-    /** The pod is not ready: its status says so, also to an operator that was down meanwhile. */
+    /** Marks the pod as not ready. This comes from the pod's status, so even an operator that was down learns it. */
     void applicationFailed(int member) {
         failedApplications.add(member);
         ready.remove(member);
     }
 
-    /** The pod's application is ready again. */
+    /** Marks the pod as ready again. */
     void applicationReady(int member) {
         failedApplications.remove(member);
         if (burnt || !inRoster.containsKey(member)) {
@@ -149,8 +150,8 @@ final class SimOperator {
     }
 
     /**
-     * A group waits for members that have not started, and for no others: a founder without whom it cannot form, and who was there and is not
-     * any more, joins when it is back.
+     * Polls the founders that block forming. A group waits only for founders that have not started yet. A founder that
+     * started and no longer answers becomes a joiner, and joins when it returns.
      */
     private void pollFounders() {
         if (burnt || world.now() < pollAtNanos) {
@@ -181,7 +182,7 @@ final class SimOperator {
         world.events.add(pollAtNanos, EventKind.OPERATOR, 0, 0, 0);
     }
 
-    /** Time to look again. */
+    /** Polls the founders, then forms the next epoch or admits waiting members, if that is due. */
     void check() {
         pollFounders();
         if (operatorStreams.isDown() || ready.isEmpty() || world.now() < checkAtNanos) {
@@ -220,7 +221,7 @@ final class SimOperator {
         }
     }
 
-    /** Who waits for that member to acknowledge the roster does so in vain. */
+    /** Records that peers are missing this member's acknowledgement of the roster. */
     private void missed(MemberId member) {
         acknowledged.remove(world.byId(member).index);
         check();

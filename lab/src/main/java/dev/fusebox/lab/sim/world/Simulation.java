@@ -31,20 +31,20 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * One run of a scenario: one thread, virtual time, one event after the other, and a hash over all of them. The same scenario and seed
- * give the same hash in every process.
+ * One run of a scenario: processes events in virtual time on one thread, and hashes them. The same scenario and seed
+ * give the same hash in every JVM.
  */
 public final class Simulation {
-    /** The one group's name. */
+    /** The name of the simulated group. */
     public static final String GROUP = "g";
 
-    /** At most so many inputs wait at a process that cannot take them. */
+    /** The capacity of a process's input queue. */
     public static final int MAX_WAITING = SimMember.MAX_WAITING;
 
     private static final long DATAGRAM_CONNECT_RETRY_NANOS = 250_000_000L;
     private static final long STREAM_CONNECT_RETRY_NANOS = 1_000_000_000L;
 
-    /** Views are looked at so often while an epoch is burnt somewhere; of large groups only at the end. */
+    /** The interval at which the members' views are sampled. Large groups are sampled only at the end. */
     private static final long VIEW_NANOS = 1_000_000_000L;
 
     private static final int VIEWED_OFTEN = 64;
@@ -66,17 +66,17 @@ public final class Simulation {
     private long viewedNanos;
 
     /**
-     * A run that has not begun.
+     * Creates a simulation.
      *
-     * @param truth what watchers may know; written by this run alone
-     * @param bounds told of the ways that messages take
-     * @param listeners who sees it
+     * @param truth the ground truth for the listeners; only this simulation writes it
+     * @param bounds receives the longest message delay
+     * @param listeners receive the events
      */
     public Simulation(Scenario scenario, long seed, GroundTruth truth, TimeBounds bounds, List<RunListener> listeners) {
         this(scenario, seed, truth, bounds, listeners, (from, to) -> DirectionFault.PLAIN);
     }
 
-    /** The same, and messages between two members go a way of their own. */
+    /** Creates a simulation with extra loss and delay per direction. */
     public Simulation(
             Scenario scenario,
             long seed,
@@ -109,7 +109,7 @@ public final class Simulation {
         }
     }
 
-    /** Whom a notice went to, and what it was, is part of what happened. */
+    /** Adds each notice and its recipient to the run's hash. */
     private final class NoticeHash implements RunListener {
         @Override
         public void onNotice(long atNanos, int member, Session session, Notice notice) {
@@ -120,12 +120,12 @@ public final class Simulation {
         }
     }
 
-    /** Runs it to its end. */
+    /** Runs the scenario to its end. */
     public void run() {
         run(() -> false);
     }
 
-    /** Runs it to its end, or until enough was seen. */
+    /** Runs the scenario to its end, or until {@code enough} returns true. */
     public void run(BooleanSupplier enough) {
         operator.start();
         faults.schedule();
@@ -143,17 +143,17 @@ public final class Simulation {
         listeners.forEach(w -> w.onEnd(end));
     }
 
-    /** Over everything until now. */
+    /** Returns the hash over all events so far. */
     public String hash() {
         return hash.hex();
     }
 
-    /** How many things have happened. */
+    /** Returns the number of events so far. */
     public long eventCount() {
         return eventCount;
     }
 
-    /** The roster in force. */
+    /** Returns the current roster, or empty before the first one. */
     public Optional<Roster> roster() {
         return operator.roster();
     }

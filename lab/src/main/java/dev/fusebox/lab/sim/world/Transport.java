@@ -11,15 +11,15 @@ import dev.fusebox.lab.sim.network.Segment;
 import dev.fusebox.lab.sim.watch.GroundTruth;
 
 /**
- * Streams between members, as hosts and their kernels see them. A connection has a number; both ends know it, or one of them has
- * forgotten it and says so. Who was killed is refused by its host; a host that vanished says nothing; the kernel of a process that
- * has no processor, or is frozen, takes everything, and what came waits.
+ * Simulates the streams between members at the kernel level. Each connection has a number; an end that does not know
+ * the number answers with a reset. The host of a killed process refuses connections, and a vanished host is silent. The
+ * kernel of a starved or frozen process accepts everything and queues it.
  */
 final class Transport {
-    /** An agent gives up connecting after so long. */
+    /** The agent's connect timeout. */
     private static final long CONNECT_TIMEOUT_NANOS = 1_000_000_000L;
 
-    /** A host took the connection, and its process said nothing on it for so long. */
+    /** How long an agent waits for the peer's process after the host has accepted the connection. */
     private static final long OPEN_TIMEOUT_NANOS = 5_000_000_000L;
 
     final Probes probes;
@@ -30,9 +30,9 @@ final class Transport {
     private long connections;
 
     /**
-     * Without connections.
+     * Creates a transport without connections.
      *
-     * @param connectRetryNanos so often a request to connect is sent again
+     * @param connectRetryNanos the interval at which a connection request is repeated
      */
     Transport(World world, NetworkMedium medium, LinkModel links, long connectRetryNanos) {
         this.connectRetryNanos = connectRetryNanos;
@@ -42,9 +42,9 @@ final class Transport {
         this.probes = new Probes(world, medium, links);
     }
 
-    // ---- what members do ----
+    // ---- actions of members ----
 
-    /** Whether there is a stream to send on. */
+    /** Sends a message. Returns false if there is no stream. */
     boolean send(SimMember from, SimMember to, Message message) {
         Link link = medium.link(from.index, to.index);
         if (link.connection() == Link.NONE) {
@@ -71,7 +71,7 @@ final class Transport {
         link.close();
     }
 
-    /** A process was killed: its kernel closes what it had open. A host that vanishes closes nothing. */
+    /** Closes the connections of a dead process. The peers get a reset only if the host still answers. */
     void processGone(SimMember member, boolean hostAnswers) {
         if (hostAnswers) {
             probes.processGone(member);
@@ -84,7 +84,7 @@ final class Transport {
         }
     }
 
-    // ---- what arrives ----
+    // ---- network events ----
 
     void message(SimMember member, SimMember from, long connection, Message message) {
         if (isHostDown(member)) {
@@ -101,7 +101,7 @@ final class Transport {
         links.retransmit(medium.link(from.index, to.index), connection);
     }
 
-    /** The kernel takes a connection at once; it becomes a stream when the process gets to it. */
+    /** Accepts a connection in the kernel at once. The connection becomes a stream when the process handles it. */
     void connect(SimMember member, SimMember from, long connection) {
         if (member.machine.isPresent()) {
             medium.send(medium.link(member.index, from.index), EventKind.HOST_ACCEPTED, connection);
@@ -111,7 +111,7 @@ final class Transport {
         }
     }
 
-    /** The process gets to a connection that its kernel took; whether that is a new stream. */
+    /** Lets the process handle a connection that its kernel accepted. Returns whether this opens a new stream. */
     boolean accept(SimMember member, MemberId from, long connection) {
         SimMember other = world.byId(from);
         if (!member.knows(from)) {
@@ -147,7 +147,7 @@ final class Transport {
         world.deliver(member, new Input.StreamOpened(peer.id));
     }
 
-    /** A positive number asks again for that connection, a negative one gives it up. */
+    /** Handles a dial timer: a positive number repeats the connection request, a negative one times it out. */
     void retryConnect(SimMember member, SimMember peer, long number) {
         Link link = medium.link(member.index, peer.index);
         if (link.dialling() != Math.abs(number)) {
@@ -181,7 +181,7 @@ final class Transport {
         world.events.add(world.now() + connectRetryNanos, EventKind.CONNECT_RETRY, from.index, to.index, connection);
     }
 
-    /** Nobody is there to take anything; a host that is up says so. */
+    /** Returns whether neither the process nor its host answers. */
     private boolean isHostDown(SimMember member) {
         return member.machine.isEmpty() && !member.refuses;
     }

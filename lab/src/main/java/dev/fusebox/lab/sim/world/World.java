@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** All members, their processes and what they do: gives inputs to machines and carries out their effects. */
+/** Holds all members and their processes. Feeds inputs to their state machines and executes the effects. */
 final class World {
     private static final long MAX_START_OFFSET_NANOS = 1_000_000_000_000L;
     private static final String PORT = ":7946";
@@ -58,7 +58,7 @@ final class World {
         }
     }
 
-    /** The last parts, which need the world themselves. */
+    /** Sets the collaborators that cannot be constructor arguments, because they depend on this object. */
     void connect(Transport with, OperatorStreams operatorStreams) {
         transport = Optional.of(with);
         this.operatorStreams = Optional.of(operatorStreams);
@@ -86,7 +86,7 @@ final class World {
 
     // ---- processes ----
 
-    /** A process starts, with what is on its disk or without. */
+    /** Starts a process, with or without its persisted state. */
     void start(SimMember member, boolean keepState) {
         if (!keepState) {
             member.disk = PersistedState.NONE;
@@ -102,7 +102,7 @@ final class World {
         operatorStreams().attach(member);
     }
 
-    /** A process ends. */
+    /** Stops a process. */
     void stop(SimMember member, GroundTruth.Process as) {
         if (member.machine.isPresent()) {
             listeners.forEach(w -> w.stopped(now(), member.index));
@@ -118,7 +118,7 @@ final class World {
         }
     }
 
-    /** It goes on: it finds the time passed, and what came meanwhile. */
+    /** Resumes a frozen process, which then sees the elapsed time and its queued inputs. */
     void resume(SimMember member) {
         if (truth.process(member.index) != GroundTruth.Process.FROZEN) {
             return;
@@ -130,25 +130,25 @@ final class World {
 
     // ---- inputs ----
 
-    /** Something comes to a member. */
+    /** Queues an input for a member. */
     void deliver(SimMember member, Input input) {
         scheduler.deliver(member, input);
     }
 
-    /** One more input waits at a member. */
+    /** Reports the length of a member's input queue to the listeners. */
     void waits(SimMember member) {
         for (RunListener.OfMessages listener : messageListeners) {
             listener.waiting(now(), member.index, member.waiting.size());
         }
     }
 
-    /** A member's process gets to a connection that its kernel took; whether that is a new stream. */
+    /** Lets the process handle a connection that its kernel accepted. Returns whether this opens a new stream. */
     boolean accepts(SimMember member, SimMember.QueuedInput next) {
         return next.input() instanceof Input.StreamOpened opened
                 && transport.orElseThrow().accept(member, opened.peer(), next.connection());
     }
 
-    /** A member takes an input, and judges nothing yet. */
+    /** Feeds one input to a member, without checking its deadlines. */
     void process(SimMember member, Member machine, Input input) {
         boolean wakes = member.wokeAtNanos != now();
         member.wokeAtNanos = now();
@@ -169,12 +169,12 @@ final class World {
         execute(member, machine, machine.receive(input, member.clock.local(now())));
     }
 
-    /** A member looks at its deadlines. */
+    /** Lets a member check its deadlines. */
     void advance(SimMember member, Member machine) {
         execute(member, machine, machine.advance(member.clock.local(now())));
     }
 
-    /** A clock changed: the same deadline is at another time. */
+    /** Reschedules the member's timer after its clock rate has changed. */
     void rearm(SimMember member) {
         member.timerAtNanos = SimMember.NO_TIMER;
         member.machine.ifPresent(machine -> scheduler.arm(member, machine));
@@ -212,7 +212,7 @@ final class World {
         }
     }
 
-    /** A member says something, of its own accord or because a liar speaks through it. */
+    /** Sends a message that comes from the member itself or from its {@link LyingMember}. */
     void send(SimMember member, Member machine, SimMember to, Message message) {
         if (transport.orElseThrow().send(member, to, message)) {
             for (RunListener.OfMessages listener : messageListeners) {

@@ -1,4 +1,7 @@
-/** The simulated world: members as processes on hosts, the operator, the faults, and the loop that runs them in virtual time. */
+/**
+ * The simulated world: members as processes on hosts, the operator, the faults, and the loop that runs them in virtual
+ * time.
+ */
 @NullMarked
 package dev.fusebox.lab.sim.world;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Processes that stand still as a whole, where the pair level has senders that are late. */
+/** Tests whole-process stalls, the group-level counterpart of late senders. */
 class ProcessStallsTest {
     private static final long MS = 1_000_000L;
     private static final long HOUR = 3_600_000 * MS;
@@ -18,7 +18,7 @@ class ProcessStallsTest {
         return conditions.stalls(HOUR, new SplittableRandom(3));
     }
 
-    /** How often in an hour, for how long in all, and for how long at most, in milliseconds. */
+    /** The columns bound the stalls of one hour: their number, total length and maximum length, in milliseconds. */
     @ParameterizedTest
     @CsvSource({
         "QUIET, 0, 0, 0, 0, 0",

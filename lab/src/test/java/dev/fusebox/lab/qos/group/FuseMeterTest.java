@@ -7,7 +7,7 @@ import dev.fusebox.lab.qos.metrics.DetectionTimes;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A fuse of eight members, by hand; times in seconds. */
+/** Feeds scripted notices of eight members; times are in seconds. */
 class FuseMeterTest {
     private static final int[] ALL = {0, 1, 2, 3, 4, 5, 6, 7};
     private static final int[] BUT_THE_LAST = {0, 1, 2, 3, 4, 5, 6};

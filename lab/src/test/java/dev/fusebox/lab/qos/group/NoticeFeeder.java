@@ -10,7 +10,7 @@ import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.scenario.Fault;
 import java.util.List;
 
-/** What members say, by hand; times in seconds. */
+/** Feeds scripted notices to a meter; times are in seconds. */
 record NoticeFeeder(LevelMeter meter) {
     private static final Session SESSION = new Session(1, 1);
 
@@ -39,7 +39,7 @@ record NoticeFeeder(LevelMeter meter) {
         return say(seconds, observer, new Notice.MemberRecovered(epoch(1), m(subject)));
     }
 
-    /** All of these members. */
+    /** Reports the epoch as intact at each of the members. */
     NoticeFeeder intact(double seconds, int epoch, int... members) {
         for (int member : members) {
             say(seconds, member, new Notice.FuseIntact(epoch(epoch), 1));
@@ -47,7 +47,7 @@ record NoticeFeeder(LevelMeter meter) {
         return this;
     }
 
-    /** All of these members. */
+    /** Reports the epoch as burnt at each of the members. */
     NoticeFeeder burnt(double seconds, int epoch, int... members) {
         dev.fusebox.core.fuse.Cause cause = dev.fusebox.core.fuse.Cause.of(Kind.SIGNAL, List.of(), m(0), "");
         for (int member : members) {

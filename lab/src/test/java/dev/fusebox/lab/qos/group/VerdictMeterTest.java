@@ -8,7 +8,7 @@ import dev.fusebox.lab.qos.metrics.DetectionTimes;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Verdicts between eight members, by hand; times in seconds. */
+/** Feeds scripted notices of eight members; times are in seconds. */
 class VerdictMeterTest {
 
     private final VerdictMeter calm = new VerdictMeter(Optional.empty());

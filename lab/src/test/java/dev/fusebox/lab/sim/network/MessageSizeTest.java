@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** The sizes that are counted, against the real encoding of the same messages with ids as pods have them. */
+/** Compares the estimated sizes with the real encoding of the same messages, with pod UIDs as ids. */
 class MessageSizeTest {
     private static final int FRAMING = 5 + 9;
     private static final String UID = "0b5a3c1e-9a51-4d9f-8f0e-2f6f3a3b9c11";

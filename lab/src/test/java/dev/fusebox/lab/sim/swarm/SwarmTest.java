@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SwarmTest {
-    /** {@code -Dfusebox.swarm.seeds=N} for more or less. */
+    /** Set {@code -Dfusebox.swarm.seeds=N} to change the number of seeds. */
     private static final long SEEDS = Long.getLong("fusebox.swarm.seeds", 300);
 
     @Test
@@ -25,7 +25,7 @@ class SwarmTest {
                 .isEmpty();
     }
 
-    /** Nobody talks to everybody there: who is not heard of by those around it, is not heard of. */
+    /** These groups are no full mesh: news of a member spreads only through its neighbours. */
     @Test
     void nothing_is_violated_in_random_scenarios_of_groups_that_are_no_mesh() {
         assertThat(violated(SEEDS / 25, seed -> RandomScenario.of(seed, 65, 80)))

@@ -13,7 +13,7 @@ class CpuWaitsTest {
     private static final long SECOND = 1_000_000_000L;
     private static final int A_SECOND = 40;
 
-    /** What was measured beside busy neighbours. */
+    /** The expected values were measured next to busy pods. */
     @ParameterizedTest
     @CsvSource({"0.5, 2", "0.9, 14", "0.99, 99", "0.999, 272"})
     void waits_are_distributed_as_measured(double quantile, double millis) {
@@ -76,7 +76,7 @@ class CpuWaitsTest {
         return DoubleStream.of(values).filter(v -> v >= atLeast).count() / (double) values.length;
     }
 
-    /** How often both wait long at one time. */
+    /** Returns how often both members have a long wait at the same time. */
     private static double together(double[] one, double[] other) {
         int both = 0;
         for (int i = 0; i < one.length; i++) {

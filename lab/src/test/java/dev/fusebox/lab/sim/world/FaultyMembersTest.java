@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whom the ground truth takes for faulty: a verdict about anybody else is wrong. */
+/** Tests which members the ground truth considers faulty. A verdict about any other member is wrong. */
 class FaultyMembersTest {
     private static final int GONE = 5;
 
@@ -39,7 +39,7 @@ class FaultyMembersTest {
                 .isEqualTo(beginFault);
     }
 
-    /** Of a stream both directions count, for acknowledgements are lost as well: 15 % each make 28 % of all tries. */
+    /** Both directions of a stream count, because acknowledgements are lost too: 15 % each way fails 28 % of tries. */
     @Test
     void aStreamIsHeldUpByLossesInBothDirections() {
         assertThat(faultyMembers("stream", 0.15).everywhere()).isFalse();
@@ -50,7 +50,7 @@ class FaultyMembersTest {
 
     @Test
     void badLinksToAQuorumOfThoseThatAreThereAreTrouble() {
-        // Five are there: four observers, H = 3.
+        // Five members are present: four observers, H = 3.
         FaultyMembers faultyMembers = faultyMembers("datagram", 0);
         List.of(1, 2, GONE).forEach(other -> faultyMembers.linkFailed(new Fault.Link(0, other, true, true, 1)));
         assertThat(faultyMembers.behindBadLinks()).isEmpty();
@@ -60,7 +60,7 @@ class FaultyMembersTest {
         assertThat(faultyMembers.behindBadLinks()).isEmpty();
     }
 
-    /** To convict it is a mistake, which only its waiting too long at a time excuses. */
+    /** A verdict about a busy member is a mistake, unless a single CPU wait was too long. */
     @Test
     void aMemberOfABusyNodeIsWell() {
         assertThat(faultyMembers("stream", 0).of(new Fault.Busy(List.of(3), 100)))

@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** m0 probes m1 over a way of 1 ms, when nothing else happens. What hosts do comes out; no process does anything by itself. */
+/** m0 probes m1 over a link with a delay of 1 ms. Only the hosts act; no process does anything by itself. */
 class ProbesTest {
     private static final long MS = 1_000_000L;
 
@@ -65,7 +65,7 @@ class ProbesTest {
         assertThat(heard).containsExactly("2 ms accepted", "101 ms answered");
     }
 
-    /** The host is looked at first; then a connection for the question, and the settings on it. */
+    /** The round trips: connect to the host, connect for the query, and wait for the settings. */
     @Test
     void a_question_reaches_the_process_after_three_and_a_half_round_trips() {
         probe(500);

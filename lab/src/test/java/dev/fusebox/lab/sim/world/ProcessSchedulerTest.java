@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** A process takes all that has arrived, and only then looks at its deadlines; heartbeats go out at one. */
+/** A process drains its input queue before it checks its deadlines. A heartbeat shows that a deadline was checked. */
 class ProcessSchedulerTest {
     @Test
     void who_was_frozen_reads_all_that_came_before_it_judges() {
