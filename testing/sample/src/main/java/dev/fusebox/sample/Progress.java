@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Says every 300 ms that this application gets on, until somebody connects to its port: from then on it says nothing more, as one that
- * hangs inside. Its lifeline stays open, so that nobody but a progress check can tell. A new process gets on again.
+ * Reports progress every 300 ms until a client connects to the hang port. Then stops reporting, like an application
+ * that hangs. The lifeline stays open, so only a progress check detects the hang. A restart clears the hang.
  */
 final class Progress implements Runnable {
     private static final Duration STEP = Duration.ofMillis(300);
@@ -22,9 +22,9 @@ final class Progress implements Runnable {
     private volatile boolean hanging;
 
     /**
-     * Progress that has not begun.
+     * Opens the hang port without starting to report.
      *
-     * @param port a connection to it, on any address, makes this hang; 0 is any free one
+     * @param port a connection to this port, on any address, triggers the hang; 0 picks a free port
      */
     Progress(Agent agent, PrintStream out, int port) throws IOException {
         this.agent = agent;
@@ -46,7 +46,7 @@ final class Progress implements Runnable {
             try {
                 agent.progress();
             } catch (AgentException unheard) {
-                // The next one may be heard.
+                // The next report may succeed.
             }
             try {
                 TimeUnit.NANOSECONDS.sleep(STEP.toNanos());

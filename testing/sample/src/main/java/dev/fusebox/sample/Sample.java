@@ -12,18 +12,19 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The application's main program. Environment: {@code FUSEBOX_ENDPOINT}, the agent's local API (default
- * {@code http://127.0.0.1:7117}); {@code SAMPLE_HANG_PORT}, if set, makes it say every 300 ms that it gets on, until somebody connects to
- * that port, see {@link Progress}. Output, one flushed line each:
+ * The sample application. Environment: {@code FUSEBOX_ENDPOINT} is the agent's local API (default
+ * {@code http://127.0.0.1:7117}). If {@code SAMPLE_HANG_PORT} is set, the application reports progress every 300 ms
+ * until a client connects to that port, see {@link Progress}. Output, one flushed line each:
  *
  * <ul>
  *   <li>{@code told <event> <System.nanoTime()> <group> <epoch> [detail]} for each notice, see {@link Notices};
  *   <li>{@code progress <System.nanoTime()> <steps>} every 30 s, in place of real work;
- *   <li>{@code agent ...} when the agent's API comes and goes;
- *   <li>{@code left <System.nanoTime()> <outcome>} on SIGTERM, after which it ends with status 0.
+ *   <li>{@code agent ...} when the agent's API becomes available or unavailable;
+ *   <li>{@code left <System.nanoTime()> <outcome>} on SIGTERM, before exiting with status 0.
  * </ul>
  *
- * <p>Called with {@code fail} it says to the agent that the application beside it failed, and ends: a group can be broken so on any cluster.
+ * <p>With the argument {@code fail}, the program reports an application failure to the agent and exits. This can break
+ * a group on any cluster.
  */
 public final class Sample {
     private static final Duration STEP = Duration.ofSeconds(30);
@@ -96,12 +97,12 @@ public final class Sample {
         }
     }
 
-    /** Something that only an agent can give. */
+    /** A call to the agent. */
     private interface Wish<T> {
         T ask() throws AgentException, InterruptedException;
     }
 
-    /** Asks until there is an agent. */
+    /** Retries the call until the agent is available. */
     private static <T> T patiently(Wish<T> wish) throws InterruptedException {
         while (true) {
             try {

@@ -28,7 +28,10 @@ import picocli.CommandLine.Option;
                     + " embedded cluster is used but its programs. Exit code 0: all bounds were met; 1: one was not."
         })
 public final class Main implements Callable<Integer> {
-    /** A thousand agents would say a thousand times that they are attached; kept here, for a level that nobody holds is forgotten. */
+    /**
+     * Silenced, because each of a thousand agents logs when it attaches. This reference keeps the logger, and so its
+     * level, from being garbage-collected.
+     */
     private static final Logger OF_AGENTS = Logger.getLogger("dev.fusebox.agent");
 
     private static final long CLEAN_UP_SECONDS = 60;
@@ -101,7 +104,7 @@ public final class Main implements Callable<Integer> {
             description = "print this")
     private boolean help;
 
-    /** The process. */
+    /** Runs the command. */
     public static void main(String[] arguments) {
         OF_AGENTS.setLevel(Level.OFF);
         CommandLine line = new CommandLine(new Main())
@@ -120,7 +123,7 @@ public final class Main implements Callable<Integer> {
         System.exit(line.execute(arguments));
     }
 
-    /** Ended from outside, it cleans up as at its own end. */
+    /** Installs a shutdown hook that triggers the normal clean-up. */
     private static void cleanUpWhenInterrupted(CountDownLatch ended) {
         Thread runner = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {

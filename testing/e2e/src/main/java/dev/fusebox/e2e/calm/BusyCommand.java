@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A healthy, idle group beside neighbours that use up the processors of its nodes. */
+/** Watches a healthy, idle group next to pods that saturate the CPUs of its nodes. */
 @Command(
         name = "busy",
         sortOptions = false,
@@ -23,9 +23,9 @@ import picocli.CommandLine.Option;
                 + " nothing burnt and nobody was convicted.")
 final class BusyCommand implements Callable<Integer> {
     private static final Duration WHOLE = Duration.ofMinutes(4);
-    /** What was said last is in the logs then. */
+    /** Time for the last notices to reach the logs. */
     private static final Duration SETTLING = Duration.ofSeconds(3);
-    /** For neighbours whose watcher was killed. */
+    /** Extra lifetime of the busy pods, after which they end even if this command was killed. */
     private static final Duration SPARE = Duration.ofMinutes(3);
 
     @Mixin

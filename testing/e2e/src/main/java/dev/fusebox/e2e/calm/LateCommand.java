@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A group whose agents start one after the other. */
+/** Starts the agents of a group one after the other. */
 @picocli.CommandLine.Command(
         name = "late",
         sortOptions = false,

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Groups that start where a LimitRange throttles whoever says nothing of its CPU. */
+/** Starts groups in a namespace in which a LimitRange throttles containers without CPU settings. */
 @Command(
         name = "starts",
         sortOptions = false,

@@ -31,7 +31,7 @@ import java.util.Random;
 /** The demo itself: brings everything up, runs each fault of the plan as often as asked, prints, and cleans up. */
 final class Series {
     private static final Duration WHOLE = Duration.ofSeconds(120);
-    /** Of neighbours whose demo was killed. */
+    /** The maximum lifetime of the busy pods, in case the demo is killed. */
     private static final Duration MOST_BUSY = Duration.ofHours(1);
     /** One heartbeat interval: a fault may come at any phase of it. */
     private static final int PHASE_MILLIS = 200;
@@ -48,7 +48,7 @@ final class Series {
         this.phases = new Random(plan.seed());
     }
 
-    /** Returns whether every survivor of every run was told exactly once. */
+    /** Returns whether every survivor of every run was notified exactly once. */
     boolean run(PrintStream out) {
         if (plan.context().isPresent()) {
             try (Site site = Site.foreign(plan.root(), plan.context().get())) {
@@ -57,7 +57,7 @@ final class Series {
         }
         try (Reservation reservation = Reservation.take();
                 Site site = Site.prepared(plan.root(), cluster, plan.nodes(), progress)) {
-            // What an earlier demo kept runs the images of then, under the same tag.
+            // Pods left by an earlier demo run old images under the same tag.
             progress.step("removing what an earlier demo kept");
             new SampleWorkload(site.client(), plan.root(), SampleWorkload.NAMESPACE).delete();
             site.stopOperators();
@@ -120,7 +120,7 @@ final class Series {
                 }
             }
         } finally {
-            // Also of a series that could not go on: hours of runs are not thrown away.
+            // Print the table for an aborted series too, so that hours of runs are not lost.
             if (plan.isSeries()) {
                 out.print(new Table(outcomes, plan.neighbours() > 0).text());
             }

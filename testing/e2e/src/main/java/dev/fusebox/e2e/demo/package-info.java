@@ -1,4 +1,4 @@
-/** {@code ./fusebox demo}: breaks a member of a real group, and shows who was told, and when. */
+/** {@code ./fusebox demo}: breaks a member of a real group, and shows which members were notified, and when. */
 @NullMarked
 package dev.fusebox.e2e.demo;
 

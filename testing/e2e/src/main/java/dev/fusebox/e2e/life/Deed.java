@@ -3,14 +3,14 @@ package dev.fusebox.e2e.life;
 import java.time.Instant;
 import java.util.Locale;
 
-/** Something that the operator did to somebody else's object. */
+/** An action of the operator on an object that it does not own. */
 public sealed interface Deed {
     Instant at();
 
-    /** For people. */
+    /** Returns a readable description. */
     String text();
 
-    /** What may be done to a pod. */
+    /** The actions on a pod. */
     enum Kind {
         EVICTED,
         DELETED,
@@ -18,9 +18,9 @@ public sealed interface Deed {
     }
 
     /**
-     * To a pod.
+     * An action on a pod.
      *
-     * @param node that it runs on
+     * @param node the pod's node
      */
     record ToPod(Instant at, Kind kind, String namespace, String pod, String uid, String node) implements Deed {
         @Override
@@ -30,10 +30,10 @@ public sealed interface Deed {
     }
 
     /**
-     * To a node.
+     * An action on a node.
      *
-     * @param held whether it carries a mark of ours afterwards: a cordon, a taint, or the annotation that says whose they are
-     * @param schedulable whether pods may be put there afterwards, as far as cordons go
+     * @param held whether the node has Fusebox's cordon, taint or ownership annotation afterwards
+     * @param schedulable whether the node is uncordoned afterwards
      */
     record ToNode(Instant at, boolean held, boolean schedulable, String node, String uid) implements Deed {
         @Override
@@ -42,7 +42,7 @@ public sealed interface Deed {
         }
     }
 
-    /** Anything else. */
+    /** Any other request. */
     record Other(Instant at, String request) implements Deed {
         @Override
         public String text() {

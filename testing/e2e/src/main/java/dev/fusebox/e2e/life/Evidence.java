@@ -11,14 +11,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Keeps what is needed to understand a fault: the groups, their events, the nodes and what the operators said.
+ * Saves diagnostics for a fault: the groups, their events, the nodes and the operators' logs.
  *
- * @param folder empty to keep nothing
+ * @param folder empty to save nothing
  */
 public record Evidence(Site site, Optional<Path> folder) {
     private static final Duration KUBECTL = Duration.ofSeconds(60);
 
-    /** Writes it as it is now, to files whose names begin so. */
+    /** Saves the current state to files with the given name prefix. */
     void keep(String name) {
         if (folder.isEmpty()) {
             return;

@@ -5,14 +5,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What people and machines did, by which the operator's deeds are judged.
+ * The external events against which the operator's actions are checked.
  *
- * @param lost nodes that were without power
- * @param taken nodes that a person had made unschedulable, to work on them
- * @param without namespaces in which there was no FailureGroup
+ * @param lost periods in which a node had no power
+ * @param taken periods in which an administrator had cordoned a node
+ * @param without periods in which a namespace had no FailureGroup
  */
 record History(List<Span> lost, List<Span> taken, List<Span> without) {
-    /** What was on its way when something changed arrives a moment later; nobody can be blamed for that. */
+    /** Tolerance for requests that were already in flight when the situation changed. */
     static final Duration ON_ITS_WAY = Duration.ofSeconds(2);
 
     History {
@@ -21,29 +21,29 @@ record History(List<Span> lost, List<Span> taken, List<Span> without) {
         without = List.copyOf(without);
     }
 
-    /** From when until when something was so; {@link Instant#MAX} if it still is. */
+    /** A period for a node or namespace. {@code to} is {@link Instant#MAX} while the period lasts. */
     record Span(String name, Instant from, Instant to) {
         private boolean holds(String subject, Instant at) {
             return name.equals(subject) && !at.isBefore(from) && at.isBefore(to);
         }
     }
 
-    /** Whether the node was lost then, or a moment before. */
+    /** Returns whether the node was lost then, or a moment before. */
     boolean wasLost(String node, Instant at) {
         return is(lost, node, at) || is(lost, node, at.minus(ON_ITS_WAY));
     }
 
-    /** Whether the node was lost then, and still a moment later. */
+    /** Returns whether the node was lost then, and still a moment later. */
     boolean staysLost(String node, Instant at) {
         return is(lost, node, at) && is(lost, node, at.plus(ON_ITS_WAY));
     }
 
-    /** Whether a person held the node then, and had for a moment. */
+    /** Returns whether a person held the node then, and had for a moment. */
     boolean wasTaken(String node, Instant at) {
         return is(taken, node, at) && is(taken, node, at.minus(ON_ITS_WAY));
     }
 
-    /** Whether there was no group in the namespace then, and had not been for a moment. */
+    /** Returns whether there was no group in the namespace then, and had not been for a moment. */
     boolean hadNoGroup(String namespace, Instant at) {
         return is(without, namespace, at) && is(without, namespace, at.minus(ON_ITS_WAY));
     }

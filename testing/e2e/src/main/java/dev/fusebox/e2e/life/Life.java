@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Two groups that live on a cluster while this and that happens, and the operator may repair. */
+/** Runs two groups on a cluster through a series of everyday events, with repairs enabled. */
 public final class Life implements AutoCloseable {
     /** The operator does nothing in its first minute. */
     private static final Duration FIRST_LOSS = Duration.ofSeconds(100);
-    /** It acts on one node in ten minutes. */
+    /** The operator acts on at most one node in ten minutes. */
     private static final Duration BETWEEN_LOSSES = Duration.ofSeconds(610);
 
     private static final Duration KUBECTL = Duration.ofSeconds(30);
-    /** What may still come for what happened last: the patience with a kubelet, and a look. */
+    /** How late an action for the last event may come: the wait for the kubelet, plus one check. */
     private static final Duration LATE_ACTIONS = Duration.ofSeconds(40);
-    /** A node that was lost before must be well for longer, each time, until its cordon goes. */
+    /** Time for cordons to be removed. Each repeated loss extends how long a node must be healthy first. */
     private static final Duration TIDYING = Duration.ofMinutes(5);
 
     private final Site site;
@@ -46,8 +46,8 @@ public final class Life implements AutoCloseable {
     /**
      * Starts the groups.
      *
-     * @param site with the chart as a person installs it who wants repairs
-     * @param members of the larger group
+     * @param site a cluster with the chart installed and repairs enabled
+     * @param members the size of the larger group
      */
     public Life(Site site, EmbeddedCluster cluster, int members, Evidence evidence, PrintStream out) {
         this.site = site;
@@ -61,16 +61,16 @@ public final class Life implements AutoCloseable {
     }
 
     /**
-     * Lets it go on for so long, and to the end of what happens then.
+     * Runs events for the given duration, and finishes the event in progress.
      *
-     * @return whether nobody did anything wrong
+     * @return whether no fault was found
      */
     public boolean live(Duration duration) {
         try {
             goOn(duration);
             let(new Happening("afterwards", this::afterwards));
         } catch (CommandFailure | KubernetesClientException trouble) {
-            // Of the groups' beginning, or of the one after a fault.
+            // The groups failed to start, initially or after a fault.
             faults.add(new Fault("life", "cannot go on: " + trouble.getMessage()));
             evidence.keep("end");
         }
@@ -108,7 +108,7 @@ public final class Life implements AutoCloseable {
         }
     }
 
-    /** Returns whether all is well again. */
+    /** Runs one event and returns whether the groups recovered. */
     private boolean let(Happening happening) {
         int before = faults.size();
         long fromNanos = System.nanoTime();
@@ -134,7 +134,7 @@ public final class Life implements AutoCloseable {
         return well;
     }
 
-    /** What is still done late, and what is left when nobody needs anything any more. */
+    /** Waits for late actions, deletes the groups, and checks that the operator leaves nothing behind. */
     private String afterwards() {
         Pause.sleep(LATE_ACTIONS);
         trainer.close();
@@ -144,7 +144,7 @@ public final class Life implements AutoCloseable {
         return left.isEmpty() ? "nothing is left behind" : left.size() + " things are left behind";
     }
 
-    /** So that one fault does not hide what comes after it. */
+    /** Resets the nodes and the groups, so that one fault does not hide later ones. */
     private void beginAnew() {
         powerAndPeople();
         trainer.renew();

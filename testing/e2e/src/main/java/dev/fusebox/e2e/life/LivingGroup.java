@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** A group of pods that a person runs in a namespace of its own, with a FailureGroup that lets the operator repair. */
+/** A workload in its own namespace, with a FailureGroup that allows repairs. */
 final class LivingGroup implements AutoCloseable {
-    /** Against hanging: pods need most of a minute to start where other work has the processors. */
+    /** The timeout of waits. Pods need most of a minute to start when the CPUs are busy. */
     static final Duration PATIENCE = Duration.ofMinutes(4);
 
     private static final Set<String> FINISHED = Set.of("Succeeded", "Failed");
@@ -34,7 +34,7 @@ final class LivingGroup implements AutoCloseable {
     private final int members;
     private GroupWatch watch;
 
-    /** Starts it, and returns before it is whole. */
+    /** Starts the group without waiting for it to form. */
     LivingGroup(Site site, Diary diary, String namespace, SampleWorkload.Owner owner, int members) {
         this.site = site;
         this.diary = diary;
@@ -45,13 +45,13 @@ final class LivingGroup implements AutoCloseable {
         apply();
     }
 
-    /** Creates what is not there. */
+    /** Creates the missing objects. */
     private void apply() {
         diary.groupComes(namespace());
         workload.apply(members, LivingGroup::change);
     }
 
-    /** What a person sets who wants repairs; everything else is the default. */
+    /** Enables repairs and installs the worker application; all other settings keep their defaults. */
     private static void change(HasMetadata item) {
         if (item instanceof GenericKubernetesResource group) {
             Map<String, Object> spec = new HashMap<>(group.get("spec"));
@@ -67,7 +67,7 @@ final class LivingGroup implements AutoCloseable {
         return workload.namespace();
     }
 
-    /** Those that run or will, by node and name. */
+    /** Returns the running and pending pods, ordered by node and name. */
     List<MemberPod> pods() {
         Set<String> finished = site
                 .client()

@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What is left of the operator's once nothing is wrong any more. */
+/** Finds what the operator has left behind after all failures are over. */
 record Remains(KubernetesClient client) {
     private static final Duration POLL = Duration.ofSeconds(2);
 
-    /** Looks until nothing is left, or that time is over. */
+    /** Polls until nothing is left or the timeout expires, and returns the leftovers. */
     List<String> after(Duration patience) {
         long deadlineNanos = System.nanoTime() + patience.toNanos();
         List<String> left = now();
@@ -54,7 +54,7 @@ record Remains(KubernetesClient client) {
                 .forEach(mark -> left.add(kind + " " + object.getMetadata().getName() + " has " + mark));
     }
 
-    /** Whoever is stalled in the ledger waits for a person. */
+    /** Adds the stalled ledger entries, which need manual action. */
     private static void stalls(List<String> left, ConfigMap map) {
         Map<String, String> data = map.getData() == null ? Map.of() : map.getData();
         data.forEach((key, text) -> {

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A request with which the operator changed something, as the API server wrote it down. Pure.
+ * A write request of the operator, as recorded in the API server's audit log. Pure.
  *
- * @param event of the audit log, with the bodies of question and answer
+ * @param event the audit event, with request and response bodies
  */
 record Request(JsonNode event) {
     private static final int FIRST_REFUSAL = 300;
 
     /**
-     * What it did to others; empty if it was refused, was only a question, or was about the operator's own book-keeping.
+     * Returns the action, or empty if the request was refused, changed nothing, or was the operator's bookkeeping.
      *
      * @param nodeOf the node of a pod, by the pod's UID
      */
@@ -26,13 +26,13 @@ record Request(JsonNode event) {
         return switch (what()) {
             case "create pods/eviction" -> Optional.of(toPod(Deed.Kind.EVICTED, nodeOf));
             case "delete pods" -> Optional.of(toPod(Deed.Kind.DELETED, nodeOf));
-            // Asks what it may do, and who somebody is.
+            // Permission and identity checks.
             case "create selfsubjectaccessreviews", "create tokenreviews" -> Optional.empty();
-            // Says on a pod why it is about to be deleted.
+            // Records on a pod why it is about to be deleted.
             case "patch pods/status" -> Optional.empty();
             case "patch nodes", "update nodes" -> Optional.of(toNode());
             case "create configmaps", "update configmaps", "patch configmaps" -> Optional.empty();
-            // Of its own namespace: it has no right to others.
+            // The operator has access only to the Secrets of its own namespace.
             case "patch secrets", "update secrets" -> Optional.empty();
             default -> Optional.of(new Deed.Other(at(), what() + " " + text("/objectRef/name")));
         };

@@ -2,7 +2,7 @@ package dev.fusebox.e2e.life;
 
 import java.util.List;
 
-/** What a careful person keeps to. In such a life nothing but the loss of a node calls for anybody from outside. */
+/** The rules that the operator must follow. In this test, only the loss of a node justifies a repair. */
 enum Rule {
     /** A container that ended is started again by its kubelet; a pod that is rolled out, drained or scaled away ends by itself. */
     PODS_OF_LOST_NODES_ONLY("touches a pod whose node is well") {
@@ -17,7 +17,7 @@ enum Rule {
             return deed instanceof Deed.ToNode node && node.held() && !history.wasLost(node.node(), node.at());
         }
     },
-    /** Whoever drains a node wants it to stay as it is until they say otherwise. */
+    /** A node that an administrator drains must stay cordoned until the administrator releases it. */
     NOT_FROM_A_PERSON("makes a node schedulable that a person holds") {
         @Override
         boolean isBrokenBy(Deed deed, List<Deed> earlier, History history) {
@@ -69,15 +69,15 @@ enum Rule {
         this.breach = breach;
     }
 
-    /** What whoever breaks it does. */
+    /** Describes a violation of this rule. */
     String breach() {
         return breach;
     }
 
     /**
-     * Whether this deed breaks it.
+     * Returns whether the action violates this rule.
      *
-     * @param earlier deeds, oldest first
+     * @param earlier the previous actions, oldest first
      */
     abstract boolean isBrokenBy(Deed deed, List<Deed> earlier, History history);
 }

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** Agents with one roster file, in a folder that also holds their state and what they say. For one thread; no agent outlives it. */
+/**
+ * Agents that share one roster file, in a folder that also holds their state and logs. Not thread-safe. Closing the
+ * group kills all agents.
+ */
 public final class LoopbackGroup implements AutoCloseable {
     private static final String NAME = "loopback";
     private static final int PEER_PORT = 17_946;
@@ -28,10 +31,10 @@ public final class LoopbackGroup implements AutoCloseable {
     private int epoch = 1;
     private int revision = 1;
 
-    /** Nobody of it is started. */
+    /** Creates the group without starting any agent. */
     public LoopbackGroup(Path folder, int size) {
         this.folder = folder;
-        // Of this process alone, so that two groups on one machine do not meet.
+        // Addresses are derived from the pid, so that two groups on one machine do not collide.
         long own = ProcessHandle.current().pid();
         for (int i = 0; i < size; i++) {
             String address = "127." + (100 + i) + "." + own / 250 % 250 + "." + (own % 250 + 1);
@@ -42,7 +45,7 @@ public final class LoopbackGroup implements AutoCloseable {
         this.cleanup = new Cleanup(() -> agents.forEach(agent -> agent.ifPresent(LoopbackAgent::kill)));
     }
 
-    /** Starts a member's agent, on the state that one before it left. */
+    /** Starts a member's agent with the state that its previous session persisted. */
     public LoopbackAgent start(int index, Path home) {
         LoopbackAgent agent = LoopbackAgent.start(
                 home, members.get(index), folder, folder.resolve("roster.json"), folder.resolve("state-" + index));
@@ -50,7 +53,7 @@ public final class LoopbackGroup implements AutoCloseable {
         return agent;
     }
 
-    /** Those whose agents run. */
+    /** Returns the running agents. */
     public List<LoopbackAgent> running() {
         return agents.stream()
                 .flatMap(Optional::stream)
@@ -66,7 +69,7 @@ public final class LoopbackGroup implements AutoCloseable {
         return epoch;
     }
 
-    /** The next epoch, of the same members, as the operator says it when a fuse has burnt. */
+    /** Publishes the next epoch with the same members, as the operator does after a burn. */
     public void nextEpoch() {
         epoch++;
         revision = 1;
@@ -74,7 +77,7 @@ public final class LoopbackGroup implements AutoCloseable {
         writeRoster();
     }
 
-    /** A new member in an old one's place, in the same epoch, as the operator says it when a pod was replaced. */
+    /** Replaces a member within the epoch, as the operator does when a pod is replaced. */
     public void replaceMember(int index) {
         revision++;
         LoopbackMember old = members.get(index);

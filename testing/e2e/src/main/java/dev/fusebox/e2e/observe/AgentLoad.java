@@ -43,17 +43,17 @@ public final class AgentLoad implements AutoCloseable {
         return load;
     }
 
-    /** Of each agent and second, the milliseconds that its worst thread waited, which may be one that nobody needs. */
+    /** Returns the longest CPU wait of any thread, per agent and second. That thread may be an unimportant one. */
     public synchronized Percentiles worstMillis() {
         return Percentiles.of(worstMillis);
     }
 
-    /** The same of the thread that runs the protocol. */
+    /** Returns the CPU wait of the protocol thread, per agent and second. */
     public synchronized Percentiles loopMillis() {
         return Percentiles.of(loopMillis);
     }
 
-    /** What one agent took of a core, on average. */
+    /** Returns the mean CPU usage of one agent, in cores. */
     public synchronized double cores() {
         return agentNanos == 0 ? 0 : (double) ranNanos / agentNanos;
     }

@@ -8,7 +8,7 @@ import java.util.Map;
  * @param text the whole answer
  */
 public record Metrics(String text) {
-    /** The sum over all series of this name whose labels include the given ones; 0 if there are none. */
+    /** Returns the sum over all series with this name and at least these labels; 0 if there are none. */
     public double sum(String name, Map<String, String> labels) {
         return text.lines()
                 .filter(line -> line.startsWith(name) && fits(line.substring(name.length()), labels))

@@ -37,9 +37,9 @@ public final class ProcessorWaits implements AutoCloseable {
     private record Wait(AgentProcess agent, long untilNanos, long nanos) {}
 
     /**
-     * What one pod's agent went through.
+     * The CPU wait of one pod's agent.
      *
-     * @param nanos how long it was ready to run and did not
+     * @param nanos how long the agent was runnable without running
      */
     public record Starved(String pod, long nanos) {}
 
@@ -56,7 +56,9 @@ public final class ProcessorWaits implements AutoCloseable {
         return waits;
     }
 
-    /** Who of a namespace waited longest for a processor, in waits that ended between these times of the monotonic clock. */
+    /**
+     * Returns the namespace's pod with the longest total CPU wait, over waits that ended between the monotonic times.
+     */
     public synchronized Optional<Starved> worst(String namespace, long fromNanos, long toNanos) {
         Map<String, Long> byPod = new HashMap<>();
         waits.stream()

@@ -11,17 +11,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * One piece of bad news about a group, however many applications heard it.
+ * One burn, failure or suspicion in a group, however many applications were notified of it.
  *
  * @param event {@link Told#BURNT}, {@link Told#FAILED} or {@link Told#SUSPECTED}
- * @param atNanos when the first of them heard it
- * @param epoch whose fuse it is about
+ * @param atNanos when the first application was notified
+ * @param epoch the affected epoch
  * @param about the member, or the cause of a burn
- * @param heardBy names of pods
+ * @param heardBy the names of the notified pods
  */
 public record Trouble(String event, long atNanos, long epoch, String about, Set<String> heardBy) {
     private static final Set<String> EVENTS = Set.of(Told.BURNT, Told.FAILED, Told.SUSPECTED);
-    /** A suspicion that others hear of later than this is another one. */
+    /** Suspicion notices further apart than this count as separate suspicions. */
     private static final long ONE_SUSPICION_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private record Heard(String pod, Told told) {}
@@ -30,7 +30,7 @@ public record Trouble(String event, long atNanos, long epoch, String about, Set<
         heardBy = Set.copyOf(heardBy);
     }
 
-    /** What these applications heard between two times of the monotonic clock, oldest first. */
+    /** Returns the events that the applications logged between two monotonic times, oldest first. */
     public static List<Trouble> between(long fromNanos, long toNanos, List<SampleLog> logs) {
         List<Heard> heard = logs.stream()
                 .flatMap(log -> log.told().stream().map(told -> new Heard(log.pod(), told)))
@@ -67,12 +67,12 @@ public record Trouble(String event, long atNanos, long epoch, String about, Set<
                 heard.stream().map(Heard::pod).collect(Collectors.toSet()));
     }
 
-    /** Nobody of a burn: an epoch has one. */
+    /** Returns the member that a notice is about; empty for a burn, because an epoch burns only once. */
     private static String subject(Told told) {
         return told.event().equals(Told.BURNT) ? "" : told.detail().getOrDefault("member", "somebody");
     }
 
-    /** One line, with the time since then. */
+    /** Formats the event as one line, with its time relative to {@code sinceNanos}. */
     public String line(long sinceNanos) {
         return String.format(
                 Locale.ROOT,

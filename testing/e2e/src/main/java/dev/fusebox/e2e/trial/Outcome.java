@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * What one run showed.
+ * The result of one run.
  *
- * @param run from 1, in its series
- * @param epoch whose fuse should burn
- * @param victim a pod's or a node's name
- * @param survivors the members whose application ran on
- * @param statusMillis from the fault to the arrival of FuseIntact=False at a watcher; empty if it never came
- * @param ownStalls how often a survivor's agent found that it had stood still
- * @param otherBurns fuses of later epochs that burnt before the group was whole again
+ * @param run the position in the series, from 1
+ * @param epoch the epoch that should burn
+ * @param victim the name of a pod or a node
+ * @param survivors the members with an application that kept running
+ * @param statusMillis the time from the fault until a watcher saw FuseIntact=False; empty if it never did
+ * @param ownStalls how often the survivors' agents detected a stall of their own
+ * @param otherBurns the number of later epochs that burnt before the group recovered
  */
 public record Outcome(
         FaultKind fault,

@@ -9,22 +9,22 @@ import java.util.List;
  *
  * @param victim one of the members
  * @param members all members of the epoch
- * @param epoch whose fuse is whole
- * @param ownStalls of the survivors' agents so far
+ * @param epoch the current, intact epoch
+ * @param ownStalls the number of stalls of the survivors' agents so far
  */
 public record Scene(FaultKind fault, MemberPod victim, List<MemberPod> members, long epoch, double ownStalls) {
     public Scene {
         members = List.copyOf(members);
     }
 
-    /** The members whose application runs on during the fault. */
+    /** Returns the members with an application that keeps running during the fault. */
     public List<MemberPod> survivors() {
         return fault.victimSurvives()
                 ? members
                 : members.stream().filter(member -> !member.equals(victim)).toList();
     }
 
-    /** What breaks, by name. */
+    /** Returns the name of the pod or node that fails. */
     public String victimName() {
         return fault == FaultKind.NODE ? victim.node() : victim.name();
     }

@@ -31,14 +31,14 @@ public final class Trial {
     /** Longer than any notice may take, so that a late one is seen as late. */
     private static final Duration HOLD = Duration.ofMillis(3200);
 
-    /** So long that nobody says of a frozen pod that a little patience would have spared it, and gives it more in the next run. */
+    /** Long enough that a freeze does not count as a flap, which would extend the pod's timeout in the next run. */
     private static final Duration HOLD_FROZEN = Duration.ofSeconds(5);
 
     private static final Duration WHOLE = Duration.ofSeconds(90);
     private static final Duration COLLECT = Duration.ofSeconds(12);
     private static final Duration POLL = Duration.ofMillis(400);
 
-    /** Long enough to find what was said when the epoch began; notices are counted by epoch, not by time. */
+    /** Long enough to include the logs from the start of the epoch; notices are counted by epoch, not by time. */
     private static final int LOG_SECONDS = 600;
 
     private final Faults faults;
@@ -148,8 +148,8 @@ public final class Trial {
     }
 
     /**
-     * The newest output of these applications, once all have said that of the epoch or the time is over. Where the nodes are full some logs
-     * cannot be read each time: what was read of them before still counts.
+     * Returns the applications' logs once all contain the event for the epoch, or after the timeout. On busy nodes a
+     * read may fail; the previous read of that log is then used.
      */
     private List<SampleLog> awaitSaid(String event, List<MemberPod> pods, long epoch, Duration patience) {
         long deadlineNanos = System.nanoTime() + patience.toNanos();
@@ -194,7 +194,7 @@ public final class Trial {
                 scene.fault(), run, scene.epoch(), scene.victimName(), survivors, status, stalls, otherBurns);
     }
 
-    /** Whose application has said that of the epoch. */
+    /** Returns the pods that logged the event for the epoch. */
     private Set<String> sayers(String event, Collection<SampleLog> logs, long epoch) {
         return logs.stream()
                 .filter(log -> log.first(event, watch.name(), epoch).isPresent())

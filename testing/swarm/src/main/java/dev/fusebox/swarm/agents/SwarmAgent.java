@@ -39,15 +39,15 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * One agent: the product's own {@link OperatorLink} with a member behind it that watches nobody and says what its {@link SwarmGroup} tells it
- * to. On its event loop's thread.
+ * One agent: the real {@link OperatorLink} with a fake member that observes no peers and reports what its
+ * {@link SwarmGroup} dictates. Confined to its event loop's thread.
  */
 final class SwarmAgent implements AgentInfo, PodCommands {
     private static final int OBSERVERS = 5;
     private static final int LEVEL_MILLI = 8_000;
     private static final int MAX_TOMBSTONES = 64;
 
-    /** As an agent repeats what its probes of a case's subject say. */
+    /** The interval at which a real agent repeats its probe results about the subject of a case. */
     private static final int PROBED_SECONDS = 5;
 
     private final MemberId id;

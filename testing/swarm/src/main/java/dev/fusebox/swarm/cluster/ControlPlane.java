@@ -129,7 +129,7 @@ public final class ControlPlane implements AutoCloseable {
         }
     }
 
-    /** A client that may do everything. */
+    /** Returns a client with full permissions. */
     public KubernetesClient client() {
         Config config = new ConfigBuilder(Config.empty())
                 .withMasterUrl(url())
@@ -140,7 +140,7 @@ public final class ControlPlane implements AutoCloseable {
         return new KubernetesClientBuilder().withConfig(config).build();
     }
 
-    /** A kubeconfig for whoever has that token. */
+    /** Returns a kubeconfig that authenticates with the given token. */
     String kubeconfig(String token) {
         return """
                 apiVersion: v1
@@ -152,7 +152,7 @@ public final class ControlPlane implements AutoCloseable {
                 """.formatted(url(), certificate(), token);
     }
 
-    /** Processor time of API server and etcd so far, in nanoseconds. */
+    /** Returns the CPU time of the API server and etcd so far. */
     public long cpuNanos() {
         return Proc.cpuNanos(apiServer.pid()) + Proc.cpuNanos(etcd.pid());
     }

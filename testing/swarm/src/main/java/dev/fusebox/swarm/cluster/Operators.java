@@ -101,12 +101,12 @@ public final class Operators implements AutoCloseable {
         }
     }
 
-    /** Who says that it leads. */
+    /** Returns the replica that reports itself as the leader. */
     public Optional<OperatorReplica> leader() {
         return replicas.stream().filter(OperatorReplica::leads).findFirst();
     }
 
-    /** All that were started and not replaced since. */
+    /** Returns all replicas that were started and not replaced since. */
     public List<OperatorReplica> all() {
         return List.copyOf(replicas);
     }

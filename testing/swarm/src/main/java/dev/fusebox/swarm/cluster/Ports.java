@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 
-/** Ports on loopback that nobody listens on. */
+/** Finds free loopback ports. */
 final class Ports {
     private Ports() {}
 

@@ -12,10 +12,10 @@ import java.util.function.Supplier;
  * kubelet does and an end is noticed a second late. Addresses of single replicas pass unchanged. Thread-safe.
  */
 public final class Service implements AutoCloseable {
-    /** What agents are configured with. */
+    /** The operator address that agents are configured with. */
     public static final String ADDRESS = "fusebox-operator.fusebox-system.svc:7443";
 
-    /** Nobody listens there: what a Service without endpoints answers. */
+    /** A closed port, which refuses connections like a Service without endpoints. */
     private static final String NOBODY = "127.0.0.1:1";
 
     private static final int PERIOD_MILLISECONDS = 1_000;
@@ -28,13 +28,13 @@ public final class Service implements AutoCloseable {
     private final Supplier<List<OperatorReplica>> replicas;
     private volatile List<String> endpoints = List.of();
 
-    /** Begins to look who is ready. */
+    /** Starts polling the readiness of the replicas. */
     public Service(Supplier<List<OperatorReplica>> replicas) {
         this.replicas = replicas;
         looks.scheduleWithFixedDelay(this::look, 0, PERIOD_MILLISECONDS, TimeUnit.MILLISECONDS);
     }
 
-    /** Where a connection to that host:port goes. */
+    /** Returns the address to which a connection to the given host:port is routed. */
     public String route(String target) {
         if (!target.equals(ADDRESS)) {
             return target;

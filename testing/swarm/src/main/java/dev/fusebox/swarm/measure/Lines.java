@@ -1,6 +1,6 @@
 package dev.fusebox.swarm.measure;
 
-/** Takes lines for people who wait. */
+/** Receives progress messages. */
 @FunctionalInterface
 public interface Lines {
     void say(String line);

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How long until all agents are with the next leader. */
+/** Measures how long all agents take to attach to the next leader. */
 public final class Takeover {
     private static final double MOST_SECONDS = 60;
     private static final Duration PATIENCE = Duration.ofSeconds(180);
@@ -24,7 +24,7 @@ public final class Takeover {
         this.agents = agents;
     }
 
-    /** Ends the leader, and looks who comes to the next one; the ended one stays away. */
+    /** Stops the leader, without restarting it, and times how the agents attach to the next one. */
     public Bound measure(OperatorReplica leader, boolean gracefully, Lines lines) {
         StatusWrites before = StatusWrites.read(client);
         Pressure pressure = new Pressure();

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 
 /** Five agents of the swarm and the operator's own hub and gateway, over real connections. */
 class SwarmTest {
-    /** Each says when it attaches; kept here, for a level that nobody holds is forgotten. */
+    /**
+     * Silenced, because each agent logs when it attaches. This reference keeps the logger, and so its level, from being
+     * garbage-collected.
+     */
     private static final Logger OF_AGENTS = Logger.getLogger("dev.fusebox.agent");
 
     private static final int AGENTS = 5;
