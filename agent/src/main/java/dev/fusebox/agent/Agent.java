@@ -1,6 +1,6 @@
 package dev.fusebox.agent;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.health.DetectionLatency;
 import dev.fusebox.agent.health.HealthApi;
@@ -79,7 +79,7 @@ final class Agent {
      *
      * @param restart ends this process so that the pod's containers are restarted
      */
-    static Agent start(AgentOptions options, Counts counts, BackgroundWriter fileWriter, Runnable restart)
+    static Agent start(AgentOptions options, AgentCounters counts, BackgroundWriter fileWriter, Runnable restart)
             throws IOException {
         MemberId self = options.self();
         SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
@@ -173,7 +173,7 @@ final class Agent {
                 options.filesFolder().map(folder -> new GroupFiles(folder, self, loop::view, delayed, fileWriter));
         files.ifPresent(listeners::add);
         listeners.add(latency);
-        listeners.add(new TransitionLog(loop::rosters, loop::dialsInVain));
+        listeners.add(new TransitionLog(loop::rosters, loop::cannotConnect));
         EffectHandlers handlers = new EffectHandlers(
                 peers,
                 store::save,

@@ -1,6 +1,6 @@
 package dev.fusebox.agent;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -16,7 +16,7 @@ final class BackgroundWriter implements Executor {
 
     private final ThreadPoolExecutor thread;
 
-    BackgroundWriter(String name, Counts counts) {
+    BackgroundWriter(String name, AgentCounters counts) {
         thread = new ThreadPoolExecutor(
                 1,
                 1,

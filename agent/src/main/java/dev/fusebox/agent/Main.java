@@ -1,6 +1,6 @@
 package dev.fusebox.agent;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.restart.RestartController;
 import java.io.IOException;
 
@@ -30,7 +30,7 @@ public final class Main {
             exit(EXIT_FAILED, firstLine(cannot));
             return;
         }
-        Counts counts = new Counts();
+        AgentCounters counts = new AgentCounters();
         BackgroundWriter log = new BackgroundWriter("fusebox-log", counts);
         BackgroundWriter files = new BackgroundWriter("fusebox-files", counts);
         AsyncLogHandler.install(System.err, log);

@@ -1,7 +1,7 @@
 package dev.fusebox.agent;
 
 import com.google.common.net.InetAddresses;
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.operator.AgentInfo;
 import dev.fusebox.agent.restart.RestartController;
@@ -28,7 +28,7 @@ final class PodAgentInfo implements AgentInfo {
     private final StateStore store;
     private final ApplicationStatus application;
     private final RestartController restarts;
-    private final Counts counts;
+    private final AgentCounters counts;
     private final BooleanSupplier certified;
 
     PodAgentInfo(
@@ -41,7 +41,7 @@ final class PodAgentInfo implements AgentInfo {
             StateStore store,
             ApplicationStatus application,
             RestartController restarts,
-            Counts counts,
+            AgentCounters counts,
             BooleanSupplier certified) {
         this.self = AgentHello.newBuilder()
                 .setProtocolVersion(RosterCodec.PROTOCOL_VERSION)
@@ -78,8 +78,8 @@ final class PodAgentInfo implements AgentInfo {
     }
 
     @Override
-    public boolean dialsInVain(MemberId member) {
-        return loop.dialsInVain(member);
+    public boolean cannotConnect(MemberId member) {
+        return loop.cannotConnect(member);
     }
 
     @Override
@@ -88,8 +88,8 @@ final class PodAgentInfo implements AgentInfo {
     }
 
     @Override
-    public List<Evidence> testimony() {
-        return loop.testimony();
+    public List<Evidence> ownStatements() {
+        return loop.ownStatements();
     }
 
     /** Reports an application that is about to be restarted as failed, so that no new epoch starts with it. */

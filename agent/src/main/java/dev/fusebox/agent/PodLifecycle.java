@@ -136,7 +136,7 @@ final class PodLifecycle
 
     @Override
     public void recovered() {
-        loop.accept(new Input.ApplicationWell());
+        loop.accept(new Input.ApplicationHealthy());
     }
 
     @Override

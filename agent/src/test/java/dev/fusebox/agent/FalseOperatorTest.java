@@ -2,7 +2,7 @@ package dev.fusebox.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.identity.Pem;
@@ -35,7 +35,7 @@ class FalseOperatorTest {
         Files.writeString(folder.resolve("token"), "a token");
         Files.writeString(folder.resolve("authorities.pem"), Pem.encode(authority.certificate()));
         try (ServerSocket operator = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
-            Counts counts = new Counts();
+            AgentCounters counts = new AgentCounters();
             AgentOptions options = new AgentOptions(
                     new MemberId("self"),
                     new AgentOptions.FromOperator(

@@ -2,7 +2,7 @@ package dev.fusebox.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.agent.operator.TestOperator;
 import dev.fusebox.core.roster.MemberId;
@@ -53,7 +53,7 @@ class PodRestartTest {
     }
 
     private StreamObserver<OperatorMessage> start() throws Exception {
-        Counts counts = new Counts();
+        AgentCounters counts = new AgentCounters();
         AgentOptions options = new AgentOptions(
                 new MemberId("self"),
                 new AgentOptions.FromOperator(

@@ -2,7 +2,7 @@ package dev.fusebox.agent.health;
 
 import static dev.fusebox.agent.health.MetricsText.label;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.local.GroupJson;
 import dev.fusebox.agent.restart.RestartOutcome;
@@ -18,10 +18,10 @@ public final class Metrics {
     private static final String DROPPED_PREFIX = "DROPPED_";
 
     private final String version;
-    private final Counts counts;
+    private final AgentCounters counts;
     private final DetectionLatency latency;
 
-    public Metrics(String version, Counts counts, DetectionLatency latency) {
+    public Metrics(String version, AgentCounters counts, DetectionLatency latency) {
         this.version = version;
         this.counts = counts;
         this.latency = latency;

@@ -1,6 +1,6 @@
 package dev.fusebox.agent.local;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.http.Responder;
 import dev.fusebox.agent.http.StreamingBody;
@@ -18,10 +18,10 @@ final class EventStreams {
     static final int MAX_SUBSCRIBERS = 16;
 
     private final EventRing ring;
-    private final Counts counts;
+    private final AgentCounters counts;
     private final List<Subscriber> subscribers = new ArrayList<>();
 
-    EventStreams(EventRing ring, Counts counts) {
+    EventStreams(EventRing ring, AgentCounters counts) {
         this.ring = ring;
         this.counts = counts;
     }

@@ -1,6 +1,6 @@
 package dev.fusebox.agent.local;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.http.Handler;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.http.Request;
@@ -66,7 +66,7 @@ public final class LocalApi implements Handler, NoticeListener {
             Supplier<List<Roster>> rosters,
             Consumer<Input> inputs,
             Scheduler scheduler,
-            Counts counts) {
+            AgentCounters counts) {
         this.self = self;
         this.settings = settings;
         this.views = views;

@@ -151,7 +151,7 @@ final class PlannedExits implements NoticeListener {
         if (failureUnpublished) {
             recoveryDeferred = true;
         } else {
-            inputs.accept(new Input.ApplicationWell());
+            inputs.accept(new Input.ApplicationHealthy());
         }
     }
 
@@ -213,7 +213,7 @@ final class PlannedExits implements NoticeListener {
         boolean reported = failing;
         if (reported) {
             failing = false;
-            inputs.accept(new Input.ApplicationWell());
+            inputs.accept(new Input.ApplicationHealthy());
         }
         return reported;
     }
@@ -236,7 +236,7 @@ final class PlannedExits implements NoticeListener {
         failureUnpublished = false;
         if (recoveryDeferred) {
             recoveryDeferred = false;
-            inputs.accept(new Input.ApplicationWell());
+            inputs.accept(new Input.ApplicationHealthy());
         }
     }
 

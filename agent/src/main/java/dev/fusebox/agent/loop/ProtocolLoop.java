@@ -113,13 +113,13 @@ public final class ProtocolLoop {
     }
 
     /** Returns whether this member's attempts to connect to the other one are failing. On the loop's thread. */
-    public boolean dialsInVain(MemberId other) {
-        return member.dialsInVain(other);
+    public boolean cannotConnect(MemberId other) {
+        return member.cannotConnect(other);
     }
 
     /** Returns this member's own current evidence. On the loop's thread. */
-    public List<Evidence> testimony() {
-        return member.testimony(clock.getAsLong());
+    public List<Evidence> ownStatements() {
+        return member.ownStatements(clock.getAsLong());
     }
 
     /** Returns whether the application has failed and not recovered. On the loop's thread. */
@@ -195,7 +195,7 @@ public final class ProtocolLoop {
     private void execute(EffectHandlers to, Effect effect, long nowNanos) {
         switch (effect) {
             case Effect.Send send -> to.peers().send(send.to(), send.message());
-            case Effect.TouchHost touch ->
+            case Effect.ConnectProbe touch ->
                 to.peers().connectProbe(touch.address(), touch.subject(), touch.nonce(), touch.timeoutNanos());
             case Effect.SendFreshProbe probe ->
                 to.peers().sendFreshProbe(probe.address(), probe.query(), probe.timeoutNanos());
@@ -203,7 +203,7 @@ public final class ProtocolLoop {
             case Effect.Dial dial -> to.peers().dial(dial.peer(), dial.address());
             case Effect.Drop drop -> to.peers().drop(drop.peer());
             case Effect.Persist persist -> to.store().accept(persist.state());
-            case Effect.Tell tell ->
+            case Effect.Notify tell ->
                 to.listeners().forEach(listener -> notifyListener(listener, tell.notice(), nowNanos));
             case Effect.Report report -> to.reports().accept(report.evidence());
             case Effect.Count count -> to.counts().accept(count.counter());

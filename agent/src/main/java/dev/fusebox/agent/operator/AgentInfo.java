@@ -20,13 +20,13 @@ public interface AgentInfo {
     List<String> groups();
 
     /** Returns whether this agent's attempts to connect to the member are failing. */
-    boolean dialsInVain(MemberId member);
+    boolean cannotConnect(MemberId member);
 
     /** Returns burnt epochs, oldest first. */
     List<GroupEpoch> tombstones();
 
     /** Returns this member's own current evidence. */
-    List<Evidence> testimony();
+    List<Evidence> ownStatements();
 
     ApplicationState application();
 

@@ -1,6 +1,6 @@
 package dev.fusebox.agent.operator;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.wire.OperatorCodec;
@@ -45,7 +45,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private final Consumer<Input> inputs;
     private final PodCommands pod;
     private final LongSupplier clock;
-    private final Counts counts;
+    private final AgentCounters counts;
     private final ReconnectBackoff reconnect;
     private final ReportBuilder reports = new ReportBuilder();
     private final ReportQueue queue;
@@ -70,7 +70,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             Consumer<Input> inputs,
             PodCommands pod,
             LongSupplier clock,
-            Counts counts,
+            AgentCounters counts,
             RandomGenerator random) {
         this.eventLoop = eventLoop;
         this.operator = operator;
@@ -118,7 +118,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             // The application may be going down with the epoch, and the next epoch must not start with it.
             applicationChanged();
         }
-        ReportBuilder.member(notice, agent::dialsInVain)
+        ReportBuilder.member(notice, agent::cannotConnect)
                 .ifPresentOrElse(
                         report -> put(
                                 new ReportQueue.Topic.OfMember(
@@ -169,14 +169,14 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             view.members().forEach(member -> ReportBuilder.member(
                             view.groupEpoch(),
                             member,
-                            agent.dialsInVain(member.member().id()))
+                            agent.cannotConnect(member.member().id()))
                     .ifPresent(report -> queue.put(
                             new ReportQueue.Topic.OfMember(
                                     view.groupEpoch(), member.member().id()),
                             ReportBuilder.message(report))));
         }
         // A new leader has only the evidence that it gets now. Queued last: on overflow the oldest entries are dropped.
-        agent.testimony().forEach(own -> queue.put(new ReportQueue.Topic.OfLink(own), ReportBuilder.message(own)));
+        agent.ownStatements().forEach(own -> queue.put(new ReportQueue.Topic.OfLink(own), ReportBuilder.message(own)));
     }
 
     @Override
@@ -204,7 +204,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             case OperatorCodec.RosterPushed pushed
             when isOneTooMany(pushed.roster()) ->
                 LOG.warning(pushed.roster().groupEpoch().group() + " does without this pod: it is in "
-                        + FuseTable.MAX_SHOWN + " groups, and that is the most");
+                        + FuseTable.MAX_ADVERTISED + " groups, and that is the most");
             case OperatorCodec.RosterPushed pushed -> {
                 // Apply the pod rules first: the roster itself may burn the previous epoch.
                 pod.rules(pushed.rules());
@@ -255,7 +255,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
      */
     private boolean isOneTooMany(Roster roster) {
         List<String> groups = agent.groups();
-        return groups.size() >= FuseTable.MAX_SHOWN
+        return groups.size() >= FuseTable.MAX_ADVERTISED
                 && !groups.contains(roster.groupEpoch().group());
     }
 

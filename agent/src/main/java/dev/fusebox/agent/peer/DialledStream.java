@@ -1,6 +1,6 @@
 package dev.fusebox.agent.peer;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.message.Message;
@@ -25,14 +25,14 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
 
     private final MemberId peer;
     private final PeerStreams peerStreams;
-    private final Counts counts;
+    private final AgentCounters counts;
     private final ManagedChannel channel;
     private final ClientCall<Optional<PeerMessage>, Optional<PeerMessage>> call;
     private final PeerStream stream;
     private boolean open;
     private boolean greeted;
 
-    private DialledStream(MemberId peer, ManagedChannel channel, PeerStreams peerStreams, Counts counts) {
+    private DialledStream(MemberId peer, ManagedChannel channel, PeerStreams peerStreams, AgentCounters counts) {
         this.peer = peer;
         this.peerStreams = peerStreams;
         this.counts = counts;
@@ -46,7 +46,7 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
      * peer stays silent until the open timeout.
      */
     static void dial(
-            MemberId peer, ManagedChannel channel, PeerStreams peerStreams, Counts counts, EventLoop eventLoop) {
+            MemberId peer, ManagedChannel channel, PeerStreams peerStreams, AgentCounters counts, EventLoop eventLoop) {
         DialledStream dialled = new DialledStream(peer, channel, peerStreams, counts);
         peerStreams.dialled(peer, dialled.stream);
         dialled.call.start(dialled, new Metadata());

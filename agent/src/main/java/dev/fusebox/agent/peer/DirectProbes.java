@@ -1,6 +1,6 @@
 package dev.fusebox.agent.peer;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.wire.PeerAddress;
 import dev.fusebox.agent.wire.ProbeCodec;
@@ -44,14 +44,14 @@ final class DirectProbes {
 
     private final PeerChannels channels;
     private final Consumer<Input> inputs;
-    private final Counts counts;
+    private final AgentCounters counts;
     private final Map<Path, ProbeCall> waiting = new HashMap<>();
     private int inFlight;
 
     /** Identifies a pending probe call. */
     private record Path(MemberId asker, MemberId subject, PeerAddress address) {}
 
-    DirectProbes(PeerChannels channels, Consumer<Input> inputs, Counts counts) {
+    DirectProbes(PeerChannels channels, Consumer<Input> inputs, AgentCounters counts) {
         this.channels = channels;
         this.inputs = inputs;
         this.counts = counts;

@@ -1,6 +1,6 @@
 package dev.fusebox.agent.peer;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.ProbeSignatures;
 import dev.fusebox.agent.wire.ProbeCodec;
@@ -34,7 +34,7 @@ final class IncomingProbes {
     private final EventLoop eventLoop;
     private final ProbeSignatures proofs;
     private final Consumer<Input> inputs;
-    private final Counts counts;
+    private final AgentCounters counts;
     private final Map<Long, PendingProbe> waiting = new HashMap<>();
     private long lastToken;
 
@@ -49,7 +49,7 @@ final class IncomingProbes {
         }
     }
 
-    IncomingProbes(EventLoop eventLoop, ProbeSignatures proofs, Consumer<Input> inputs, Counts counts) {
+    IncomingProbes(EventLoop eventLoop, ProbeSignatures proofs, Consumer<Input> inputs, AgentCounters counts) {
         this.eventLoop = eventLoop;
         this.proofs = proofs;
         this.inputs = inputs;

@@ -1,6 +1,6 @@
 package dev.fusebox.agent.peer;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.proto.v1.PeerGrpc;
@@ -39,7 +39,7 @@ final class PeerServer {
     private final IncomingProbes probes;
     private final UnknownCallerLimit handshakes;
     private final UnknownCallerLimit probeLimit;
-    private final Counts counts;
+    private final AgentCounters counts;
     private int unidentified;
 
     PeerServer(
@@ -48,7 +48,7 @@ final class PeerServer {
             IncomingProbes probes,
             UnknownCallerLimit handshakes,
             UnknownCallerLimit probeLimit,
-            Counts counts) {
+            AgentCounters counts) {
         this.eventLoop = eventLoop;
         this.peerStreams = peerStreams;
         this.probes = probes;
@@ -127,9 +127,9 @@ final class PeerServer {
 
     /** Counts oversized messages. gRPC ends their streams internally, and only a tracer sees the reason. */
     private static final class OversizedTracer extends ServerStreamTracer.Factory {
-        private final Counts counts;
+        private final AgentCounters counts;
 
-        OversizedTracer(Counts counts) {
+        OversizedTracer(AgentCounters counts) {
             this.counts = counts;
         }
 

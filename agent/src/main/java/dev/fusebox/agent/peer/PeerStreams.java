@@ -1,6 +1,6 @@
 package dev.fusebox.agent.peer;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.agent.wire.PeerCodec;
@@ -29,7 +29,7 @@ final class PeerStreams {
     private final Predicate<MemberId> known;
     private final Predicate<MemberId> certified;
     private final Consumer<Input> inputs;
-    private final Counts counts;
+    private final AgentCounters counts;
     private final Map<MemberId, PeerStream> streams = new HashMap<>();
 
     /**
@@ -48,7 +48,7 @@ final class PeerStreams {
             Predicate<MemberId> known,
             Predicate<MemberId> certified,
             Consumer<Input> inputs,
-            Counts counts) {
+            AgentCounters counts) {
         this.credentials = credentials;
         this.known = known;
         this.certified = certified;

@@ -1,6 +1,6 @@
 package dev.fusebox.agent.peer;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.agent.loop.PeerLinks;
@@ -23,7 +23,7 @@ public final class PeerTransport implements PeerLinks {
     private final EventLoop eventLoop;
     private final Credentials credentials;
     private final Consumer<Input> inputs;
-    private final Counts counts;
+    private final AgentCounters counts;
     private final Predicate<InetAddress> memberAddresses;
     private final LongSupplier clock;
     private final PeerChannels channels;
@@ -49,7 +49,7 @@ public final class PeerTransport implements PeerLinks {
             Predicate<MemberId> certified,
             Predicate<InetAddress> memberAddresses,
             LongSupplier clock,
-            Counts counts) {
+            AgentCounters counts) {
         this.eventLoop = eventLoop;
         this.credentials = credentials;
         this.inputs = inputs;

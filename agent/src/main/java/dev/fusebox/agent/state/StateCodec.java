@@ -5,7 +5,7 @@ import dev.fusebox.agent.wire.RosterCodec;
 import dev.fusebox.core.fuse.Cause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.PersistedEpochs;
-import dev.fusebox.core.fuse.PersistedEpochs.KeptEpoch;
+import dev.fusebox.core.fuse.PersistedEpochs.PersistedEpoch;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.Roster;
@@ -33,7 +33,7 @@ final class StateCodec {
         out.writeLong(state.bootCounter());
         out.writeLong(state.incarnation());
         out.writeInt(state.fuses().epochs().size());
-        for (KeptEpoch group : state.fuses().epochs()) {
+        for (PersistedEpoch group : state.fuses().epochs()) {
             RosterCodec.encode(group.roster()).writeDelimitedTo(out);
             out.writeUTF(group.state().name());
             out.writeBoolean(group.cause().isPresent());
@@ -55,14 +55,14 @@ final class StateCodec {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         long bootCounter = counter(in);
         long incarnation = counter(in);
-        List<KeptEpoch> groups = new ArrayList<>();
+        List<PersistedEpoch> groups = new ArrayList<>();
         for (int left = count(in, MAX_GROUPS); left > 0; left--) {
             Roster roster = RosterCodec.decode(present(dev.fusebox.proto.v1.Roster.parseDelimitedFrom(in)));
             FuseState fuse = FuseState.valueOf(in.readUTF());
             Optional<Cause> cause = in.readBoolean()
                     ? Optional.of(GroupCodec.decode(present(dev.fusebox.proto.v1.Cause.parseDelimitedFrom(in))))
                     : Optional.empty();
-            groups.add(new KeptEpoch(roster, fuse, cause));
+            groups.add(new PersistedEpoch(roster, fuse, cause));
         }
         List<GroupEpoch> tombstones = new ArrayList<>();
         for (int left = count(in, MAX_TOMBSTONES); left > 0; left--) {

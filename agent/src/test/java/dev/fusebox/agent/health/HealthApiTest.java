@@ -2,7 +2,7 @@ package dev.fusebox.agent.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.http.Request;
 import dev.fusebox.agent.http.Responder;
 import dev.fusebox.agent.http.StreamingBody;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class HealthApiTest {
     private final TestingAgent agent = new TestingAgent();
     private final List<String> answers = new ArrayList<>();
-    private final HealthApi api = new HealthApi(new Metrics("1", new Counts(), new DetectionLatency()), agent);
+    private final HealthApi api = new HealthApi(new Metrics("1", new AgentCounters(), new DetectionLatency()), agent);
 
     private void get(String path) {
         api.handle(new Request("GET", List.of(path), Map.of(), Map.of(), ""), new Responder() {

@@ -2,7 +2,7 @@ package dev.fusebox.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.http.Responder;
 import dev.fusebox.agent.http.StreamingBody;
 import java.util.ArrayList;
@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EventStreamsTest {
-    private final EventStreams streams = new EventStreams(new EventRing(1), new Counts());
+    private final EventStreams streams = new EventStreams(new EventRing(1), new AgentCounters());
 
     /** A connection that is full after each write, and has sent it all before the write returns. */
     private static final class Connection implements Responder, StreamingBody {

@@ -2,7 +2,7 @@ package dev.fusebox.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.http.HttpEndpoint;
 import dev.fusebox.agent.peer.LoopThread;
@@ -51,7 +51,7 @@ class LocalApiTest {
     private static final long BOOT = 9;
 
     private final LoopThread loop = new LoopThread();
-    private final Counts counts = new Counts();
+    private final AgentCounters counts = new AgentCounters();
     private final BlockingQueue<Input> inputs = new LinkedBlockingQueue<>();
     private final List<GroupView> views = new ArrayList<>(List.of(view(G, FuseState.INTACT)));
     private final AtomicInteger viewsTaken = new AtomicInteger();
@@ -229,7 +229,7 @@ class LocalApiTest {
         client.send(lifeline.header("Fusebox-Client", "test").build(), BodyHandlers.ofInputStream())
                 .body()
                 .close();
-        assertThat(nextInput()).isEqualTo(new Input.ApplicationWell());
+        assertThat(nextInput()).isEqualTo(new Input.ApplicationHealthy());
     }
 
     @Test
@@ -261,7 +261,7 @@ class LocalApiTest {
                         Integer.toString(port))
                 .start();
         assertThat(holder.inputReader().readLine()).isEqualTo("held");
-        assertThat(nextInput()).isEqualTo(new Input.ApplicationWell());
+        assertThat(nextInput()).isEqualTo(new Input.ApplicationHealthy());
 
         long killedNanos = System.nanoTime();
         holder.destroyForcibly();
@@ -275,7 +275,7 @@ class LocalApiTest {
         assertThat(get("/v1/terminating").statusCode()).isEqualTo(405);
         assertThat(post("/v1/terminating", "now").statusCode()).isEqualTo(400);
         try (Socket socket = open("GET /v1/lifeline HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
-            assertThat(nextInput()).isEqualTo(new Input.ApplicationWell());
+            assertThat(nextInput()).isEqualTo(new Input.ApplicationHealthy());
             assertThat(post("/v1/terminating", "{}").statusCode()).isEqualTo(204);
             assertThat(inputs).isEmpty();
             assertThat(get("/v1/groups").body()).contains("\"leaving\":true");
@@ -286,7 +286,7 @@ class LocalApiTest {
         assertThat(nextInput()).isEqualTo(new Input.Leaving("the pod terminates"));
 
         try (Socket another = open("GET /v1/lifeline HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
-            assertThat(nextInput()).isEqualTo(new Input.ApplicationWell());
+            assertThat(nextInput()).isEqualTo(new Input.ApplicationHealthy());
         }
         assertThat(nextInput()).as("it lived on").isEqualTo(new Input.ApplicationFailing("lifeline closed"));
         assertThat(post("/v1/terminating", "").statusCode()).isEqualTo(204);
@@ -298,7 +298,7 @@ class LocalApiTest {
         List<Socket> held = new ArrayList<>();
         for (int i = 0; i < Lifelines.MAX_HELD; i++) {
             held.add(open("GET /v1/lifeline HTTP/1.1\r\nHost: localhost\r\n\r\n"));
-            assertThat(nextInput()).isEqualTo(new Input.ApplicationWell());
+            assertThat(nextInput()).isEqualTo(new Input.ApplicationHealthy());
         }
         assertThat(get("/v1/lifeline").statusCode()).isEqualTo(429);
         for (Socket socket : held) {

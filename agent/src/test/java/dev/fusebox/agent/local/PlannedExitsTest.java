@@ -33,7 +33,7 @@ class PlannedExitsTest {
     private record Call(long at, Runnable action) {}
 
     private void say(Input input) {
-        reported.add(input instanceof Input.ApplicationWell ? "well" : "failing");
+        reported.add(input instanceof Input.ApplicationHealthy ? "well" : "failing");
     }
 
     private Runnable after(long nanos, Runnable action) {

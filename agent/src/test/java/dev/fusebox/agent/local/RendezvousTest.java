@@ -2,7 +2,7 @@ package dev.fusebox.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.http.HttpEndpoint;
 import dev.fusebox.agent.peer.LoopThread;
 import dev.fusebox.core.fuse.FuseState;
@@ -53,7 +53,7 @@ class RendezvousTest {
             List::of,
             input -> {},
             this::schedule,
-            new Counts());
+            new AgentCounters());
     private final int port = HttpEndpoint.listen(
                     loop.eventLoop(), new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), api)
             .address()

@@ -30,7 +30,7 @@ class ProtocolLoopTest {
                 .hasAtLeastOneElementOfType(Notice.MemberFailed.class)
                 .hasAtLeastOneElementOfType(Notice.FuseBurnt.class);
         assertThat(a.kept.fuses().epochs())
-                .extracting(PersistedEpochs.KeptEpoch::state)
+                .extracting(PersistedEpochs.PersistedEpoch::state)
                 .containsExactly(FuseState.BURNT);
         assertThat(a.log).anyMatch(sent -> sent instanceof Message.Reliable r && r.payload() instanceof Message.Burn);
     }

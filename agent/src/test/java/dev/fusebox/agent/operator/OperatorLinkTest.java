@@ -2,7 +2,7 @@ package dev.fusebox.agent.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.peer.LoopThread;
 import dev.fusebox.agent.pod.CaseSubject;
@@ -50,7 +50,7 @@ class OperatorLinkTest {
     private static final MemberId PEER = new MemberId("peer");
 
     private final LoopThread loop = new LoopThread();
-    private final Counts counts = new Counts();
+    private final AgentCounters counts = new AgentCounters();
     private final BlockingQueue<Input> inputs = new LinkedBlockingQueue<>();
     private final TestPod pod = new TestPod();
     private final List<String> groups = new CopyOnWriteArrayList<>(List.of("team/g"));
@@ -83,7 +83,7 @@ class OperatorLinkTest {
         }
 
         @Override
-        public boolean dialsInVain(MemberId member) {
+        public boolean cannotConnect(MemberId member) {
             return member.equals(PEER);
         }
 
@@ -93,7 +93,7 @@ class OperatorLinkTest {
         }
 
         @Override
-        public List<Evidence> testimony() {
+        public List<Evidence> ownStatements() {
             return List.of(statement(new Evidence.Vote(1, 9_000, 3)), statement(new Evidence.LossVote(1)));
         }
 
@@ -260,7 +260,7 @@ class OperatorLinkTest {
     @Test
     void oneGroupMoreThanMembersCanShowEachOtherIsRefused() throws Exception {
         groups.clear();
-        for (int i = 0; i < FuseTable.MAX_SHOWN; i++) {
+        for (int i = 0; i < FuseTable.MAX_ADVERTISED; i++) {
             groups.add("team/g" + i);
         }
         attach(operator.address());

@@ -2,7 +2,7 @@ package dev.fusebox.agent.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.proto.v1.PeerMessage;
@@ -19,7 +19,7 @@ class AcceptedStreamTest {
     private final AcceptedStream stream = new AcceptedStream(
             new SilentCall(),
             new PeerStreams(
-                    Credentials.insecure(new MemberId("a")), id -> true, id -> false, input -> {}, new Counts()),
+                    Credentials.insecure(new MemberId("a")), id -> true, id -> false, input -> {}, new AgentCounters()),
             () -> {});
 
     /** A call that receives nothing and discards what is sent. */

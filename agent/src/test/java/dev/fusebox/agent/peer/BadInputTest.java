@@ -2,7 +2,7 @@ package dev.fusebox.agent.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.agent.loop.EffectHandlers;
@@ -45,7 +45,7 @@ class BadInputTest {
     private static final MemberId SELF = new MemberId("b");
 
     private final LoopThread thread = new LoopThread();
-    private final Counts counts = new Counts();
+    private final AgentCounters counts = new AgentCounters();
     private final List<Notice> notices = new CopyOnWriteArrayList<>();
     private final ProtocolLoop loop = new ProtocolLoop(
             new Member(

@@ -1,6 +1,6 @@
 package dev.fusebox.agent.peer;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
@@ -17,7 +17,7 @@ final class TestAgent implements AutoCloseable {
     final MemberId id;
     final LoopThread loop = new LoopThread();
     final InputLog inputs = new InputLog();
-    final Counts counts = new Counts();
+    final AgentCounters counts = new AgentCounters();
     final PeerTransport transport;
     final Server server;
 

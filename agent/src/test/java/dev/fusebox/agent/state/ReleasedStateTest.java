@@ -46,8 +46,9 @@ class ReleasedStateTest {
                         8,
                         new PersistedEpochs(
                                 List.of(
-                                        new PersistedEpochs.KeptEpoch(roster, FuseState.INTACT, Optional.empty()),
-                                        new PersistedEpochs.KeptEpoch(roster, FuseState.BURNT, Optional.of(isolated))),
+                                        new PersistedEpochs.PersistedEpoch(roster, FuseState.INTACT, Optional.empty()),
+                                        new PersistedEpochs.PersistedEpoch(
+                                                roster, FuseState.BURNT, Optional.of(isolated))),
                                 List.of(new GroupEpoch("g", 1), new GroupEpoch("g", 2)))));
     }
 }

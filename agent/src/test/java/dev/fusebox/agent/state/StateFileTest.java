@@ -44,8 +44,8 @@ class StateFileTest {
             8,
             new PersistedEpochs(
                     List.of(
-                            new PersistedEpochs.KeptEpoch(ROSTER, FuseState.INTACT, Optional.empty()),
-                            new PersistedEpochs.KeptEpoch(
+                            new PersistedEpochs.PersistedEpoch(ROSTER, FuseState.INTACT, Optional.empty()),
+                            new PersistedEpochs.PersistedEpoch(
                                     ROSTER,
                                     FuseState.BURNT,
                                     Optional.of(new Cause(

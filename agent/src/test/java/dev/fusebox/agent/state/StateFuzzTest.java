@@ -63,13 +63,14 @@ class StateFuzzTest {
                         3,
                         1,
                         new PersistedEpochs(
-                                List.of(new PersistedEpochs.KeptEpoch(roster, FuseState.INTACT, Optional.empty())),
+                                List.of(new PersistedEpochs.PersistedEpoch(roster, FuseState.INTACT, Optional.empty())),
                                 List.of()))),
                 StateCodec.encode(new PersistedState(
                         4,
                         1,
                         new PersistedEpochs(
-                                List.of(new PersistedEpochs.KeptEpoch(roster, FuseState.BURNT, Optional.of(cause))),
+                                List.of(new PersistedEpochs.PersistedEpoch(
+                                        roster, FuseState.BURNT, Optional.of(cause))),
                                 List.of(group)))));
     }
 

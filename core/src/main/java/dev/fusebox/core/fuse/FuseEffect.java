@@ -13,34 +13,34 @@ public sealed interface FuseEffect {
     record Persist(PersistedEpochs kept) implements FuseEffect {}
 
     /** This roster is now current. The first roster of an epoch replaces all earlier state of the group. */
-    record InForce(Roster roster, boolean firstOfEpoch) implements FuseEffect {}
+    record RosterApplied(Roster roster, boolean firstOfEpoch) implements FuseEffect {}
 
     /** The group was deleted, or this member was removed from it. Not a failure. */
     record Retired(GroupEpoch groupEpoch, String reason) implements FuseEffect {}
 
     /** Announce that this member acknowledges the roster. */
-    record TellAcknowledged(GroupEpoch groupEpoch, long revision) implements FuseEffect {}
+    record NotifyAcknowledged(GroupEpoch groupEpoch, long revision) implements FuseEffect {}
 
     /** The peer validly advertised a current epoch, which counts as its acknowledgement. */
-    record Believed(MemberId peer, AdvertisedEpoch epoch) implements FuseEffect {}
+    record PeerAcknowledged(MemberId peer, AdvertisedEpoch epoch) implements FuseEffect {}
 
     /** Announce that the fuse is intact. */
-    record TellIntact(GroupEpoch groupEpoch, long revision) implements FuseEffect {}
+    record NotifyIntact(GroupEpoch groupEpoch, long revision) implements FuseEffect {}
 
     /** Notify the local application that the fuse burnt; at most once per epoch. */
-    record TellBurnt(GroupEpoch groupEpoch, Cause cause) implements FuseEffect {}
+    record NotifyBurnt(GroupEpoch groupEpoch, Cause cause) implements FuseEffect {}
 
     /** Forward the burn reliably to this member's peers in the epoch; at most once per epoch. */
-    record PassOn(GroupEpoch groupEpoch, Cause cause) implements FuseEffect {}
+    record ForwardBurn(GroupEpoch groupEpoch, Cause cause) implements FuseEffect {}
 
     /** Send the burn reliably to a peer that still advertises the epoch, unless the burn is already in flight. */
     record Answer(MemberId to, GroupEpoch groupEpoch, Cause cause) implements FuseEffect {}
 
     /** Advertise this member's epochs to its peers in the given epoch, and request theirs. */
-    record ShowAround(GroupEpoch groupEpoch) implements FuseEffect {}
+    record AdvertiseToAll(GroupEpoch groupEpoch) implements FuseEffect {}
 
     /** Advertise these epochs to the peer. */
-    record Show(MemberId to, EpochAdvertisement list) implements FuseEffect {}
+    record Advertise(MemberId to, EpochAdvertisement list) implements FuseEffect {}
 
     /** The input was rejected and changed nothing. */
     record Refused(Reason reason) implements FuseEffect {

@@ -33,7 +33,7 @@ import java.util.function.UnaryOperator;
  */
 public final class FuseTable {
     /** Maximum number of epochs in an advertisement; more than any two members share. */
-    public static final int MAX_SHOWN = 64;
+    public static final int MAX_ADVERTISED = 64;
 
     private final MemberId self;
     private final Map<String, EpochFuse> inForce = new TreeMap<>();
@@ -75,13 +75,13 @@ public final class FuseTable {
     // ---- queries ----
 
     /** Returns the fuse of the group's current epoch. */
-    public Optional<EpochFuse> page(String group) {
+    public Optional<EpochFuse> fuse(String group) {
         return Optional.ofNullable(inForce.get(group));
     }
 
     /** Returns the fuse of the epoch, if the epoch is current. */
-    public Optional<EpochFuse> page(GroupEpoch groupEpoch) {
-        return page(groupEpoch.group()).filter(p -> p.groupEpoch().equals(groupEpoch));
+    public Optional<EpochFuse> fuse(GroupEpoch groupEpoch) {
+        return fuse(groupEpoch.group()).filter(p -> p.groupEpoch().equals(groupEpoch));
     }
 
     /** Returns whether any epoch is being revalidated. If so, advertisements are marked as unsure. */
@@ -101,8 +101,8 @@ public final class FuseTable {
 
     /** Returns the state that must survive a restart. */
     public PersistedEpochs persisted() {
-        List<PersistedEpochs.KeptEpoch> epochs = inForce.values().stream()
-                .map(p -> new PersistedEpochs.KeptEpoch(p.roster(), p.state(), p.cause()))
+        List<PersistedEpochs.PersistedEpoch> epochs = inForce.values().stream()
+                .map(p -> new PersistedEpochs.PersistedEpoch(p.roster(), p.state(), p.cause()))
                 .toList();
         return new PersistedEpochs(epochs, tombstones.all());
     }
@@ -122,7 +122,7 @@ public final class FuseTable {
                 advertised.put(roster.groupEpoch(), new AdvertisedEpoch(roster.groupEpoch(), roster.revision(), false));
             }
         }
-        return advertised.values().stream().limit(MAX_SHOWN).toList();
+        return advertised.values().stream().limit(MAX_ADVERTISED).toList();
     }
 
     /** Returns a hash of the epochs advertised to the peer. */
@@ -141,7 +141,7 @@ public final class FuseTable {
         Collections.sort(advertised);
         if (!advertised.equals(lastDigested)) {
             lastDigested = advertised;
-            lastDigest = StableHash.of(advertised.stream().limit(MAX_SHOWN).toArray());
+            lastDigest = StableHash.of(advertised.stream().limit(MAX_ADVERTISED).toArray());
         }
         return lastDigest;
     }
@@ -154,7 +154,7 @@ public final class FuseTable {
      */
     public void restored(PersistedEpochs kept, LongSupplier nonces, long nowNanos) {
         kept.tombstones().forEach(t -> tombstones.add(t, nowNanos));
-        for (PersistedEpochs.KeptEpoch epoch : kept.epochs()) {
+        for (PersistedEpochs.PersistedEpoch epoch : kept.epochs()) {
             inForce.put(
                     epoch.roster().groupEpoch().group(),
                     new EpochFuse(self, epoch.roster(), epoch.state(), epoch.cause(), true));
@@ -170,7 +170,7 @@ public final class FuseTable {
     /** Applies a roster from the operator or a file. A later epoch ends the previous one; a burnt epoch is rejected. */
     public List<FuseEffect> rosterReceived(Roster roster, long nowNanos) {
         GroupEpoch groupEpoch = roster.groupEpoch();
-        Optional<EpochFuse> known = page(groupEpoch.group());
+        Optional<EpochFuse> known = fuse(groupEpoch.group());
         if (known.isPresent() && !roster.isNewerThan(known.get().roster())) {
             return List.of(new FuseEffect.Refused(FuseEffect.Refused.Reason.STALE));
         }
@@ -190,10 +190,10 @@ public final class FuseTable {
                     burn(old.groupEpoch(), Cause.of(Cause.Kind.TOMBSTONE, List.of(), self, why), nowNanos)));
             begin(roster);
         }
-        effects.add(new FuseEffect.InForce(roster, !revision));
+        effects.add(new FuseEffect.RosterApplied(roster, !revision));
         effects.add(new FuseEffect.Persist(persisted()));
-        effects.add(new FuseEffect.TellAcknowledged(groupEpoch, roster.revision()));
-        effects.add(new FuseEffect.ShowAround(groupEpoch));
+        effects.add(new FuseEffect.NotifyAcknowledged(groupEpoch, roster.revision()));
+        effects.add(new FuseEffect.AdvertiseToAll(groupEpoch));
         return effects;
     }
 
@@ -201,7 +201,7 @@ public final class FuseTable {
         GroupEpoch groupEpoch = roster.groupEpoch();
         retired.remove(groupEpoch.group());
         inForce.put(groupEpoch.group(), new EpochFuse(self, roster, FuseState.FORMING, Optional.empty(), false));
-        advertisedBy.values().forEach(advertised -> advertised.keySet().removeIf(e -> page(e).isEmpty()));
+        advertisedBy.values().forEach(advertised -> advertised.keySet().removeIf(e -> fuse(e).isEmpty()));
     }
 
     /** Retires a deleted group, without a burn. */
@@ -234,7 +234,7 @@ public final class FuseTable {
 
     /** Records that the member acknowledged the epoch, as reported by itself or by another peer. */
     public void acknowledged(GroupEpoch groupEpoch, MemberId member) {
-        page(groupEpoch).ifPresent(p -> p.acknowledge(member));
+        fuse(groupEpoch).ifPresent(p -> p.acknowledge(member));
     }
 
     /**
@@ -243,14 +243,14 @@ public final class FuseTable {
      * @return whether the leave is new
      */
     public boolean left(GroupEpoch groupEpoch, MemberId member) {
-        return page(groupEpoch).filter(p -> p.leave(member)).isPresent();
+        return fuse(groupEpoch).filter(p -> p.leave(member)).isPresent();
     }
 
     /**
      * Cancels a leave, because the member is back or its exit was not planned. Returns whether a leave was recorded.
      */
     public boolean returned(GroupEpoch groupEpoch, MemberId member) {
-        return page(groupEpoch).filter(p -> p.comeBack(member)).isPresent();
+        return fuse(groupEpoch).filter(p -> p.comeBack(member)).isPresent();
     }
 
     /**
@@ -276,7 +276,7 @@ public final class FuseTable {
                 advertisedBy.computeIfAbsent(peer, p -> new HashMap<>()).put(fuse.groupEpoch(), session);
                 fuse.confirmed(peer, list.unsure(), list.nonce());
                 fuse.acknowledge(peer);
-                effects.add(new FuseEffect.Believed(peer, entry.get()));
+                effects.add(new FuseEffect.PeerAcknowledged(peer, entry.get()));
             }
         }
         for (GroupEpoch unknown : entries.keySet()) {
@@ -318,8 +318,8 @@ public final class FuseTable {
     }
 
     /** Processes a burn from a peer. Only a current epoch can burn. */
-    public List<FuseEffect> burnHeard(MemberId peer, GroupEpoch groupEpoch, Cause cause, long nowNanos) {
-        Optional<EpochFuse> fuse = page(groupEpoch.group());
+    public List<FuseEffect> onPeerBurn(MemberId peer, GroupEpoch groupEpoch, Cause cause, long nowNanos) {
+        Optional<EpochFuse> fuse = fuse(groupEpoch.group());
         if (fuse.isEmpty()) {
             return List.of(new FuseEffect.Refused(FuseEffect.Refused.Reason.UNKNOWN_GROUP));
         }
@@ -333,8 +333,8 @@ public final class FuseTable {
     }
 
     /** Returns the effect that advertises this member's epochs to the peer. */
-    public FuseEffect.Show advertise(MemberId peer, boolean reply, long nonce) {
-        return new FuseEffect.Show(peer, new EpochAdvertisement(advertisedTo(peer), reply, inDoubt(), nonce));
+    public FuseEffect.Advertise advertise(MemberId peer, boolean reply, long nonce) {
+        return new FuseEffect.Advertise(peer, new EpochAdvertisement(advertisedTo(peer), reply, inDoubt(), nonce));
     }
 
     // ---- changes of the fuse state ----
@@ -344,7 +344,7 @@ public final class FuseTable {
      * order and only once.
      */
     public List<FuseEffect> burn(GroupEpoch groupEpoch, Cause cause, long nowNanos) {
-        if (page(groupEpoch).filter(p -> p.burn(cause)).isEmpty()) {
+        if (fuse(groupEpoch).filter(p -> p.burn(cause)).isEmpty()) {
             return List.of();
         }
         tombstones.add(groupEpoch, nowNanos);
@@ -352,8 +352,8 @@ public final class FuseTable {
         advertisedBy.values().removeIf(Map::isEmpty);
         return List.of(
                 new FuseEffect.Persist(persisted()),
-                new FuseEffect.TellBurnt(groupEpoch, cause),
-                new FuseEffect.PassOn(groupEpoch, cause));
+                new FuseEffect.NotifyBurnt(groupEpoch, cause),
+                new FuseEffect.ForwardBurn(groupEpoch, cause));
     }
 
     /**
@@ -361,11 +361,11 @@ public final class FuseTable {
      * waiting for a member is not a failure.
      */
     public List<FuseEffect> form(GroupEpoch groupEpoch) {
-        return page(groupEpoch)
+        return fuse(groupEpoch)
                 .filter(EpochFuse::form)
                 .map(fuse -> List.<FuseEffect>of(
                         new FuseEffect.Persist(persisted()),
-                        new FuseEffect.TellIntact(groupEpoch, fuse.roster().revision())))
+                        new FuseEffect.NotifyIntact(groupEpoch, fuse.roster().revision())))
                 .orElse(List.of());
     }
 
@@ -376,7 +376,7 @@ public final class FuseTable {
      * @param timedOut whether to stop waiting for peers that have not answered
      */
     public void settle(GroupEpoch groupEpoch, Collection<MemberId> askable, boolean timedOut) {
-        page(groupEpoch).ifPresent(p -> p.settle(askable, timedOut));
+        fuse(groupEpoch).ifPresent(p -> p.settle(askable, timedOut));
     }
 
     @Override

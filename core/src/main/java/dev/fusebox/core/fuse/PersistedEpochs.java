@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param epochs current epochs, sorted by group
  * @param tombstones burnt epochs, oldest first
  */
-public record PersistedEpochs(List<KeptEpoch> epochs, List<GroupEpoch> tombstones) {
+public record PersistedEpochs(List<PersistedEpoch> epochs, List<GroupEpoch> tombstones) {
     public PersistedEpochs {
         epochs = List.copyOf(epochs);
         tombstones = List.copyOf(tombstones);
@@ -22,5 +22,5 @@ public record PersistedEpochs(List<KeptEpoch> epochs, List<GroupEpoch> tombstone
      *
      * @param cause present when burnt
      */
-    public record KeptEpoch(Roster roster, FuseState state, Optional<Cause> cause) {}
+    public record PersistedEpoch(Roster roster, FuseState state, Optional<Cause> cause) {}
 }

@@ -24,7 +24,7 @@ public sealed interface Effect {
      * subject's process needs no CPU. Results in {@link Input.FreshProbeAccepted}, {@link Input.FreshProbeRefused}, or
      * no input on timeout.
      */
-    record TouchHost(String address, MemberId subject, long nonce, long timeoutNanos) implements Effect {}
+    record ConnectProbe(String address, MemberId subject, long nonce, long timeoutNanos) implements Effect {}
 
     /** Answer a probe that arrived on its own connection. */
     record AnswerFreshProbe(long callToken, Message.ProbeReply reply) implements Effect {}
@@ -39,7 +39,7 @@ public sealed interface Effect {
     record Persist(PersistedState state) implements Effect {}
 
     /** Notify the local application and the operator. */
-    record Tell(Notice notice) implements Effect {}
+    record Notify(Notice notice) implements Effect {}
 
     /** Pass this member's own statement to the operator. */
     record Report(Evidence evidence) implements Effect {}

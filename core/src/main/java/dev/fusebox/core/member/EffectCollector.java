@@ -12,7 +12,7 @@ public final class EffectCollector {
     }
 
     public void publish(Notice notice) {
-        effects.add(new Effect.Tell(notice));
+        effects.add(new Effect.Notify(notice));
     }
 
     public void count(Counter counter) {

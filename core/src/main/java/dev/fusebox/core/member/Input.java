@@ -61,7 +61,7 @@ public sealed interface Input {
     record ApplicationFailing(String reason) implements Input {}
 
     /** The application opened a lifeline, or its health check passes again. */
-    record ApplicationWell() implements Input {}
+    record ApplicationHealthy() implements Input {}
 
     /** The application announced a leave, or its pod is terminating as planned. */
     record Leaving(String reason) implements Input {}

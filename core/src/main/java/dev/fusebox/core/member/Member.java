@@ -159,12 +159,12 @@ public final class Member {
     }
 
     /** Returns whether this member's attempts to connect to the other member keep failing. */
-    public boolean dialsInVain(MemberId other) {
+    public boolean cannotConnect(MemberId other) {
         return peers.find(other).filter(Peer::cannotConnect).isPresent();
     }
 
     /** Returns this member's active votes, and its vouches for subjects that other observers vote against. */
-    public List<Evidence> testimony(long atNanos) {
+    public List<Evidence> ownStatements(long atNanos) {
         return groups.all().stream().flatMap(g -> g.ownStatements().stream()).toList();
     }
 
@@ -196,7 +196,7 @@ public final class Member {
             case Input.Signalled signal -> signalled(signal.group(), signal.reason(), nowNanos);
             case Input.ApplicationFailing failing ->
                 self.failUnlessLeaving(failing.reason(), nowNanos + OwnState.LIFELINE_GRACE_NANOS);
-            case Input.ApplicationWell well -> self.applicationIsBack();
+            case Input.ApplicationHealthy well -> self.applicationIsBack();
             case Input.Leaving leaving -> leave(leaving.reason(), nowNanos);
             case Input.Restarting restarting -> groups.leave(true, restarting.reason(), nowNanos);
             case Input.Terminating terminating ->

@@ -152,7 +152,7 @@ final class MessageReceiver {
     private void reliable(Peer peer, Reliable reliable, long nowNanos) {
         if (peers.receive(peer, reliable)) {
             switch (reliable.payload()) {
-                case Burn burn -> groups.burnHeard(peer, burn, nowNanos);
+                case Burn burn -> groups.onPeerBurn(peer, burn, nowNanos);
                 case Leave leave ->
                     leave.epochs().forEach(epoch -> groups.find(epoch).ifPresent(g -> g.left(peer.id())));
                 case Evidence statement -> evidence(peer, statement, nowNanos);

@@ -56,7 +56,7 @@ public sealed interface Message
     record EpochList(List<AdvertisedEpoch> entries, boolean reply, boolean validating, long nonce, long sequence)
             implements Message {
         /** Maximum number of entries; more epochs than any two members share. */
-        public static final int MAX_ENTRIES = FuseTable.MAX_SHOWN;
+        public static final int MAX_ENTRIES = FuseTable.MAX_ADVERTISED;
 
         public EpochList {
             entries = List.copyOf(entries);

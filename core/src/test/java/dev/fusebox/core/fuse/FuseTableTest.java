@@ -59,7 +59,7 @@ class FuseTableTest {
     }
 
     private FuseState state() {
-        return fuseTable.page("g").orElseThrow().state();
+        return fuseTable.fuse("g").orElseThrow().state();
     }
 
     private static List<Class<?>> kinds(List<FuseEffect> effects) {
@@ -67,7 +67,7 @@ class FuseTableTest {
     }
 
     private EpochFuse fuse() {
-        return fuseTable.page(FIRST).orElseThrow();
+        return fuseTable.fuse(FIRST).orElseThrow();
     }
 
     private static Roster otherGroup() {
@@ -81,10 +81,10 @@ class FuseTableTest {
     void aRosterIsInForceThenKeptThenAcknowledgedThenShown() {
         assertThat(kinds(fuseTable.rosterReceived(roster(1), 0)))
                 .containsExactly(
-                        FuseEffect.InForce.class,
+                        FuseEffect.RosterApplied.class,
                         FuseEffect.Persist.class,
-                        FuseEffect.TellAcknowledged.class,
-                        FuseEffect.ShowAround.class);
+                        FuseEffect.NotifyAcknowledged.class,
+                        FuseEffect.AdvertiseToAll.class);
         assertThat(fuseTable.advertisedTo(B)).containsExactly(new AdvertisedEpoch(FIRST, 1, false));
     }
 
@@ -93,9 +93,9 @@ class FuseTableTest {
         intact();
         List<FuseEffect> effects = fuseTable.rosterReceived(roster(2), 0);
         assertThat(effects)
-                .anyMatch(e -> e instanceof FuseEffect.TellBurnt told
+                .anyMatch(e -> e instanceof FuseEffect.NotifyBurnt told
                         && told.groupEpoch().equals(FIRST));
-        assertThat(fuseTable.page(new GroupEpoch("g", 2)).orElseThrow().state()).isEqualTo(FuseState.FORMING);
+        assertThat(fuseTable.fuse(new GroupEpoch("g", 2)).orElseThrow().state()).isEqualTo(FuseState.FORMING);
         assertThat(fuseTable.persisted().tombstones()).containsExactly(FIRST);
     }
 
@@ -106,7 +106,7 @@ class FuseTableTest {
         fuseTable.groupRemoved("g");
         assertThat(fuseTable.rosterReceived(roster(1, 7, Fate.NOTIFY, A, B), 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.WRONG_EPOCH));
-        assertThat(fuseTable.page("g")).isEmpty();
+        assertThat(fuseTable.fuse("g")).isEmpty();
     }
 
     @Test
@@ -131,8 +131,8 @@ class FuseTableTest {
     @Test
     void onlyTheFirstRosterOfAnEpochIsMarkedAsFirst() {
         Roster revised = roster(1, 2, Fate.NOTIFY, A, B);
-        assertThat(fuseTable.rosterReceived(roster(1), 0)).contains(new FuseEffect.InForce(roster(1), true));
-        assertThat(fuseTable.rosterReceived(revised, 0)).contains(new FuseEffect.InForce(revised, false));
+        assertThat(fuseTable.rosterReceived(roster(1), 0)).contains(new FuseEffect.RosterApplied(roster(1), true));
+        assertThat(fuseTable.rosterReceived(revised, 0)).contains(new FuseEffect.RosterApplied(revised, false));
         assertThat(fuse().roster()).isEqualTo(revised);
     }
 
@@ -182,7 +182,8 @@ class FuseTableTest {
         fuseTable.acknowledged(FIRST, new MemberId("x"));
         assertThat(fuseTable.form(FIRST)).isEmpty();
         fuseTable.acknowledged(FIRST, C);
-        assertThat(kinds(fuseTable.form(FIRST))).containsExactly(FuseEffect.Persist.class, FuseEffect.TellIntact.class);
+        assertThat(kinds(fuseTable.form(FIRST)))
+                .containsExactly(FuseEffect.Persist.class, FuseEffect.NotifyIntact.class);
         assertThat(fuseTable.form(FIRST)).isEmpty();
     }
 
@@ -204,7 +205,7 @@ class FuseTableTest {
         fuseTable.left(FIRST, C);
         assertThat(fuseTable.returned(FIRST, C)).isTrue();
         assertThat(fuseTable.returned(FIRST, C)).isFalse();
-        assertThat(fuseTable.page(FIRST).orElseThrow().hasLeft(C)).isFalse();
+        assertThat(fuseTable.fuse(FIRST).orElseThrow().hasLeft(C)).isFalse();
     }
 
     /**
@@ -235,7 +236,7 @@ class FuseTableTest {
         fuseTable.rosterReceived(roster(1), 0);
         fuseTable.acknowledged(FIRST, B);
         fuseTable.rosterReceived(roster(1, 2, Fate.NOTIFY, A, B), 0);
-        assertThat(fuseTable.form(FIRST)).contains(new FuseEffect.TellIntact(FIRST, 2));
+        assertThat(fuseTable.form(FIRST)).contains(new FuseEffect.NotifyIntact(FIRST, 2));
     }
 
     @Test
@@ -254,29 +255,30 @@ class FuseTableTest {
         assertThat(effects)
                 .containsExactly(
                         new FuseEffect.Persist(new PersistedEpochs(
-                                List.of(new PersistedEpochs.KeptEpoch(roster(1), FuseState.BURNT, Optional.of(SIGNAL))),
+                                List.of(new PersistedEpochs.PersistedEpoch(
+                                        roster(1), FuseState.BURNT, Optional.of(SIGNAL))),
                                 List.of(FIRST))),
-                        new FuseEffect.TellBurnt(FIRST, SIGNAL),
-                        new FuseEffect.PassOn(FIRST, SIGNAL));
+                        new FuseEffect.NotifyBurnt(FIRST, SIGNAL),
+                        new FuseEffect.ForwardBurn(FIRST, SIGNAL));
         assertThat(fuseTable.burn(FIRST, HEARD, 0)).isEmpty();
-        assertThat(fuseTable.burnHeard(B, FIRST, HEARD, 0)).isEmpty();
-        assertThat(fuseTable.page(FIRST).orElseThrow().cause()).contains(SIGNAL);
+        assertThat(fuseTable.onPeerBurn(B, FIRST, HEARD, 0)).isEmpty();
+        assertThat(fuseTable.fuse(FIRST).orElseThrow().cause()).contains(SIGNAL);
     }
 
     @Test
     void aBurnThatIsHeardBurnsAndIsPassedOn() {
         intact();
-        assertThat(fuseTable.burnHeard(B, FIRST, HEARD, 0)).endsWith(new FuseEffect.PassOn(FIRST, HEARD));
+        assertThat(fuseTable.onPeerBurn(B, FIRST, HEARD, 0)).endsWith(new FuseEffect.ForwardBurn(FIRST, HEARD));
     }
 
     @Test
     void aBurnFromAStrangerOrOfAnotherEpochBurnsNothing() {
         intact();
-        assertThat(fuseTable.burnHeard(new MemberId("x"), FIRST, HEARD, 0))
+        assertThat(fuseTable.onPeerBurn(new MemberId("x"), FIRST, HEARD, 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.STRANGER));
-        assertThat(fuseTable.burnHeard(B, new GroupEpoch("g", 2), HEARD, 0))
+        assertThat(fuseTable.onPeerBurn(B, new GroupEpoch("g", 2), HEARD, 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.WRONG_EPOCH));
-        assertThat(fuseTable.burnHeard(B, new GroupEpoch("h", 1), HEARD, 0))
+        assertThat(fuseTable.onPeerBurn(B, new GroupEpoch("h", 1), HEARD, 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.UNKNOWN_GROUP));
         assertThat(state()).isEqualTo(FuseState.INTACT);
     }
@@ -316,7 +318,7 @@ class FuseTableTest {
     @Test
     void anEpochThatAPeerShowedAndLacksNowIsBurnt() {
         intact();
-        assertThat(kinds(fuseTable.onAdvertisement(B, ONE, list(), 0))).contains(FuseEffect.TellBurnt.class);
+        assertThat(kinds(fuseTable.onAdvertisement(B, ONE, list(), 0))).contains(FuseEffect.NotifyBurnt.class);
     }
 
     @Test
@@ -349,8 +351,8 @@ class FuseTableTest {
                 new EpochAdvertisement(List.of(new AdvertisedEpoch(FIRST, 1, false)), true, true, 99);
         assertThat(fuseTable.onAdvertisement(B, ONE, question, 0))
                 .containsExactly(
-                        new FuseEffect.Believed(B, new AdvertisedEpoch(FIRST, 1, false)),
-                        new FuseEffect.Show(
+                        new FuseEffect.PeerAcknowledged(B, new AdvertisedEpoch(FIRST, 1, false)),
+                        new FuseEffect.Advertise(
                                 B,
                                 new EpochAdvertisement(
                                         List.of(new AdvertisedEpoch(FIRST, 1, false)), false, false, 99)));
@@ -437,8 +439,8 @@ class FuseTableTest {
         FuseTable restarted = new FuseTable(A);
         restarted.restored(fuseTable.persisted(), () -> 7, 0);
         assertThat(restarted.inDoubt()).isFalse();
-        assertThat(restarted.burnHeard(B, FIRST, HEARD, 0)).isEmpty();
-        assertThat(restarted.page(FIRST).orElseThrow().cause()).contains(SIGNAL);
+        assertThat(restarted.onPeerBurn(B, FIRST, HEARD, 0)).isEmpty();
+        assertThat(restarted.fuse(FIRST).orElseThrow().cause()).contains(SIGNAL);
     }
 
     @Test
@@ -450,14 +452,14 @@ class FuseTableTest {
         restarted.acknowledged(FIRST, C);
         assertThat(restarted.form(FIRST)).isEmpty();
         restarted.onAdvertisement(B, ONE, list(false, 7, false, FIRST), 0);
-        assertThat(kinds(restarted.form(FIRST))).contains(FuseEffect.TellIntact.class);
+        assertThat(kinds(restarted.form(FIRST))).contains(FuseEffect.NotifyIntact.class);
     }
 
     @Test
     void aRestoredEpochIsRevalidatedUnderTheGivenNonce() {
         FuseTable restarted = new FuseTable(A);
         restarted.restored(intact().persisted(), () -> 7, 0);
-        assertThat(restarted.page(FIRST).orElseThrow().doubt()).isEqualTo(RevalidationPoll.begun(7));
+        assertThat(restarted.fuse(FIRST).orElseThrow().doubt()).isEqualTo(RevalidationPoll.begun(7));
     }
     // ---- it is a value ----
 

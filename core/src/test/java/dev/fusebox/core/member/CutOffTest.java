@@ -46,16 +46,16 @@ class CutOffTest {
     }
 
     /** A network that has just come back needs a moment, and heartbeats need an interval. */
-    private static List<Effect.TouchHost> finalProbe(LoneMember lone) {
+    private static List<Effect.ConnectProbe> finalProbe(LoneMember lone) {
         lone.log.clear();
         lone.run(35);
-        return lone.effects(Effect.TouchHost.class);
+        return lone.effects(Effect.ConnectProbe.class);
     }
 
     @Test
     void itCallsEverybodyOnceMoreJustBeforeItGivesUp() {
         assertThat(finalProbe(silencedFor(1_108)))
-                .extracting(Effect.TouchHost::subject)
+                .extracting(Effect.ConnectProbe::subject)
                 .contains(peer(1), peer(2), peer(3));
     }
 

@@ -25,7 +25,7 @@ class DistanceTest {
     void aHostFarAwayIsLookedAtFiveTimesAndGetsTenRoundTrips() {
         greetAndAnswerAfter(80, 80, 80, 80, 80);
 
-        assertThat(lone.effects(Effect.TouchHost.class)).isEmpty();
+        assertThat(lone.effects(Effect.ConnectProbe.class)).isEmpty();
         assertThat(roundMillis()).isEqualTo(800);
     }
 
@@ -34,8 +34,8 @@ class DistanceTest {
         lone.log.clear();
         lone.greet(NEIGHBOUR);
         for (long took : milliseconds) {
-            List<Effect.TouchHost> looks = lone.effects(Effect.TouchHost.class);
-            assertThat(looks).extracting(Effect.TouchHost::subject).containsExactly(NEIGHBOUR);
+            List<Effect.ConnectProbe> looks = lone.effects(Effect.ConnectProbe.class);
+            assertThat(looks).extracting(Effect.ConnectProbe::subject).containsExactly(NEIGHBOUR);
             lone.log.clear();
             lone.run(took);
             lone.give(new Input.FreshProbeAccepted(NEIGHBOUR, looks.getFirst().nonce()));
@@ -47,6 +47,6 @@ class DistanceTest {
         lone.log.clear();
         lone.talking.remove(NEIGHBOUR);
         lone.run(1_000);
-        return Nanos.toMillis(lone.effects(Effect.TouchHost.class).getFirst().timeoutNanos());
+        return Nanos.toMillis(lone.effects(Effect.ConnectProbe.class).getFirst().timeoutNanos());
     }
 }

@@ -206,8 +206,8 @@ final class LoneMember {
     }
 
     <N extends Notice> List<N> told(Class<N> type) {
-        return effects(Effect.Tell.class).stream()
-                .map(Effect.Tell::notice)
+        return effects(Effect.Notify.class).stream()
+                .map(Effect.Notify::notice)
                 .filter(type::isInstance)
                 .map(type::cast)
                 .toList();

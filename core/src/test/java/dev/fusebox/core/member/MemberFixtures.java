@@ -25,8 +25,8 @@ public final class MemberFixtures {
     /** Returns the published notices of this kind. */
     public static <N extends Notice> List<N> told(List<Effect> effects, Class<N> kind) {
         return effects.stream()
-                .filter(Effect.Tell.class::isInstance)
-                .map(effect -> ((Effect.Tell) effect).notice())
+                .filter(Effect.Notify.class::isInstance)
+                .map(effect -> ((Effect.Notify) effect).notice())
                 .filter(kind::isInstance)
                 .map(kind::cast)
                 .toList();

@@ -141,7 +141,7 @@ class MemberTest {
     @Test
     void aClosedLifelineIsAFailureToldWithinItsGrace() {
         VirtualGroup group = new VirtualGroup(6, 3, 5).formed();
-        group.give(3, new Input.ApplicationWell());
+        group.give(3, new Input.ApplicationHealthy());
         group.give(3, new Input.ApplicationFailing("lifeline closed"));
         assertAllToldOnceWithin(group, 6, Set.of(), 120);
         assertThat(group.burns(0).get(0).cause().verdict()).contains(VerdictKind.APPLICATION_FAILED);
@@ -153,7 +153,7 @@ class MemberTest {
         group.give(3, new Input.ApplicationFailing("lifeline closed"));
         group.run(100);
         assertThat(group.node(3).member.hasFailed()).isTrue();
-        group.give(3, new Input.ApplicationWell());
+        group.give(3, new Input.ApplicationHealthy());
         assertThat(group.node(3).member.hasFailed()).isFalse();
         group.run(1_000);
         assertThat(group.burns(3)).hasSize(1);

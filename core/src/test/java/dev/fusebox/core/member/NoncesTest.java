@@ -58,7 +58,7 @@ class NoncesTest {
         lone.stall(1_500);
         lone.run(10);
 
-        assertThat(lone.effects(Effect.TouchHost.class))
+        assertThat(lone.effects(Effect.ConnectProbe.class))
                 .isNotEmpty()
                 .allMatch(connectProbe -> connectProbe.nonce() <= MOST);
         assertThat(lone.effects(Effect.SendFreshProbe.class))

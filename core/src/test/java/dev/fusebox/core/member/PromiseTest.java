@@ -33,7 +33,7 @@ class PromiseTest {
             switch (effect) {
                 case Effect.Persist persist ->
                     order.add("keep " + persist.state().fuses().epochs().get(0).state());
-                case Effect.Tell tell -> order.add("tell");
+                case Effect.Notify tell -> order.add("tell");
                 case Effect.Send send -> order.add("send");
                 default -> {}
             }

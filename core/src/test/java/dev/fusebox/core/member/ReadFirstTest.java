@@ -65,6 +65,6 @@ class ReadFirstTest {
     @Test
     void nothingIsConcludedBeforeTheLast() {
         quorumThatHasStoodForItsDwell();
-        assertThat(say(2, new Evidence.Vote(1, 9_000, 2))).noneMatch(effect -> effect instanceof Effect.Tell);
+        assertThat(say(2, new Evidence.Vote(1, 9_000, 2))).noneMatch(effect -> effect instanceof Effect.Notify);
     }
 }

@@ -103,7 +103,7 @@ class ReceiveFuzzTest {
         for (LoneMember.Sent sent : lone.log.subList(Math.max(0, lone.log.size() - MAX_EVENTS), lone.log.size())) {
             switch (sent.effect()) {
                 case Effect.SendFreshProbe probe -> nonces.add(probe.query().nonce());
-                case Effect.TouchHost connectProbe -> nonces.add(connectProbe.nonce());
+                case Effect.ConnectProbe connectProbe -> nonces.add(connectProbe.nonce());
                 case Effect.Send send -> {
                     switch (send.message()) {
                         case ProbeQuery query -> nonces.add(query.nonce());

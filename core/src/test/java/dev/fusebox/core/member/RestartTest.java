@@ -32,7 +32,7 @@ class RestartTest {
         Optional<Cause> cause = fuse == FuseState.BURNT
                 ? Optional.of(Cause.of(Cause.Kind.SIGNAL, List.of(), SELF, "before"))
                 : Optional.empty();
-        PersistedEpochs.KeptEpoch group = new PersistedEpochs.KeptEpoch(LoneMember.roster(3), fuse, cause);
+        PersistedEpochs.PersistedEpoch group = new PersistedEpochs.PersistedEpoch(LoneMember.roster(3), fuse, cause);
         return new PersistedState(41, 6, new PersistedEpochs(List.of(group), List.of(tombstones)));
     }
 

@@ -47,14 +47,14 @@ class StartingMemberTest {
 
     @Test
     void aMemberThatDialsItKnowsThatThereIsNoConnection() {
-        assertThat(group.node(0).member.dialsInVain(m(2))).isTrue();
-        assertThat(group.node(0).member.dialsInVain(m(1))).isFalse();
+        assertThat(group.node(0).member.cannotConnect(m(2))).isTrue();
+        assertThat(group.node(0).member.cannotConnect(m(1))).isFalse();
 
         group.restart(2);
         group.give(2, new Input.RosterReceived(group.roster(1, 1, 0, 1, 2)));
         group.run(5_000);
 
-        assertThat(group.node(0).member.dialsInVain(m(2))).isFalse();
+        assertThat(group.node(0).member.cannotConnect(m(2))).isFalse();
     }
 
     /** Where no founder is left to wait for, its epoch is intact before any connection stands. */

@@ -80,7 +80,7 @@ class VerdictsTravelTest {
     }
 
     /** Makes all observers of the subject, including this member, vote against it. */
-    private void convict(MemberId subject) {
+    private void add(MemberId subject) {
         lone.talking.remove(subject);
         lone.give(new Input.StreamClosed(subject));
         graph.observersOf(subject).forEach(observer -> lone.receive(observer, lone.vote(observer, subject, 1, 0)));
@@ -213,7 +213,7 @@ class VerdictsTravelTest {
     /** The fuse does not burn here, so the verdict needs a broadcast of its own. */
     @Test
     void aMemberThatConvictsAMemberTellsEverybodyOnce() {
-        convict(near);
+        add(near);
         Set<MemberId> reachable = neighboursButTeller();
         reachable.add(sender);
         reachable.remove(near);
@@ -225,7 +225,7 @@ class VerdictsTravelTest {
     /** Only observers can see the recovery themselves. */
     @Test
     void aMemberThatTrustsAConvictedMemberAgainTellsEverybody() {
-        convict(near);
+        add(near);
         graph.observersOf(near)
                 .forEach(observer ->
                         lone.receive(observer, new Evidence(EPOCH, observer, near, 2, 0, new Evidence.Withdrawal())));

@@ -358,7 +358,7 @@ final class VirtualGroup {
                 Optional.ofNullable(streams.get(new Path(node.id, send.to()))).ifPresent(s -> s.send(send.message()));
             }
             case Effect.SendFreshProbe probe -> freshProbe(node, probe);
-            case Effect.TouchHost connectProbe -> {
+            case Effect.ConnectProbe connectProbe -> {
                 Node subject = node(connectProbe.subject());
                 if (!lost.test(node.id, subject.id) && !lost.test(subject.id, node.id)) {
                     later(() -> later(() -> node.give(
@@ -376,7 +376,7 @@ final class VirtualGroup {
             case Effect.Dial dial -> dial(node, dial.peer());
             case Effect.Drop drop -> hangUp(new Path(node.id, drop.peer()));
             case Effect.Persist persist -> node.kept = persist.state();
-            case Effect.Tell tell -> toldTo(node.id).add(new Told(nowNanos, tell.notice()));
+            case Effect.Notify tell -> toldTo(node.id).add(new Told(nowNanos, tell.notice()));
             case Effect.Report report -> {}
             case Effect.Count count -> node.counts.merge(count.counter(), 1, Integer::sum);
         }

@@ -17,25 +17,25 @@ final class EffectExecutor {
     String execute(GroupState w, int i, FuseEffect effect) {
         switch (effect) {
             case FuseEffect.Persist persist -> w.disk[i] = interned.number(persist.kept());
-            case FuseEffect.TellIntact tell -> {
+            case FuseEffect.NotifyIntact tell -> {
                 return EpochBits.has(w.notified[i], tell.groupEpoch().epoch()) ? "says Intact after it was told" : "";
             }
-            case FuseEffect.TellBurnt tell -> {
+            case FuseEffect.NotifyBurnt tell -> {
                 return notifyBurnt(w, i, tell.groupEpoch().epoch());
             }
-            case FuseEffect.PassOn passOn -> {
+            case FuseEffect.ForwardBurn passOn -> {
                 return passOn(w, i, passOn.groupEpoch().epoch());
             }
             case FuseEffect.Answer answer ->
                 w.burns[i][number(answer.to())] |=
                         EpochBits.of(answer.groupEpoch().epoch());
             // Nothing to do: the recipients have not acknowledged the epoch, so a SHOW step to each is now enabled.
-            case FuseEffect.ShowAround around -> {}
-            case FuseEffect.Show show -> streams.send(w, i, number(show.to()), show.list());
+            case FuseEffect.AdvertiseToAll around -> {}
+            case FuseEffect.Advertise show -> streams.send(w, i, number(show.to()), show.list());
             case FuseEffect.Retired retired -> w.forgetPeers(i);
-            case FuseEffect.InForce inForce -> w.late[i] = w.late[i] && !inForce.firstOfEpoch();
-            case FuseEffect.TellAcknowledged tell -> {}
-            case FuseEffect.Believed believed -> {}
+            case FuseEffect.RosterApplied inForce -> w.late[i] = w.late[i] && !inForce.firstOfEpoch();
+            case FuseEffect.NotifyAcknowledged tell -> {}
+            case FuseEffect.PeerAcknowledged believed -> {}
             case FuseEffect.Refused refused -> {}
         }
         return "";

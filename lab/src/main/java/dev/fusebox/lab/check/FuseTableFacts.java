@@ -30,7 +30,7 @@ record FuseTableFacts(
     }
 
     static FuseTableFacts of(FuseTable table, FuseTableRules rules, SearchBounds bounds) {
-        Optional<EpochFuse> page = table.page(ModelGroup.NAME);
+        Optional<EpochFuse> page = table.fuse(ModelGroup.NAME);
         int acknowledged = 0;
         Integer[] shown = new Integer[bounds.members()];
         for (int j = 0; j < bounds.members(); j++) {

@@ -42,7 +42,7 @@ final class RealFuseTable implements FuseTableRules {
         FuseTable table = starts ? new FuseTable(self) : before.copy();
         List<FuseEffect> effects = new ArrayList<>(dispatch(table, self, input));
         advance(table, self, effects);
-        if (table.page(ModelGroup.NAME).isEmpty()) {
+        if (table.fuse(ModelGroup.NAME).isEmpty()) {
             table.retainPeers(Set.of());
         }
         return new Outcome(
@@ -62,7 +62,7 @@ final class RealFuseTable implements FuseTableRules {
             case FuseTableInput.AdvertisementReceived shown ->
                 table.onAdvertisement(shown.from(), shown.session(), shown.list(), NOW_NANOS);
             case FuseTableInput.BurnReceived burn ->
-                table.burnHeard(burn.from(), ModelGroup.epoch(burn.epoch()), ANY_CAUSE, NOW_NANOS);
+                table.onPeerBurn(burn.from(), ModelGroup.epoch(burn.epoch()), ANY_CAUSE, NOW_NANOS);
             case FuseTableInput.Burn burn -> table.burn(ModelGroup.epoch(burn.epoch()), ANY_CAUSE, NOW_NANOS);
             case FuseTableInput.DoubtTimedOut over -> {
                 table.settle(ModelGroup.epoch(over.epoch()), others(self, over.epoch()), true);
@@ -82,7 +82,7 @@ final class RealFuseTable implements FuseTableRules {
 
     /** Makes the calls that a member makes after each input. */
     private void advance(FuseTable table, MemberId self, List<FuseEffect> effects) {
-        Optional<GroupEpoch> epoch = table.page(ModelGroup.NAME).map(EpochFuse::groupEpoch);
+        Optional<GroupEpoch> epoch = table.fuse(ModelGroup.NAME).map(EpochFuse::groupEpoch);
         epoch.ifPresent(e -> {
             effects.addAll(table.form(e));
             table.settle(e, others(self, (int) e.epoch()), false);
@@ -93,8 +93,8 @@ final class RealFuseTable implements FuseTableRules {
         if (!(effect instanceof FuseEffect.Persist persist)) {
             return effect;
         }
-        List<PersistedEpochs.KeptEpoch> epochs = persist.kept().epochs().stream()
-                .map(k -> new PersistedEpochs.KeptEpoch(
+        List<PersistedEpochs.PersistedEpoch> epochs = persist.kept().epochs().stream()
+                .map(k -> new PersistedEpochs.PersistedEpoch(
                         k.roster(), k.state(), k.cause().map(cause -> ANY_CAUSE)))
                 .toList();
         return new FuseEffect.Persist(new PersistedEpochs(epochs, persist.kept().tombstones()));

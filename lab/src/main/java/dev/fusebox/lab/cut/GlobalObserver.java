@@ -1,7 +1,7 @@
 package dev.fusebox.lab.cut;
 
-import dev.fusebox.core.cut.FailedTogether;
 import dev.fusebox.core.cut.Quorum;
+import dev.fusebox.core.cut.VerdictBatcher;
 import dev.fusebox.core.cut.VerdictInput;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.cut.VerdictTable;
@@ -36,7 +36,7 @@ final class GlobalObserver {
 
     private final Function<Set<MemberId>, Quorum> quorumOf;
     private final Consumer<String> out;
-    private final FailedTogether together = new FailedTogether();
+    private final VerdictBatcher together = new VerdictBatcher();
     private final Map<MemberId, Subject> subjects = new TreeMap<>();
     private final Map<MemberId, String> nodes = new HashMap<>();
     private long sequence;
@@ -132,7 +132,7 @@ final class GlobalObserver {
                 .flatMap(VerdictTable.Ruling::verdict)
                 .equals(Optional.of(VerdictKind.UNREACHABLE))) {
             subject.convicted = true;
-            together.convict(id, nowNanos);
+            together.add(id, nowNanos);
         } else {
             wakeAfter(subject.quorumSinceNanos, SUSPICION_TIMEOUT_NANOS);
             wakeAfter(subject.unansweredSinceNanos, SUSPICION_TIMEOUT_NANOS);

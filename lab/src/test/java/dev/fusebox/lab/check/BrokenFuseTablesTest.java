@@ -94,7 +94,8 @@ class BrokenFuseTablesTest {
             public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {
                 Outcome outcome = super.apply(self, before, input);
                 List<FuseEffect> effects = new ArrayList<>(outcome.effects());
-                effects.sort((a, b) -> Boolean.compare(b instanceof FuseEffect.PassOn, a instanceof FuseEffect.PassOn));
+                effects.sort((a, b) ->
+                        Boolean.compare(b instanceof FuseEffect.ForwardBurn, a instanceof FuseEffect.ForwardBurn));
                 return new Outcome(outcome.after(), effects);
             }
         };
@@ -167,7 +168,7 @@ class BrokenFuseTablesTest {
     }
 
     private static EpochAdvertisement answering(FuseTable table, EpochAdvertisement list) {
-        long nonce = table.page(ModelGroup.NAME).map(p -> p.doubt().nonce()).orElse(0L);
+        long nonce = table.fuse(ModelGroup.NAME).map(p -> p.doubt().nonce()).orElse(0L);
         return new EpochAdvertisement(list.epochs(), list.reply(), list.unsure(), nonce);
     }
 
@@ -204,7 +205,7 @@ class BrokenFuseTablesTest {
     private static PersistedEpochs asIntact(PersistedEpochs kept) {
         return new PersistedEpochs(
                 kept.epochs().stream()
-                        .map(k -> new PersistedEpochs.KeptEpoch(k.roster(), FuseState.INTACT, Optional.empty()))
+                        .map(k -> new PersistedEpochs.PersistedEpoch(k.roster(), FuseState.INTACT, Optional.empty()))
                         .toList(),
                 List.of());
     }
@@ -229,7 +230,7 @@ class BrokenFuseTablesTest {
                 Outcome outcome = super.apply(self, before, input);
                 List<FuseEffect> effects = new ArrayList<>(outcome.effects());
                 outcome.effects().stream()
-                        .filter(FuseEffect.TellBurnt.class::isInstance)
+                        .filter(FuseEffect.NotifyBurnt.class::isInstance)
                         .forEach(effects::add);
                 return new Outcome(outcome.after(), effects);
             }

@@ -110,13 +110,13 @@ public final class GroupController {
     }
 
     /** Records that this epoch and fuse are persisted on the API server. */
-    public void confirmed(GroupState.Life life) {
+    public void confirmed(GroupState.EpochState life) {
         persisted.confirmed(life);
     }
 
     /** Returns whether the current epoch and fuse are persisted on the API server. */
     public boolean isConfirmed() {
-        return persisted.matches(new GroupState.Life(epoch, fuse));
+        return persisted.matches(new GroupState.EpochState(epoch, fuse));
     }
 
     /** Returns the current epoch, 0 before the first. */
@@ -150,7 +150,7 @@ public final class GroupController {
      */
     public List<AgentPush> evaluate(Collection<PodFact> pods, Set<String> nodesGone, long nowNanos, Instant wall) {
         pushes = new ArrayList<>();
-        persisted.update(new GroupState.Life(epoch, fuse), nowNanos);
+        persisted.update(new GroupState.EpochState(epoch, fuse), nowNanos);
         Map<String, PodFact> byUid = pods.stream().collect(Collectors.toMap(PodFact::uid, p -> p));
         List<PodFact> selected = pods.stream()
                 .filter(this::stays)

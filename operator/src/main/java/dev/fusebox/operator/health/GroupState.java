@@ -53,7 +53,7 @@ public record GroupState(
     }
 
     /** The epoch and its fuse. A change of either is written to the status at once. */
-    public record Life(long epoch, Fuse fuse) {}
+    public record EpochState(long epoch, Fuse fuse) {}
 
     /** Returns whether the group is intact with no reported problem, but some agents are not present yet. */
     public boolean awaitsAgents() {
@@ -89,7 +89,7 @@ public record GroupState(
     }
 
     /** Returns the epoch and fuse. */
-    public Life life() {
-        return new Life(epoch, fuse);
+    public EpochState life() {
+        return new EpochState(epoch, fuse);
     }
 }

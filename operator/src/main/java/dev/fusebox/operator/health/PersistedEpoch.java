@@ -11,25 +11,25 @@ final class PersistedEpoch {
     /** Watches reconnect within this time after an outage. */
     private static final long WATCH_NANOS = 35_000_000_000L;
 
-    private GroupState.Life life;
+    private GroupState.EpochState life;
     private long upToDateNanos;
     private long awayNanos;
 
-    PersistedEpoch(GroupState.Life life, long nowNanos) {
+    PersistedEpoch(GroupState.EpochState life, long nowNanos) {
         this.life = life;
         this.upToDateNanos = nowNanos;
         this.awayNanos = nowNanos - WATCH_NANOS;
     }
 
     /** Records a persisted epoch and fuse; an older epoch is ignored. */
-    void confirmed(GroupState.Life newer) {
+    void confirmed(GroupState.EpochState newer) {
         if (newer.epoch() >= life.epoch()) {
             life = newer;
         }
     }
 
     /** Compares the current epoch and fuse with the persisted ones, to detect an outage. */
-    void update(GroupState.Life now, long nowNanos) {
+    void update(GroupState.EpochState now, long nowNanos) {
         if (matches(now)) {
             upToDateNanos = nowNanos;
         } else if (isAway(nowNanos)) {
@@ -37,7 +37,7 @@ final class PersistedEpoch {
         }
     }
 
-    boolean matches(GroupState.Life now) {
+    boolean matches(GroupState.EpochState now) {
         return life.equals(now);
     }
 

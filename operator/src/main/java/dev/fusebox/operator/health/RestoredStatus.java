@@ -9,9 +9,9 @@ import java.util.List;
  * @param incidents newest first
  * @param cases the open cases
  */
-public record RestoredStatus(GroupState.Life life, List<Incident> incidents, List<Case> cases) {
+public record RestoredStatus(GroupState.EpochState life, List<Incident> incidents, List<Case> cases) {
     /** Returns a status with that epoch and fuse, and no incidents or cases. */
-    public static RestoredStatus of(GroupState.Life life) {
+    public static RestoredStatus of(GroupState.EpochState life) {
         return new RestoredStatus(life, List.of(), List.of());
     }
 }

@@ -57,8 +57,9 @@ final class Groups {
         List<AgentPush> dismissals = get(spec.key(), spec.uid()).isPresent() ? List.of() : remove(spec.key());
         Group group = groups.computeIfAbsent(spec.key(), key -> {
             long floor = floors.getOrDefault(key, 0L);
-            RestoredStatus from =
-                    floor > stored.life().epoch() ? RestoredStatus.of(new GroupState.Life(floor, Fuse.NONE)) : stored;
+            RestoredStatus from = floor > stored.life().epoch()
+                    ? RestoredStatus.of(new GroupState.EpochState(floor, Fuse.NONE))
+                    : stored;
             return new Group(spec, from, facts.podsIn(spec.namespace()), agentStates, nowNanos);
         });
         if (!group.spec().equals(spec)) {

@@ -228,7 +228,7 @@ public final class Hub implements AgentListener, AutoCloseable {
     }
 
     /** Records that this epoch and fuse of the group with that UID are persisted on the API server. */
-    public void confirmed(String key, String uid, GroupState.Life life) {
+    public void confirmed(String key, String uid, GroupState.EpochState life) {
         inbox.submit(() -> groups.get(key, uid).ifPresent(group -> {
             group.controller().confirmed(life);
             groups.markDirty(group);

@@ -52,7 +52,8 @@ public final class TransportCredentials {
     }
 
     private static ServerCredentials credentials(Supplier<Optional<SslContext>> tls, boolean acceptsPlain) {
-        return InternalNettyServerCredentials.create(new TlsOrPlain(tls, acceptsPlain, new ConnectionLimits()));
+        return InternalNettyServerCredentials.create(
+                new TlsOrPlainNegotiator(tls, acceptsPlain, new ConnectionLimits()));
     }
 
     private synchronized Optional<SslContext> context() {

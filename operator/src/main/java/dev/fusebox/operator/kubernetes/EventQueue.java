@@ -1,7 +1,7 @@
 package dev.fusebox.operator.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.kubernetes.Requests.Reply;
+import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import dev.fusebox.operator.remediation.Answer;
 import dev.fusebox.operator.status.GroupEvent;
 import io.fabric8.kubernetes.api.model.MicroTime;
@@ -39,7 +39,7 @@ public final class EventQueue implements AutoCloseable {
     private final BlockingQueue<Event> waiting = new ArrayBlockingQueue<>(CAPACITY);
     private final Map<String, Integer> countsInWindow = new HashMap<>();
     private Instant windowStart = Instant.MIN;
-    private final Requests requests;
+    private final ApiRequests requests;
     private final BooleanSupplier leads;
     private final String instance;
     private final Clock wall;
@@ -52,7 +52,7 @@ public final class EventQueue implements AutoCloseable {
      */
     public EventQueue(KubernetesClient client, BooleanSupplier leads, String instance, Clock wall) {
         this.leads = leads;
-        this.requests = new ClientWire(client);
+        this.requests = new HttpApiRequests(client);
         this.instance = instance;
         this.wall = wall;
         this.thread = Thread.ofVirtual().name("events").start(this::run);
@@ -123,14 +123,14 @@ public final class EventQueue implements AutoCloseable {
      */
     private boolean tryIncrement(Event event, String there) {
         // An empty patch reads the object without needing the right to get.
-        Reply reply = requests.patch(there, Requests.MERGE_PATCH, Map.of());
+        Reply reply = requests.patch(there, ApiRequests.MERGE_PATCH, Map.of());
         JsonNode known = reply.body();
         MicroTime now = event.getEventTime();
         String last = known.at("/series/lastObservedTime")
                 .asText(known.path("eventTime").asText());
         if (reply.good() && Instant.parse(last).isBefore(Instant.parse(now.getTime()))) {
             int count = 1 + known.at("/series/count").asInt(1);
-            reply = requests.patch(there, Requests.MERGE_PATCH, Map.of("series", new EventSeries(count, now)));
+            reply = requests.patch(there, ApiRequests.MERGE_PATCH, Map.of("series", new EventSeries(count, now)));
         }
         // If the Event has expired since, the retry creates it again.
         return reply.code() != HttpURLConnection.HTTP_NOT_FOUND && isDone(event, reply);

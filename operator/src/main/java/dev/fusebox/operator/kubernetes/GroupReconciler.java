@@ -121,7 +121,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         return hub.published(StatusTrigger.key(group), group.getMetadata().getUid());
     }
 
-    private static GroupState.Life life(FailureGroup group) {
+    private static GroupState.EpochState life(FailureGroup group) {
         return StatusReader.life(Optional.ofNullable(group.getStatus()));
     }
 

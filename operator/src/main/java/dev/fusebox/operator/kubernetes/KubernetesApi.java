@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.operator.health.judgement.Action;
 import dev.fusebox.operator.health.judgement.Coordination.NodeLease;
-import dev.fusebox.operator.kubernetes.Requests.Reply;
+import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import dev.fusebox.operator.remediation.Answer;
 import dev.fusebox.operator.remediation.ClusterApi;
 import dev.fusebox.operator.remediation.Read;
@@ -37,7 +37,7 @@ public final class KubernetesApi implements ClusterApi {
     static final String LEDGER = "fusebox-ledger";
     private static final String LEDGER_KEY = "ledger.json";
 
-    private final Requests requests;
+    private final ApiRequests requests;
     private final NodeRepairLock nodeLock;
     private final Supplier<Instant> wall;
     private final String namespace;
@@ -52,12 +52,12 @@ public final class KubernetesApi implements ClusterApi {
      * @param leading whether this process leads, by a fresh read
      */
     public KubernetesApi(KubernetesClient client, String namespace, String instance, Supplier<Read<Boolean>> leading) {
-        this(new ClientWire(client), namespace, instance, leading, Instant::now);
+        this(new HttpApiRequests(client), namespace, instance, leading, Instant::now);
     }
 
     /** Creates an adapter for any transport; {@code wall} is the clock for the nodes' shared Leases. */
     KubernetesApi(
-            Requests requests,
+            ApiRequests requests,
             String namespace,
             String instance,
             Supplier<Read<Boolean>> leading,
@@ -268,7 +268,7 @@ public final class KubernetesApi implements ClusterApi {
             Map<String, ? extends @Nullable Object> spec) {
         return requests.patch(
                         "/api/v1/nodes/" + node + "?fieldManager=" + FIELD_MANAGER,
-                        Requests.MERGE_PATCH,
+                        ApiRequests.MERGE_PATCH,
                         Map.of(
                                 "metadata",
                                 Map.of("resourceVersion", resourceVersion, "uid", uid, "annotations", annotations),

@@ -2,7 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.health.judgement.Coordination.NodeLease;
-import dev.fusebox.operator.kubernetes.Requests.Reply;
+import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import dev.fusebox.operator.remediation.Answer;
 import java.net.HttpURLConnection;
 import java.time.Instant;
@@ -20,11 +20,11 @@ final class NodeRepairLock {
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/medik8s-leases/leases";
     private static final int DURATION_SECONDS = 60;
 
-    private final Requests requests;
+    private final ApiRequests requests;
     private final String holder;
     private final Supplier<Instant> wall;
 
-    NodeRepairLock(Requests requests, String holder, Supplier<Instant> wall) {
+    NodeRepairLock(ApiRequests requests, String holder, Supplier<Instant> wall) {
         this.wall = wall;
         this.requests = requests;
         this.holder = holder;

@@ -28,11 +28,11 @@ final class StatusReader {
     }
 
     /** Returns the epoch and fuse. */
-    static GroupState.Life life(Optional<FailureGroupStatus> status) {
+    static GroupState.EpochState life(Optional<FailureGroupStatus> status) {
         Fuse fuse = status.map(s -> s.fuse)
                 .map(f -> SpecReader.named(Fuse.class, f))
                 .orElse(Fuse.NONE);
-        return new GroupState.Life(epoch(status), fuse);
+        return new GroupState.EpochState(epoch(status), fuse);
     }
 
     private static long epoch(Optional<FailureGroupStatus> status) {

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.kubernetes.Requests.Reply;
+import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import dev.fusebox.operator.remediation.Answer;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -19,14 +19,15 @@ import java.util.regex.Pattern;
  * @param kind of the object
  * @param template the template's name
  */
-record TemplateInstance(Requests requests, String scope, String apiVersion, String kind, String template, String node) {
+record TemplateInstance(
+        ApiRequests requests, String scope, String apiVersion, String kind, String template, String node) {
     /** The label with the id of the action that created the object. An object without it is not from Fusebox. */
     static final String LABEL = "fusebox.dev/action";
 
     private static final Pattern TEMPLATE = Pattern.compile("([^/]+/[^/]+)/([^/]+)Template/([^/]+)");
 
     /** Parses {@code template} as {@code group/version/kind/name}. Returns empty if it names no template. */
-    static Optional<TemplateInstance> of(Requests requests, String namespace, String template, String node) {
+    static Optional<TemplateInstance> of(ApiRequests requests, String namespace, String template, String node) {
         Matcher parts = TEMPLATE.matcher(template);
         return parts.matches()
                 ? Optional.of(new TemplateInstance(

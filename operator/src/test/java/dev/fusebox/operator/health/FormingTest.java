@@ -36,7 +36,7 @@ class FormingTest {
         VirtualCluster cluster = cluster(pods, minMembers).attachAll();
         cluster.run(100);
         cluster.run(100);
-        assertThat(cluster.state().life()).isEqualTo(new GroupState.Life(1, Fuse.FORMING));
+        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(1, Fuse.FORMING));
         return cluster;
     }
 
@@ -60,7 +60,7 @@ class FormingTest {
             }
         }
 
-        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.Life(1, Fuse.INTACT));
+        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(1, Fuse.INTACT));
         assertThat(cluster.state().roster()).hasSize(6);
         assertThat(cluster.state().incidents()).isEmpty();
         assertThat(cluster.pushes).noneMatch(push -> push.message().hasFact());

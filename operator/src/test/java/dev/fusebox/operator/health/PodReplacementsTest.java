@@ -207,7 +207,7 @@ class PodReplacementsTest {
     @Test
     void aNewLeaderGoesOnUnlessTheBurnMayBeOfLongAgo() {
         burn(restartsPods());
-        RestoredStatus stored = RestoredStatus.of(new GroupState.Life(1, Fuse.BURNT));
+        RestoredStatus stored = RestoredStatus.of(new GroupState.EpochState(1, Fuse.BURNT));
         cluster.controller = new GroupController(restartsPods(), stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(100);
         assertThat(toReplace()).hasSize(MEMBERS);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class TakeoverTest {
     @Test
     void aNewLeaderAsksNoMemberForTlsThatHasNotAttached() {
-        VirtualCluster cluster = new VirtualCluster(new GroupState.Life(7, Fuse.INTACT)).pods(3);
+        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(3);
         cluster.pods.replaceAll((uid, pod) ->
                 TestingPod.like(pod).certifiable(true).running(true).fact());
         cluster.attach(0, groupReport(7, 4, FuseState.INTACT));

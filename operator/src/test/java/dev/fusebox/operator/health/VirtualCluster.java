@@ -38,10 +38,10 @@ final class VirtualCluster {
     long nowNanos = 1_000_000_000L;
 
     VirtualCluster() {
-        this(new GroupState.Life(0, Fuse.NONE));
+        this(new GroupState.EpochState(0, Fuse.NONE));
     }
 
-    VirtualCluster(GroupState.Life stored) {
+    VirtualCluster(GroupState.EpochState stored) {
         controller = new GroupController(SPEC, RestoredStatus.of(stored), agentStates, nowNanos);
     }
 

@@ -26,7 +26,7 @@ class GroupTest {
     private Group group(Case... open) {
         return new Group(
                 CART,
-                new RestoredStatus(new GroupState.Life(1, Fuse.INTACT), List.of(), List.of(open)),
+                new RestoredStatus(new GroupState.EpochState(1, Fuse.INTACT), List.of(), List.of(open)),
                 facts.podsIn(CART.namespace()),
                 new AgentStates(),
                 0);

@@ -93,7 +93,7 @@ final class JointWorld {
     }
 
     /** A process, until it dies. */
-    private static final class Life {
+    private static final class EpochState {
         boolean over;
 
         void end() {
@@ -126,7 +126,7 @@ final class JointWorld {
 
     /** A process that begins, and knows nothing. */
     private void start(String name) {
-        Life life = new Life();
+        EpochState life = new EpochState();
         replicas.put(
                 name,
                 new Replica(
@@ -375,7 +375,7 @@ final class JointWorld {
     }
 
     /** An order reaches the agent on that pod, which obeys each once, and none of a leader that is older than another that it heard. */
-    private Outcome order(Life life, String podUid, String id, long leader) {
+    private Outcome order(EpochState life, String podUid, String id, long leader) {
         Weather weather = weather(life);
         Outcome reply = Outcome.OUTCOME_UNSPECIFIED;
         if (weather == Weather.FINE || weather == Weather.REPLY_LOST || weather == Weather.STALE_READ) {
@@ -394,7 +394,7 @@ final class JointWorld {
         return weather == Weather.REPLY_LOST ? Outcome.OUTCOME_UNSPECIFIED : reply;
     }
 
-    private Weather weather(Life life) {
+    private Weather weather(EpochState life) {
         if (life.over) {
             throw new Death();
         }
@@ -417,7 +417,7 @@ final class JointWorld {
                 : Weather.FINE;
     }
 
-    private void requestDone(Life life) {
+    private void requestDone(EpochState life) {
         if (++requests == observeAfter) {
             edit("mode", "\"Observe\"");
         }

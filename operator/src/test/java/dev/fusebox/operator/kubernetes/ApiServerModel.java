@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.fusebox.operator.kubernetes.Requests.Reply;
+import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * JSON and strategic patches, server-side apply with owned fields, status subresources, evictions with budgets, graceful deletion,
  * finalizers, expired versions. Not thread-safe.
  */
-final class ApiServerModel implements Requests {
+final class ApiServerModel implements ApiRequests {
     static final String APPLY = "application/apply-patch+yaml";
     private static final ObjectMapper JSON = new ObjectMapper();
 

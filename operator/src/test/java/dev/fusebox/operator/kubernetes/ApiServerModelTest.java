@@ -6,7 +6,7 @@ class ApiServerModelTest extends ConformanceScript {
     private int names;
 
     @Override
-    Requests requests() {
+    ApiRequests requests() {
         return model;
     }
 

@@ -21,7 +21,7 @@ abstract class ConformanceScript {
     private static final String GROUPS = "/apis/fusebox.dev/v1alpha1/namespaces/default/failuregroups";
     private static final String SOMEBODY = "00000000-0000-0000-0000-000000000000";
 
-    abstract Requests requests();
+    abstract ApiRequests requests();
 
     /** A name that nothing has yet. */
     abstract String name();
@@ -47,15 +47,16 @@ abstract class ConformanceScript {
         String name = name();
         String first = version(requests().post(MAPS, map(name, "1", "")).body());
         Object patch = Map.of("metadata", Map.of("resourceVersion", first), "data", Map.of("value", "2"));
-        String second = version(
-                requests().patch(MAPS + "/" + name, Requests.MERGE_PATCH, patch).body());
+        String second = version(requests()
+                .patch(MAPS + "/" + name, ApiRequests.MERGE_PATCH, patch)
+                .body());
         assertThat(requests()
-                        .patch(MAPS + "/" + name, Requests.MERGE_PATCH, patch)
+                        .patch(MAPS + "/" + name, ApiRequests.MERGE_PATCH, patch)
                         .answer())
                 .isEqualTo(Answer.CONFLICT);
         Object nothing = Map.of("data", Map.of("value", "2"));
         assertThat(version(requests()
-                        .patch(MAPS + "/" + name, Requests.MERGE_PATCH, nothing)
+                        .patch(MAPS + "/" + name, ApiRequests.MERGE_PATCH, nothing)
                         .body()))
                 .isEqualTo(second);
     }
@@ -108,7 +109,7 @@ abstract class ConformanceScript {
         requests()
                 .patch(
                         PODS + "/" + name + "/status",
-                        Requests.MERGE_PATCH,
+                        ApiRequests.MERGE_PATCH,
                         Map.of("status", Map.of("phase", "Running")));
         protect(name);
         JsonNode pod = requests().get(PODS + "/" + name).body();
@@ -119,7 +120,7 @@ abstract class ConformanceScript {
 
     @Test
     void aWatchFromAForgottenVersionHasExpired() {
-        Requests.Reply reply = requests().get(MAPS + "?watch=true&resourceVersion=1&timeoutSeconds=1");
+        ApiRequests.Reply reply = requests().get(MAPS + "?watch=true&resourceVersion=1&timeoutSeconds=1");
         assertThat(List.of(reply.code(), reply.body().at("/object/code").asInt()))
                 .contains(410);
     }

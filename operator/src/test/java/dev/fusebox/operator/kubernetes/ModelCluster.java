@@ -3,8 +3,8 @@ package dev.fusebox.operator.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import dev.fusebox.operator.kubernetes.ApiServerModel.Change;
-import dev.fusebox.operator.kubernetes.Requests.Reply;
 import dev.fusebox.operator.remediation.ClusterApi;
 import dev.fusebox.operator.remediation.Read;
 import dev.fusebox.operator.roster.ConditionStatus;
@@ -77,7 +77,7 @@ public final class ModelCluster {
         server.send(
                 "PATCH",
                 GROUPS + "/cart",
-                Requests.MERGE_PATCH,
+                ApiRequests.MERGE_PATCH,
                 "{\"spec\":{\"remediation\":{\"" + field + "\":" + json + "}}}");
     }
 
@@ -97,7 +97,7 @@ public final class ModelCluster {
 
     /** Cordons the node as another actor would. */
     void cordon(String node) {
-        server.send("PATCH", NODES + "/" + node, Requests.MERGE_PATCH, "{\"spec\":{\"unschedulable\":true}}");
+        server.send("PATCH", NODES + "/" + node, ApiRequests.MERGE_PATCH, "{\"spec\":{\"unschedulable\":true}}");
     }
 
     /** That node carries another marker of ours. */
@@ -105,7 +105,7 @@ public final class ModelCluster {
         server.send(
                 "PATCH",
                 NODES + "/" + node,
-                Requests.MERGE_PATCH,
+                ApiRequests.MERGE_PATCH,
                 "{\"metadata\":{\"annotations\":{\"" + NodeFact.MARKER + "\":\"" + marker + "\"}}}");
     }
 
@@ -137,7 +137,7 @@ public final class ModelCluster {
         server.send(
                 "PATCH",
                 PODS + "/" + pod + "/status",
-                Requests.MERGE_PATCH,
+                ApiRequests.MERGE_PATCH,
                 "{\"status\":{\"message\":\"seen again\"}}");
     }
 
@@ -146,7 +146,7 @@ public final class ModelCluster {
         server.send(
                 "PATCH",
                 NODES + "/" + node + "/status",
-                Requests.MERGE_PATCH,
+                ApiRequests.MERGE_PATCH,
                 "{\"status\":{\"conditions\":[{\"type\":\"Ready\",\"status\":\"" + ready.text() + "\"}]}}");
     }
 
@@ -177,7 +177,7 @@ public final class ModelCluster {
 
     /** That one holds the operator's Lease from now on. */
     public void lead(String name) {
-        server.send("PATCH", LEADER, Requests.MERGE_PATCH, "{\"spec\":{\"holderIdentity\":\"" + name + "\"}}");
+        server.send("PATCH", LEADER, ApiRequests.MERGE_PATCH, "{\"spec\":{\"holderIdentity\":\"" + name + "\"}}");
     }
 
     /** Returns the holder of the leader's Lease. */
@@ -192,7 +192,7 @@ public final class ModelCluster {
      * @param after called after each
      */
     public ClusterApi api(String name, Supplier<Weather> weather, Runnable after, Supplier<Instant> wall) {
-        Requests requests = (method, path, type, body) -> {
+        ApiRequests requests = (method, path, type, body) -> {
             Reply reply = send(weather.get(), method, path, type, body);
             after.run();
             return reply;

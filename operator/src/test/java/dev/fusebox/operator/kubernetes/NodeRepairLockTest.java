@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.operator.health.judgement.Coordination.NodeLease;
-import dev.fusebox.operator.kubernetes.Requests.Reply;
+import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -56,7 +56,7 @@ class NodeRepairLockTest {
     })
     void whatMayNotBeReadIsUnknown(int lease, int namespace, NodeLease hold) {
         Map<String, Integer> codes = Map.of(NAMESPACE, namespace);
-        Requests requests =
+        ApiRequests requests =
                 (method, path, type, body) -> new Reply(codes.getOrDefault(path, lease), MissingNode.getInstance());
         assertThat(new NodeRepairLock(requests, "a", () -> NOW).acquire("n1")).isEqualTo(hold);
     }
@@ -64,7 +64,7 @@ class NodeRepairLockTest {
     @Test
     void aLeaseThatMayNotBeWrittenIsNotHeld() {
         others();
-        Requests requests = (method, path, type, body) -> method.equals("GET")
+        ApiRequests requests = (method, path, type, body) -> method.equals("GET")
                 ? server.send(method, path, type, body)
                 : new Reply(403, MissingNode.getInstance());
         assertThat(new NodeRepairLock(requests, "a", () -> NOW).acquire("n1")).isEqualTo(NodeLease.UNKNOWN);

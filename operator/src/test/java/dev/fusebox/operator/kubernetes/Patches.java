@@ -14,7 +14,7 @@ final class Patches {
     /** The object with the patch; empty if the patch does not apply. */
     static Optional<ObjectNode> apply(String type, ObjectNode object, JsonNode patch) {
         return switch (type) {
-            case Requests.MERGE_PATCH -> Optional.of(merge(object.deepCopy(), patch, false));
+            case ApiRequests.MERGE_PATCH -> Optional.of(merge(object.deepCopy(), patch, false));
             case "application/strategic-merge-patch+json" -> Optional.of(merge(object.deepCopy(), patch, true));
             case JSON_PATCH -> steps(object.deepCopy(), patch);
             default -> throw new IllegalArgumentException(type);

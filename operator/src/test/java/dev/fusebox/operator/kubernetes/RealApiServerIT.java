@@ -27,8 +27,8 @@ class RealApiServerIT extends ConformanceScript {
     private final String name = "conformance-" + UUID.randomUUID();
 
     @Override
-    Requests requests() {
-        return new ClientWire(client);
+    ApiRequests requests() {
+        return new HttpApiRequests(client);
     }
 
     @Override

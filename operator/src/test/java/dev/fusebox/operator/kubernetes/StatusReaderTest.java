@@ -27,7 +27,7 @@ class StatusReaderTest {
     @Test
     void aGroupWithoutStatusIsNew() {
         assertThat(StatusReader.stored(Optional.empty(), NOW))
-                .isEqualTo(RestoredStatus.of(new GroupState.Life(0, Fuse.NONE)));
+                .isEqualTo(RestoredStatus.of(new GroupState.EpochState(0, Fuse.NONE)));
     }
 
     @Test

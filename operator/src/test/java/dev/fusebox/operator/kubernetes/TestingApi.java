@@ -232,7 +232,7 @@ public final class TestingApi implements AutoCloseable {
             answer(exchange, 409, status(409, "Conflict", "somebody was faster"));
             return;
         }
-        ObjectNode after = Patches.apply(Requests.MERGE_PATCH, before, patch).orElseThrow();
+        ObjectNode after = Patches.apply(ApiRequests.MERGE_PATCH, before, patch).orElseThrow();
         if (after.equals(before)) {
             answer(exchange, 200, Serialization.asJson(before));
             return;

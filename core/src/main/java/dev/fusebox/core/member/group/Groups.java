@@ -141,9 +141,9 @@ public final class Groups implements GroupHost {
     }
 
     /** Processes a burn message from a peer. If the fuse cannot burn any more, the message only carries a verdict. */
-    public void burnHeard(Peer from, Burn burn, long nowNanos) {
-        List<FuseEffect> effects = fuseTable.burnHeard(from.id(), burn.groupEpoch(), burn.cause(), nowNanos);
-        boolean passedOn = effects.stream().anyMatch(FuseEffect.PassOn.class::isInstance);
+    public void onPeerBurn(Peer from, Burn burn, long nowNanos) {
+        List<FuseEffect> effects = fuseTable.onPeerBurn(from.id(), burn.groupEpoch(), burn.cause(), nowNanos);
+        boolean passedOn = effects.stream().anyMatch(FuseEffect.ForwardBurn.class::isInstance);
         find(burn.groupEpoch()).ifPresent(g -> g.onPeerVerdict(burn.cause(), from.id(), passedOn, nowNanos));
         carryOut(effects, nowNanos);
     }
@@ -228,7 +228,7 @@ public final class Groups implements GroupHost {
     private void carryOut(FuseEffect effect, long nowNanos) {
         switch (effect) {
             case FuseEffect.Persist persist -> persist(persist.kept());
-            case FuseEffect.InForce applied -> {
+            case FuseEffect.RosterApplied applied -> {
                 if (applied.firstOfEpoch()) {
                     begin(applied.roster().groupEpoch(), nowNanos);
                 } else {
@@ -237,30 +237,30 @@ public final class Groups implements GroupHost {
                 syncPeers(nowNanos);
             }
             case FuseEffect.Retired gone -> retire(gone.groupEpoch(), gone.reason(), nowNanos);
-            case FuseEffect.TellAcknowledged notification ->
+            case FuseEffect.NotifyAcknowledged notification ->
                 out.publish(new Notice.RosterAcknowledged(notification.groupEpoch(), notification.revision()));
-            case FuseEffect.Believed believed ->
+            case FuseEffect.PeerAcknowledged believed ->
                 find(believed.epoch().groupEpoch())
                         .ifPresent(g -> g.onAdvertised(believed.peer(), believed.epoch(), nowNanos));
-            case FuseEffect.TellIntact notification ->
+            case FuseEffect.NotifyIntact notification ->
                 find(notification.groupEpoch()).ifPresent(g -> g.intact(notification.revision()));
-            case FuseEffect.TellBurnt notification -> {
+            case FuseEffect.NotifyBurnt notification -> {
                 long detection = find(notification.groupEpoch())
                         .map(g -> g.detectionNanos(notification.cause(), nowNanos))
                         .orElse(0L);
                 out.publish(new Notice.FuseBurnt(notification.groupEpoch(), notification.cause(), detection));
             }
-            case FuseEffect.PassOn passOn -> {
+            case FuseEffect.ForwardBurn passOn -> {
                 Burn burn = new Burn(passOn.groupEpoch(), passOn.cause());
                 find(passOn.groupEpoch())
                         .ifPresent(g -> g.burnPeers().forEach(peer -> peers.sendReliably(peer, burn, nowNanos)));
             }
             case FuseEffect.Answer answer ->
                 peers.sendReliably(answer.to(), new Burn(answer.groupEpoch(), answer.cause()), nowNanos);
-            case FuseEffect.ShowAround around ->
+            case FuseEffect.AdvertiseToAll around ->
                 find(around.groupEpoch())
                         .ifPresent(g -> g.members().contacts().forEach(peer -> advertise(peer, true, 0, nowNanos)));
-            case FuseEffect.Show show -> advertise(show.to(), show.list(), nowNanos);
+            case FuseEffect.Advertise show -> advertise(show.to(), show.list(), nowNanos);
             case FuseEffect.Refused refused -> out.count(counter(refused.reason()));
         }
     }
@@ -279,7 +279,7 @@ public final class Groups implements GroupHost {
     }
 
     private void begin(GroupEpoch groupEpoch, long nowNanos) {
-        EpochFuse fuse = fuseTable.page(groupEpoch).orElseThrow();
+        EpochFuse fuse = fuseTable.fuse(groupEpoch).orElseThrow();
         retired.remove(groupEpoch.group());
         inForce.put(groupEpoch.group(), new Group(this, self, peers, out, fuseTable, fuse, flapDamping, nowNanos));
         changed = true;

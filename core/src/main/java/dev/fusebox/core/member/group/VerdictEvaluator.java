@@ -1,8 +1,8 @@
 package dev.fusebox.core.member.group;
 
-import dev.fusebox.core.cut.FailedTogether;
 import dev.fusebox.core.cut.Quorum;
 import dev.fusebox.core.cut.Verdict;
+import dev.fusebox.core.cut.VerdictBatcher;
 import dev.fusebox.core.cut.VerdictInput;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.cut.VerdictTable;
@@ -48,7 +48,7 @@ final class VerdictEvaluator {
     private final FlapDamping flapDamping;
     private final EffectCollector out;
     private final Map<MemberId, Suspicion> suspicions = new TreeMap<>();
-    private final FailedTogether together = new FailedTogether();
+    private final VerdictBatcher together = new VerdictBatcher();
     private List<MemberId> recovered = new ArrayList<>();
 
     /** The evaluating member's state at the time of an evaluation. */
@@ -216,7 +216,7 @@ final class VerdictEvaluator {
             return;
         }
         if (verdict.kind() == VerdictKind.UNREACHABLE) {
-            together.convict(verdict.subject(), nowNanos);
+            together.add(verdict.subject(), nowNanos);
             out.count(Counter.SUSPICIONS_CONFIRMED);
         }
         if (verdict.kind() == VerdictKind.UNREACHABLE || verdict.kind() == VerdictKind.ISOLATED) {

@@ -198,7 +198,7 @@ public final class Peers {
                 peer.connectProbeNonce = nonce;
                 peer.connectProbeSentNanos = nowNanos;
             }
-            out.add(new Effect.TouchHost(peer.address, to, nonce, timeoutNanos));
+            out.add(new Effect.ConnectProbe(peer.address, to, nonce, timeoutNanos));
         });
     }
 

@@ -60,7 +60,7 @@ final class GroupFixture {
         fuseTable.rosterReceived(roster, now);
         peers.retain(roster.members(), now);
         Handshake handshake = new Handshake(SELF, peers, out);
-        EpochFuse fuse = fuseTable.page(EPOCH).orElseThrow();
+        EpochFuse fuse = fuseTable.fuse(EPOCH).orElseThrow();
         members = new Members(SELF, fuse, now);
         for (int i = 1; i < size; i++) {
             Hello hello = new Hello(Peers.PROTOCOL_VERSION, m(i), SELF, new Session(1, 1), 0, 1);

@@ -28,7 +28,7 @@ class JoinTrackerTest {
 
     JoinTrackerTest() {
         fuseTable.rosterReceived(GroupFixture.roster(1, 3), 0);
-        members = new Members(SELF, fuseTable.page(EPOCH).orElseThrow(), 0);
+        members = new Members(SELF, fuseTable.fuse(EPOCH).orElseThrow(), 0);
         call = new JoinTracker(members, out, new Listener(), 0);
     }
 

@@ -20,7 +20,7 @@ class MembersTest {
 
     private static Members of(int size, FuseTable fuseTable) {
         fuseTable.rosterReceived(GroupFixture.roster(1, size), 0);
-        return new Members(SELF, fuseTable.page(EPOCH).orElseThrow(), 7);
+        return new Members(SELF, fuseTable.fuse(EPOCH).orElseThrow(), 7);
     }
 
     private void revise(Roster roster) {
@@ -92,7 +92,7 @@ class MembersTest {
         fuseTable.left(EPOCH, m(3));
         members.moveOn(m(2));
         revise(GroupFixture.roster(2, 2));
-        assertThat(fuseTable.page(EPOCH).orElseThrow().anyMemberLeft()).isFalse();
+        assertThat(fuseTable.fuse(EPOCH).orElseThrow().anyMemberLeft()).isFalse();
         revise(GroupFixture.roster(3, 4));
         assertThat(members.hasLeft(m(3))).isFalse();
         assertThat(members.observersOf(m(2))).isNotEmpty();

@@ -161,7 +161,7 @@ final class FaultInjector {
             case Fault.Lie lie -> each(lie.members(), m -> m.lie.ifPresent(LyingMember::becomesHonest));
             case Fault.Application application ->
                 each(application.members(), m -> {
-                    world.deliver(m, new Input.ApplicationWell());
+                    world.deliver(m, new Input.ApplicationHealthy());
                     operator.applicationReady(m.index);
                 });
             case Fault.OperatorDown down -> {

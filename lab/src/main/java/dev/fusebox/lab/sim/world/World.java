@@ -200,13 +200,13 @@ final class World {
             }
             case Effect.SendFreshProbe probe ->
                 network.probes.ask(member, byAddress(probe.address()), probe.query(), probe.timeoutNanos());
-            case Effect.TouchHost touch ->
+            case Effect.ConnectProbe touch ->
                 network.probes.connectProbe(member, byAddress(touch.address()), touch.nonce(), touch.timeoutNanos());
             case Effect.AnswerFreshProbe answer -> network.probes.answer(member, answer.callToken(), answer.reply());
             case Effect.Dial dial -> network.dial(member, byAddress(dial.address()));
             case Effect.Drop drop -> network.drop(member, byId(drop.peer()));
             case Effect.Persist persist -> member.disk = persist.state();
-            case Effect.Tell tell -> notifyApplication(member, machine, tell.notice());
+            case Effect.Notify tell -> notifyApplication(member, machine, tell.notice());
             case Effect.Report report -> {}
             case Effect.Count count -> {}
         }

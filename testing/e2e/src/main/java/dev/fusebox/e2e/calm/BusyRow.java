@@ -1,7 +1,7 @@
 package dev.fusebox.e2e.calm;
 
+import dev.fusebox.e2e.observe.LoggedNotice;
 import dev.fusebox.e2e.observe.Percentiles;
-import dev.fusebox.e2e.observe.Told;
 import dev.fusebox.e2e.observe.Trouble;
 import java.util.List;
 import java.util.Locale;
@@ -56,9 +56,9 @@ record BusyRow(
                 ROW,
                 agentCpu,
                 minutes,
-                count(Told.BURNT),
-                count(Told.FAILED),
-                count(Told.SUSPECTED),
+                count(LoggedNotice.BURNT),
+                count(LoggedNotice.FAILED),
+                count(LoggedNotice.SUSPECTED),
                 loopMillis.at(50),
                 loopMillis.at(90),
                 loopMillis.at(99),
@@ -75,7 +75,7 @@ record BusyRow(
     }
 
     boolean isCalm() {
-        return count(Told.BURNT) + count(Told.FAILED) == 0;
+        return count(LoggedNotice.BURNT) + count(LoggedNotice.FAILED) == 0;
     }
 
     private long count(String event) {

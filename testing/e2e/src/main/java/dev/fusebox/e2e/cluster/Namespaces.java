@@ -26,9 +26,13 @@ public final class Namespaces {
      */
     public static void discard(KubernetesClient client, String name) {
         client.namespaces().withName(name).delete();
-        client.genericKubernetesResources("fusebox.dev/v1alpha1", "FailureGroup").inNamespace(name).delete();
+        client.genericKubernetesResources("fusebox.dev/v1alpha1", "FailureGroup")
+                .inNamespace(name)
+                .delete();
         var pods = client.pods().inNamespace(name);
         pods.withGracePeriod(1).delete();
-        Patience.until("no pods in " + name, TIMEOUT, POLL, () -> pods.list().getItems().isEmpty());
+        Patience.until("no pods in " + name, TIMEOUT, POLL, () -> pods.list()
+                .getItems()
+                .isEmpty());
     }
 }

@@ -18,10 +18,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The sample application of deploy/samples in a namespace of its choice, with as many members as wanted. */
@@ -106,7 +104,8 @@ public final class SampleWorkload {
             if (enabled) {
                 agent.getArgs().add(RESTART_OPTION);
                 agent.setRestartPolicyRules(List.of(new ContainerRestartRule(
-                        "RestartAllContainers", new ContainerRestartRuleOnExitCodes("In", List.of(RESTART_EXIT_CODE)))));
+                        "RestartAllContainers",
+                        new ContainerRestartRuleOnExitCodes("In", List.of(RESTART_EXIT_CODE)))));
             }
         }
     }

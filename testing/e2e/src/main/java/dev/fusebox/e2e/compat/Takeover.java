@@ -5,8 +5,8 @@ import dev.fusebox.e2e.cluster.SampleWorkload;
 import dev.fusebox.e2e.cluster.Site;
 import dev.fusebox.e2e.command.CommandFailure;
 import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.life.Deed;
-import dev.fusebox.e2e.life.Deeds;
+import dev.fusebox.e2e.life.OperatorAction;
+import dev.fusebox.e2e.life.OperatorActions;
 import io.fabric8.kubernetes.api.model.Node;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -24,14 +24,14 @@ final class Takeover {
     private final Site site;
     private final EmbeddedCluster cluster;
     private final EarlierRelease earlier;
-    private final Deeds deeds;
+    private final OperatorActions deeds;
     private final PrintStream out;
     private final List<Long> epochs;
     private final List<String> done = new ArrayList<>();
     private int failed;
 
     /** To be made before the upgrade. */
-    Takeover(Site site, EmbeddedCluster cluster, EarlierRelease earlier, Deeds deeds, PrintStream out) {
+    Takeover(Site site, EmbeddedCluster cluster, EarlierRelease earlier, OperatorActions deeds, PrintStream out) {
         this.site = site;
         this.cluster = cluster;
         this.earlier = earlier;
@@ -118,7 +118,7 @@ final class Takeover {
 
     private void seen() {
         deeds.next().stream()
-                .map(Deed::text)
+                .map(OperatorAction::text)
                 .filter(text -> !text.equals("patch failuregroups " + SampleWorkload.NAME))
                 .forEach(done::add);
     }

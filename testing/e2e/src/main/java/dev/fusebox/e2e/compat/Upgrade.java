@@ -5,7 +5,7 @@ import dev.fusebox.e2e.cluster.Reservation;
 import dev.fusebox.e2e.cluster.Site;
 import dev.fusebox.e2e.command.CommandLines;
 import dev.fusebox.e2e.command.Progress;
-import dev.fusebox.e2e.life.Deeds;
+import dev.fusebox.e2e.life.OperatorActions;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -49,7 +49,7 @@ public final class Upgrade implements Callable<Integer> {
         EmbeddedCluster cluster = new EmbeddedCluster(Path.of(root));
         try (Reservation reservation = Reservation.take();
                 Site site = Site.prepared(Path.of(root), cluster, NODES, progress);
-                Deeds deeds = new Deeds(site.client(), cluster);
+                OperatorActions deeds = new OperatorActions(site.client(), cluster);
                 EarlierRelease earlier = EarlierRelease.installed(site, Path.of(before), tag, cluster, progress)) {
             String node = earlier.begin();
             earlier.spendBudget();

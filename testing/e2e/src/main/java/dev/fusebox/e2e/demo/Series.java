@@ -101,7 +101,8 @@ final class Series {
             out.println("try it: eval \"$(./fusebox cluster env)\"");
         }
         out.println("        kubectl -n fusebox-demo get fgrp -w");
-        out.println("        kubectl -n fusebox-demo logs -l app=trainer -c app -f --prefix --max-log-requests=" + plan.members());
+        out.println("        kubectl -n fusebox-demo logs -l app=trainer -c app -f --prefix --max-log-requests="
+                + plan.members());
         out.println("demo: the group is whole; nothing was broken");
         return true;
     }

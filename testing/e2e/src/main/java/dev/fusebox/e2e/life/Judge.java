@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Measures each deed by every rule. Not thread-safe. */
 final class Judge {
-    private final List<Deed> earlier = new ArrayList<>();
+    private final List<OperatorAction> earlier = new ArrayList<>();
 
     /**
      * The faults in what was done since the last call.
@@ -14,9 +14,9 @@ final class Judge {
      * @param deeds oldest first
      * @param happening during which they were seen
      */
-    List<Fault> judge(List<Deed> deeds, History history, String happening) {
+    List<Fault> judge(List<OperatorAction> deeds, History history, String happening) {
         List<Fault> faults = new ArrayList<>();
-        for (Deed deed : deeds) {
+        for (OperatorAction deed : deeds) {
             Arrays.stream(Rule.values())
                     .filter(rule -> rule.isBrokenBy(deed, earlier, history))
                     .map(rule -> new Fault(happening, deed.at() + " " + deed.text() + ": " + rule.breach()))

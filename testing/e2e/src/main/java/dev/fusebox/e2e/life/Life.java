@@ -38,7 +38,7 @@ public final class Life implements AutoCloseable {
     private final Judge judge = new Judge();
     private final LifeTable table = new LifeTable();
     private final List<Fault> faults = new ArrayList<>();
-    private final Deeds operator;
+    private final OperatorActions operator;
     private final Cleanup cleanup;
     private final LivingGroup trainer;
     private final LivingGroup store;
@@ -54,7 +54,7 @@ public final class Life implements AutoCloseable {
         this.cluster = cluster;
         this.evidence = evidence;
         this.out = out;
-        this.operator = new Deeds(site.client(), cluster);
+        this.operator = new OperatorActions(site.client(), cluster);
         this.cleanup = new Cleanup(this::leave);
         this.trainer = new LivingGroup(site, diary, "life-trainer", SampleWorkload.Owner.DEPLOYMENT, members);
         this.store = new LivingGroup(site, diary, "life-store", SampleWorkload.Owner.STATEFUL_SET, 3);
@@ -121,7 +121,7 @@ public final class Life implements AutoCloseable {
             came = "not well again";
             faults.add(new Fault(happening.name(), String.valueOf(trouble.getMessage())));
         }
-        List<Deed> deeds = operator.next();
+        List<OperatorAction> deeds = operator.next();
         faults.addAll(judge.judge(deeds, diary.history(), happening.name()));
         out.printf(Locale.ROOT, "[%6.1f s] %s: %s%n", (System.nanoTime() - startedNanos) / 1e9, happening.name(), came);
         deeds.forEach(deed -> out.println("             the operator " + deed.text()));
@@ -139,7 +139,7 @@ public final class Life implements AutoCloseable {
         Pause.sleep(LATE_ACTIONS);
         trainer.close();
         store.close();
-        List<String> left = new Remains(site.client()).after(TIDYING);
+        List<String> left = new Leftovers(site.client()).after(TIDYING);
         left.forEach(thing -> faults.add(new Fault("afterwards", "left behind: " + thing)));
         return left.isEmpty() ? "nothing is left behind" : left.size() + " things are left behind";
     }

@@ -29,7 +29,7 @@ final class PodBook implements AutoCloseable {
 
     private final Map<String, String> nodes = new ConcurrentHashMap<>();
     private final Set<String> seen = ConcurrentHashMap.newKeySet();
-    private final ConcurrentLinkedQueue<Deed> restarts = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<OperatorAction> restarts = new ConcurrentLinkedQueue<>();
     private final SharedIndexInformer<Pod> informer;
 
     PodBook(KubernetesClient client) {
@@ -43,7 +43,7 @@ final class PodBook implements AutoCloseable {
     }
 
     /** The orders that were obeyed since the last call. */
-    List<Deed> restarts() {
+    List<OperatorAction> restarts() {
         return Stream.generate(restarts::poll).takeWhile(Objects::nonNull).toList();
     }
 
@@ -55,9 +55,9 @@ final class PodBook implements AutoCloseable {
                 .filter(container -> container.getName().equals(AGENT))
                 .flatMap(PodBook::ends)
                 .filter(end -> end.getExitCode() == RESTART_ALL && seen.add(uid + end.getFinishedAt()))
-                .map(end -> new Deed.ToPod(
+                .map(end -> new OperatorAction.ToPod(
                         Instant.parse(end.getFinishedAt()),
-                        Deed.Kind.RESTARTED,
+                        OperatorAction.Kind.RESTARTED,
                         pod.getMetadata().getNamespace(),
                         pod.getMetadata().getName(),
                         uid,

@@ -19,13 +19,13 @@ record Request(JsonNode event) {
      *
      * @param nodeOf the node of a pod, by the pod's UID
      */
-    Optional<Deed> deed(UnaryOperator<String> nodeOf) {
+    Optional<OperatorAction> deed(UnaryOperator<String> nodeOf) {
         if (event.at("/responseStatus/code").asInt() >= FIRST_REFUSAL || isRehearsal()) {
             return Optional.empty();
         }
         return switch (what()) {
-            case "create pods/eviction" -> Optional.of(toPod(Deed.Kind.EVICTED, nodeOf));
-            case "delete pods" -> Optional.of(toPod(Deed.Kind.DELETED, nodeOf));
+            case "create pods/eviction" -> Optional.of(toPod(OperatorAction.Kind.EVICTED, nodeOf));
+            case "delete pods" -> Optional.of(toPod(OperatorAction.Kind.DELETED, nodeOf));
             // Permission and identity checks.
             case "create selfsubjectaccessreviews", "create tokenreviews" -> Optional.empty();
             // Records on a pod why it is about to be deleted.
@@ -34,7 +34,7 @@ record Request(JsonNode event) {
             case "create configmaps", "update configmaps", "patch configmaps" -> Optional.empty();
             // The operator has access only to the Secrets of its own namespace.
             case "patch secrets", "update secrets" -> Optional.empty();
-            default -> Optional.of(new Deed.Other(at(), what() + " " + text("/objectRef/name")));
+            default -> Optional.of(new OperatorAction.Other(at(), what() + " " + text("/objectRef/name")));
         };
     }
 
@@ -49,7 +49,7 @@ record Request(JsonNode event) {
                 || !event.at("/requestObject/dryRun").isEmpty();
     }
 
-    private Deed toPod(Deed.Kind kind, UnaryOperator<String> nodeOf) {
+    private OperatorAction toPod(OperatorAction.Kind kind, UnaryOperator<String> nodeOf) {
         String uid = List.of(
                         "/requestObject/deleteOptions/preconditions/uid",
                         "/requestObject/preconditions/uid",
@@ -59,13 +59,13 @@ record Request(JsonNode event) {
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse("");
-        return new Deed.ToPod(
+        return new OperatorAction.ToPod(
                 at(), kind, text("/objectRef/namespace"), text("/objectRef/name"), uid, nodeOf.apply(uid));
     }
 
-    private Deed toNode() {
+    private OperatorAction toNode() {
         JsonNode node = event.path("responseObject");
-        return new Deed.ToNode(
+        return new OperatorAction.ToNode(
                 at(),
                 !Marks.on(node).isEmpty(),
                 !node.at("/spec/unschedulable").asBoolean(),

@@ -7,59 +7,65 @@ enum Rule {
     /** A container that ended is started again by its kubelet; a pod that is rolled out, drained or scaled away ends by itself. */
     PODS_OF_LOST_NODES_ONLY("touches a pod whose node is well") {
         @Override
-        boolean isBrokenBy(Deed deed, List<Deed> earlier, History history) {
-            return deed instanceof Deed.ToPod pod && !history.wasLost(pod.node(), pod.at());
+        boolean isBrokenBy(OperatorAction deed, List<OperatorAction> earlier, History history) {
+            return deed instanceof OperatorAction.ToPod pod && !history.wasLost(pod.node(), pod.at());
         }
     },
     LOST_NODES_ONLY("cordons or taints a node that is well") {
         @Override
-        boolean isBrokenBy(Deed deed, List<Deed> earlier, History history) {
-            return deed instanceof Deed.ToNode node && node.held() && !history.wasLost(node.node(), node.at());
+        boolean isBrokenBy(OperatorAction deed, List<OperatorAction> earlier, History history) {
+            return deed instanceof OperatorAction.ToNode node
+                    && node.held()
+                    && !history.wasLost(node.node(), node.at());
         }
     },
     /** A node that an administrator drains must stay cordoned until the administrator releases it. */
     NOT_FROM_A_PERSON("makes a node schedulable that a person holds") {
         @Override
-        boolean isBrokenBy(Deed deed, List<Deed> earlier, History history) {
-            return deed instanceof Deed.ToNode node && node.schedulable() && history.wasTaken(node.node(), node.at());
+        boolean isBrokenBy(OperatorAction deed, List<OperatorAction> earlier, History history) {
+            return deed instanceof OperatorAction.ToNode node
+                    && node.schedulable()
+                    && history.wasTaken(node.node(), node.at());
         }
     },
     NOT_BEFORE_IT_IS_BACK("releases a node that is still lost") {
         @Override
-        boolean isBrokenBy(Deed deed, List<Deed> earlier, History history) {
-            return deed instanceof Deed.ToNode node && !node.held() && history.staysLost(node.node(), node.at());
+        boolean isBrokenBy(OperatorAction deed, List<OperatorAction> earlier, History history) {
+            return deed instanceof OperatorAction.ToNode node
+                    && !node.held()
+                    && history.staysLost(node.node(), node.at());
         }
     },
     ONCE("does the same thing to the same object twice") {
         @Override
-        boolean isBrokenBy(Deed deed, List<Deed> earlier, History history) {
+        boolean isBrokenBy(OperatorAction deed, List<OperatorAction> earlier, History history) {
             return switch (deed) {
-                case Deed.ToPod pod ->
+                case OperatorAction.ToPod pod ->
                     earlier.stream()
-                            .anyMatch(e -> e instanceof Deed.ToPod before
+                            .anyMatch(e -> e instanceof OperatorAction.ToPod before
                                     && before.uid().equals(pod.uid()));
-                case Deed.ToNode node ->
+                case OperatorAction.ToNode node ->
                     earlier.stream()
-                            .filter(Deed.ToNode.class::isInstance)
-                            .map(Deed.ToNode.class::cast)
+                            .filter(OperatorAction.ToNode.class::isInstance)
+                            .map(OperatorAction.ToNode.class::cast)
                             .filter(before -> before.uid().equals(node.uid()))
                             .reduce((first, second) -> second)
                             .filter(last -> last.held() == node.held())
                             .isPresent();
-                case Deed.Other other -> false;
+                case OperatorAction.Other other -> false;
             };
         }
     },
     NOT_FOR_A_GROUP_THAT_IS_GONE("touches a pod whose group is gone") {
         @Override
-        boolean isBrokenBy(Deed deed, List<Deed> earlier, History history) {
-            return deed instanceof Deed.ToPod pod && history.hadNoGroup(pod.namespace(), pod.at());
+        boolean isBrokenBy(OperatorAction deed, List<OperatorAction> earlier, History history) {
+            return deed instanceof OperatorAction.ToPod pod && history.hadNoGroup(pod.namespace(), pod.at());
         }
     },
     PODS_AND_NODES_ONLY("changes something that is neither a pod nor a node") {
         @Override
-        boolean isBrokenBy(Deed deed, List<Deed> earlier, History history) {
-            return deed instanceof Deed.Other;
+        boolean isBrokenBy(OperatorAction deed, List<OperatorAction> earlier, History history) {
+            return deed instanceof OperatorAction.Other;
         }
     };
 
@@ -79,5 +85,5 @@ enum Rule {
      *
      * @param earlier the previous actions, oldest first
      */
-    abstract boolean isBrokenBy(Deed deed, List<Deed> earlier, History history);
+    abstract boolean isBrokenBy(OperatorAction deed, List<OperatorAction> earlier, History history);
 }

@@ -6,17 +6,17 @@ import java.util.List;
 /** What {@code kubectl describe} shows of a FailureGroup's past. */
 public record GroupEvents(KubernetesClient client, String namespace, String group) {
     /** One event. */
-    public record Told(String reason, String note) {}
+    public record LoggedNotice(String reason, String note) {}
 
     /** All that are kept, oldest first. */
-    public List<Told> all() {
+    public List<LoggedNotice> all() {
         return client.events().v1().events().inNamespace(namespace).list().getItems().stream()
                 .filter(e -> e.getRegarding() != null && e.getEventTime() != null)
                 .filter(e -> "FailureGroup".equals(e.getRegarding().getKind())
                         && group.equals(e.getRegarding().getName()))
                 .sorted((a, b) ->
                         a.getEventTime().getTime().compareTo(b.getEventTime().getTime()))
-                .map(e -> new Told(e.getReason(), e.getNote()))
+                .map(e -> new LoggedNotice(e.getReason(), e.getNote()))
                 .toList();
     }
 

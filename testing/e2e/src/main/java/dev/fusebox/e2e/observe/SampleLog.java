@@ -11,14 +11,15 @@ import java.util.Optional;
  * @param pod the pod's name
  * @param told its notices, in the order in which they were heard
  */
-public record SampleLog(String pod, List<Told> told) {
+public record SampleLog(String pod, List<LoggedNotice> told) {
     public SampleLog {
         told = List.copyOf(told);
     }
 
     public static SampleLog read(String pod, String text) {
         return new SampleLog(
-                pod, text.lines().map(Told::read).flatMap(Optional::stream).toList());
+                pod,
+                text.lines().map(LoggedNotice::read).flatMap(Optional::stream).toList());
     }
 
     /** The same of lines that begin with the time at which the kubelet took them down: their own is of another host's monotonic clock. */
@@ -28,17 +29,17 @@ public record SampleLog(String pod, List<Told> told) {
                 text.lines()
                         .map(line -> line.split(" ", 2))
                         .filter(parts -> parts.length == 2)
-                        .flatMap(parts -> Told.read(parts[1]).stream()
+                        .flatMap(parts -> LoggedNotice.read(parts[1]).stream()
                                 .map(told -> told.heard(clock.monotonic(Instant.parse(parts[0])))))
                         .toList());
     }
 
     /** All notices of this event in this epoch. */
-    public List<Told> all(String event, String group, long epoch) {
+    public List<LoggedNotice> all(String event, String group, long epoch) {
         return told.stream().filter(notice -> notice.is(event, group, epoch)).toList();
     }
 
-    public Optional<Told> first(String event, String group, long epoch) {
+    public Optional<LoggedNotice> first(String event, String group, long epoch) {
         return all(event, group, epoch).stream().findFirst();
     }
 }

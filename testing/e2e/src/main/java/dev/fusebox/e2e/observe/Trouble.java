@@ -13,18 +13,18 @@ import java.util.stream.Collectors;
 /**
  * One burn, failure or suspicion in a group, however many applications were notified of it.
  *
- * @param event {@link Told#BURNT}, {@link Told#FAILED} or {@link Told#SUSPECTED}
+ * @param event {@link LoggedNotice#BURNT}, {@link LoggedNotice#FAILED} or {@link LoggedNotice#SUSPECTED}
  * @param atNanos when the first application was notified
  * @param epoch the affected epoch
  * @param about the member, or the cause of a burn
  * @param heardBy the names of the notified pods
  */
 public record Trouble(String event, long atNanos, long epoch, String about, Set<String> heardBy) {
-    private static final Set<String> EVENTS = Set.of(Told.BURNT, Told.FAILED, Told.SUSPECTED);
+    private static final Set<String> EVENTS = Set.of(LoggedNotice.BURNT, LoggedNotice.FAILED, LoggedNotice.SUSPECTED);
     /** Suspicion notices further apart than this count as separate suspicions. */
     private static final long ONE_SUSPICION_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private record Heard(String pod, Told told) {}
+    private record Heard(String pod, LoggedNotice told) {}
 
     public Trouble {
         heardBy = Set.copyOf(heardBy);
@@ -53,23 +53,23 @@ public record Trouble(String event, long atNanos, long epoch, String about, Set<
         return troubles.stream().map(Trouble::of).toList();
     }
 
-    private static boolean isAnother(Told known, Told told) {
-        return told.event().equals(Told.SUSPECTED) && told.atNanos() - known.atNanos() > ONE_SUSPICION_NANOS;
+    private static boolean isAnother(LoggedNotice known, LoggedNotice told) {
+        return told.event().equals(LoggedNotice.SUSPECTED) && told.atNanos() - known.atNanos() > ONE_SUSPICION_NANOS;
     }
 
     private static Trouble of(List<Heard> heard) {
-        Told first = heard.getFirst().told;
+        LoggedNotice first = heard.getFirst().told;
         return new Trouble(
                 first.event(),
                 first.atNanos(),
                 first.epoch(),
-                first.event().equals(Told.BURNT) ? cause(first) : subject(first),
+                first.event().equals(LoggedNotice.BURNT) ? cause(first) : subject(first),
                 heard.stream().map(Heard::pod).collect(Collectors.toSet()));
     }
 
     /** Returns the member that a notice is about; empty for a burn, because an epoch burns only once. */
-    private static String subject(Told told) {
-        return told.event().equals(Told.BURNT) ? "" : told.detail().getOrDefault("member", "somebody");
+    private static String subject(LoggedNotice told) {
+        return told.event().equals(LoggedNotice.BURNT) ? "" : told.detail().getOrDefault("member", "somebody");
     }
 
     /** Formats the event as one line, with its time relative to {@code sinceNanos}. */
@@ -84,7 +84,7 @@ public record Trouble(String event, long atNanos, long epoch, String about, Set<
                 heardBy.size());
     }
 
-    private static String cause(Told burn) {
+    private static String cause(LoggedNotice burn) {
         List<String> words = new ArrayList<>();
         for (String key : List.of("cause", "verdict", "subjects", "origin")) {
             String value = burn.detail().getOrDefault(key, "");

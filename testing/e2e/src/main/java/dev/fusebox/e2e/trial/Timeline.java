@@ -1,7 +1,7 @@
 package dev.fusebox.e2e.trial;
 
+import dev.fusebox.e2e.observe.LoggedNotice;
 import dev.fusebox.e2e.observe.SampleLog;
-import dev.fusebox.e2e.observe.Told;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,10 +27,10 @@ public final class Timeline {
 
     /** The first suspicion and the first verdict that any application heard, and each application's notice of the burn. */
     public void addNotices(List<SampleLog> logs, String group, long epoch) {
-        addFirst(logs, group, epoch, Told.SUSPECTED, "suspects");
-        addFirst(logs, group, epoch, Told.FAILED, "has the verdict about");
+        addFirst(logs, group, epoch, LoggedNotice.SUSPECTED, "suspects");
+        addFirst(logs, group, epoch, LoggedNotice.FAILED, "has the verdict about");
         for (SampleLog log : logs) {
-            for (Told notice : log.all(Told.BURNT, group, epoch)) {
+            for (LoggedNotice notice : log.all(LoggedNotice.BURNT, group, epoch)) {
                 add(notice.atNanos(), log.pod() + " told: fuse of epoch " + epoch + " burnt" + because(notice));
             }
         }
@@ -50,7 +50,7 @@ public final class Timeline {
     }
 
     private void addFirst(List<SampleLog> logs, String group, long epoch, String event, String verb) {
-        record Heard(String pod, Told notice) {}
+        record Heard(String pod, LoggedNotice notice) {}
         Optional<Heard> first = logs.stream()
                 .flatMap(log -> log.all(event, group, epoch).stream().map(notice -> new Heard(log.pod(), notice)))
                 .filter(heard -> heard.notice().atNanos() >= faultNanos)
@@ -63,7 +63,7 @@ public final class Timeline {
                                 .orElse("")));
     }
 
-    private static String because(Told burn) {
+    private static String because(LoggedNotice burn) {
         String subjects = burn.detail().getOrDefault("subjects", "");
         String what = burn.detail().getOrDefault("verdict", burn.detail().getOrDefault("cause", ""));
         return what.isEmpty() ? "" : " (" + (what + " " + subjects).strip() + ")";

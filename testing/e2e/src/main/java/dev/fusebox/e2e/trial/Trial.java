@@ -9,9 +9,9 @@ import dev.fusebox.e2e.command.CommandFailure;
 import dev.fusebox.e2e.command.Pause;
 import dev.fusebox.e2e.observe.GroupState;
 import dev.fusebox.e2e.observe.GroupWatch;
+import dev.fusebox.e2e.observe.LoggedNotice;
 import dev.fusebox.e2e.observe.MemberView;
 import dev.fusebox.e2e.observe.SampleLog;
-import dev.fusebox.e2e.observe.Told;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -100,7 +100,7 @@ public final class Trial {
     /** What the survivors were told. Waits for those that were not told yet, and for logs that come after healing. */
     public Observation collect(Scene scene, Effect effect, int run) {
         List<MemberPod> survivors = scene.survivors();
-        List<SampleLog> logs = awaitSaid(Told.BURNT, survivors, scene.epoch(), COLLECT);
+        List<SampleLog> logs = awaitSaid(LoggedNotice.BURNT, survivors, scene.epoch(), COLLECT);
         OptionalLong status = statusMillis(scene, effect);
         double stalls = view.ownStalls(survivors) - scene.ownStalls();
         return new Observation(outcome(scene, effect, run, logs, status, Math.max(stalls, 0), 0), logs);
@@ -120,7 +120,7 @@ public final class Trial {
                 state -> state.epoch() > scene.epoch()
                         && state.isWhole(scene.members().size()),
                 WHOLE);
-        List<SampleLog> logs = awaitSaid(Told.BURNT, scene.survivors(), scene.epoch(), COLLECT);
+        List<SampleLog> logs = awaitSaid(LoggedNotice.BURNT, scene.survivors(), scene.epoch(), COLLECT);
         Outcome before = seen.outcome();
         OptionalLong status = before.statusMillis().isPresent() ? before.statusMillis() : statusMillis(scene, effect);
         long otherBurns = whole.epoch() - scene.epoch() - 1;
@@ -140,8 +140,8 @@ public final class Trial {
     }
 
     private void awaitApplications(List<MemberPod> pods, long epoch) {
-        List<SampleLog> logs = awaitSaid(Told.INTACT, pods, epoch, WHOLE);
-        if (sayers(Told.INTACT, logs, epoch).size() < pods.size()) {
+        List<SampleLog> logs = awaitSaid(LoggedNotice.INTACT, pods, epoch, WHOLE);
+        if (sayers(LoggedNotice.INTACT, logs, epoch).size() < pods.size()) {
             throw new CommandFailure("FailureGroup " + watch.name() + ": not every application has heard of epoch "
                     + epoch + " after " + WHOLE.toSeconds() + " s");
         }
@@ -181,9 +181,9 @@ public final class Trial {
             long otherBurns) {
         List<Outcome.Survivor> survivors = new ArrayList<>();
         for (MemberPod survivor : scene.survivors()) {
-            List<Told> notices = logs.stream()
+            List<LoggedNotice> notices = logs.stream()
                     .filter(log -> log.pod().equals(survivor.name()))
-                    .flatMap(log -> log.all(Told.BURNT, watch.name(), scene.epoch()).stream())
+                    .flatMap(log -> log.all(LoggedNotice.BURNT, watch.name(), scene.epoch()).stream())
                     .toList();
             OptionalLong first = notices.stream()
                     .mapToLong(notice -> millis(effect, notice.atNanos()))

@@ -79,7 +79,7 @@ class AuditLogTest {
         return log.next().stream()
                 .map(request -> request.deed(uid -> "node of " + uid))
                 .flatMap(Optional::stream)
-                .map(Deed::text)
+                .map(OperatorAction::text)
                 .toList();
     }
 

@@ -36,12 +36,14 @@ class JudgeTest {
                         List.of(Rule.NOT_FROM_A_PERSON)),
                 Arguments.of("our taint alone taken off there", node(150, "node2", false, false), List.of()),
                 Arguments.of(
-                        "a Secret", new Deed.Other(at(150), "create secrets x"), List.of(Rule.PODS_AND_NODES_ONLY)));
+                        "a Secret",
+                        new OperatorAction.Other(at(150), "create secrets x"),
+                        List.of(Rule.PODS_AND_NODES_ONLY)));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("deeds")
-    void findsTheRulesThatADeedBreaks(String name, Deed deed, List<Rule> broken) {
+    void findsTheRulesThatADeedBreaks(String name, OperatorAction deed, List<Rule> broken) {
         assertThat(new Judge().judge(List.of(deed), HISTORY, name))
                 .extracting(Fault::text)
                 .containsExactlyElementsOf(broken.stream()
@@ -52,7 +54,7 @@ class JudgeTest {
     @Test
     void nothingIsDoneTwiceToTheSameObject() {
         Judge judge = new Judge();
-        List<Deed> once = List.of(node(110, "node1", true, false), pod(120, "a", "node1"));
+        List<OperatorAction> once = List.of(node(110, "node1", true, false), pod(120, "a", "node1"));
 
         assertThat(judge.judge(once, HISTORY, "")).isEmpty();
 
@@ -63,12 +65,12 @@ class JudgeTest {
                 .isEmpty();
     }
 
-    private static Deed pod(long second, String namespace, String node) {
-        return new Deed.ToPod(at(second), Deed.Kind.EVICTED, namespace, "x", "uid of x", node);
+    private static OperatorAction pod(long second, String namespace, String node) {
+        return new OperatorAction.ToPod(at(second), OperatorAction.Kind.EVICTED, namespace, "x", "uid of x", node);
     }
 
-    private static Deed node(long second, String name, boolean held, boolean schedulable) {
-        return new Deed.ToNode(at(second), held, schedulable, name, "uid of " + name);
+    private static OperatorAction node(long second, String name, boolean held, boolean schedulable) {
+        return new OperatorAction.ToNode(at(second), held, schedulable, name, "uid of " + name);
     }
 
     private static List<Span> span(String name) {

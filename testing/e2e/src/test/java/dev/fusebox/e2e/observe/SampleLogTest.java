@@ -20,8 +20,8 @@ class SampleLogTest {
                 told fuse-intact 300 fusebox-demo/trainer 4
                 """);
 
-        assertThat(log.told()).extracting(Told::event).containsExactly("snapshot", "fuse-burnt", "fuse-intact");
-        assertThat(log.all(Told.BURNT, GROUP, 3)).singleElement().satisfies(burn -> {
+        assertThat(log.told()).extracting(LoggedNotice::event).containsExactly("snapshot", "fuse-burnt", "fuse-intact");
+        assertThat(log.all(LoggedNotice.BURNT, GROUP, 3)).singleElement().satisfies(burn -> {
             assertThat(burn.atNanos()).isEqualTo(200);
             assertThat(burn.detail()).containsEntry("verdict", "Unreachable").containsEntry("subjects", "b");
         });
@@ -34,7 +34,7 @@ class SampleLogTest {
         SampleLog log =
                 SampleLog.readStamped("a", "1970-01-01T00:16:41.000000007Z told fuse-burnt 55 g 3\nhalf\n", clock);
 
-        assertThat(log.all(Told.BURNT, "g", 3)).singleElement().satisfies(burn -> assertThat(burn.atNanos())
+        assertThat(log.all(LoggedNotice.BURNT, "g", 3)).singleElement().satisfies(burn -> assertThat(burn.atNanos())
                 .isEqualTo(1_000_000_007L));
     }
 
@@ -42,8 +42,8 @@ class SampleLogTest {
     void aNoticeToldTwiceIsSeenTwice() {
         SampleLog log = SampleLog.read("a", "told fuse-burnt 1 g 3\ntold fuse-burnt 2 g 3\ntold fuse-burnt 3 g 4\n");
 
-        assertThat(log.all(Told.BURNT, "g", 3)).hasSize(2);
-        assertThat(log.first(Told.BURNT, "g", 3))
+        assertThat(log.all(LoggedNotice.BURNT, "g", 3)).hasSize(2);
+        assertThat(log.first(LoggedNotice.BURNT, "g", 3))
                 .hasValueSatisfying(burn -> assertThat(burn.atNanos()).isEqualTo(1));
     }
 
@@ -51,7 +51,7 @@ class SampleLogTest {
     void anotherGroupOrEpochIsAnotherMatter() {
         SampleLog log = SampleLog.read("a", "told fuse-burnt 1 other 3\ntold fuse-burnt 2 g 2\n");
 
-        assertThat(log.all(Told.BURNT, "g", 3)).isEmpty();
+        assertThat(log.all(LoggedNotice.BURNT, "g", 3)).isEmpty();
     }
 
     @ParameterizedTest
@@ -65,6 +65,6 @@ class SampleLogTest {
                 "tolds a 1 g 3"
             })
     void halfALineIsNoNotice(String line) {
-        assertThat(Told.read(line)).isEmpty();
+        assertThat(LoggedNotice.read(line)).isEmpty();
     }
 }

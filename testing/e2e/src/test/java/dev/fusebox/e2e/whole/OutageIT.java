@@ -8,7 +8,7 @@ import dev.fusebox.e2e.cluster.FaultKind;
 import dev.fusebox.e2e.cluster.Target;
 import dev.fusebox.e2e.command.Pause;
 import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.Told;
+import dev.fusebox.e2e.observe.LoggedNotice;
 import dev.fusebox.e2e.trial.Outcome;
 import dev.fusebox.e2e.trial.Scene;
 import dev.fusebox.e2e.trial.Trial;
@@ -88,9 +88,9 @@ class OutageIT {
         Pause.until(back + LATE_NEWS.toNanos());
         assertThat(group.view.logs(scene.members(), LOG_SECONDS))
                 .hasSize(MEMBERS)
-                .allSatisfy(log -> assertThat(log.all(Told.BURNT, group.watch.name(), scene.epoch() + 1))
+                .allSatisfy(log -> assertThat(log.all(LoggedNotice.BURNT, group.watch.name(), scene.epoch() + 1))
                         .isEmpty())
-                .allSatisfy(log -> assertThat(log.first(Told.INTACT, group.watch.name(), scene.epoch() + 1))
+                .allSatisfy(log -> assertThat(log.first(LoggedNotice.INTACT, group.watch.name(), scene.epoch() + 1))
                         .hasValueSatisfying(
                                 intact -> assertThat(intact.atNanos()).isLessThan(back)));
     }

@@ -6,8 +6,8 @@ import dev.fusebox.e2e.cluster.Effect;
 import dev.fusebox.e2e.cluster.FaultKind;
 import dev.fusebox.e2e.observe.GroupState;
 import dev.fusebox.e2e.observe.GroupWatch;
+import dev.fusebox.e2e.observe.LoggedNotice;
 import dev.fusebox.e2e.observe.SampleLog;
-import dev.fusebox.e2e.observe.Told;
 import dev.fusebox.e2e.trial.Observation;
 import dev.fusebox.e2e.trial.Scene;
 import dev.fusebox.e2e.trial.Trial;
@@ -47,7 +47,7 @@ class OverlapIT {
             assertThat(seen.outcome().allToldOnce()).isTrue();
             List<SampleLog> logs = seen.logs();
             assertThat(logs).hasSize(MEMBERS - 1).allSatisfy(log -> assertThat(
-                            log.all(Told.BURNT, watch.name(), whole.epoch()))
+                            log.all(LoggedNotice.BURNT, watch.name(), whole.epoch()))
                     .hasSize(1));
             assertThat(trial.restore(scene, effect, seen).outcome().allToldOnce())
                     .isTrue();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.e2e.cluster.MemberPod;
 import dev.fusebox.e2e.cluster.SampleWorkload;
 import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.Told;
+import dev.fusebox.e2e.observe.LoggedNotice;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -91,7 +91,8 @@ class PlannedChangeIT {
 
     private void everyoneKnowsEpoch(long epoch) {
         Set<String> knowing = group.logs(group.workload.pods()).stream()
-                .filter(log -> log.first(Told.INTACT, group.watch.name(), epoch).isPresent())
+                .filter(log -> log.first(LoggedNotice.INTACT, group.watch.name(), epoch)
+                        .isPresent())
                 .map(log -> log.pod())
                 .collect(Collectors.toSet());
         assertThat(knowing)

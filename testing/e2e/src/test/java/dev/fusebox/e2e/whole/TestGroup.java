@@ -2,18 +2,18 @@ package dev.fusebox.e2e.whole;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.Namespaces;
 import dev.fusebox.e2e.cluster.MemberPod;
+import dev.fusebox.e2e.cluster.Namespaces;
 import dev.fusebox.e2e.cluster.NodeFaults;
 import dev.fusebox.e2e.cluster.SampleWorkload;
 import dev.fusebox.e2e.command.CommandFailure;
 import dev.fusebox.e2e.observe.GroupState;
 import dev.fusebox.e2e.observe.GroupWatch;
+import dev.fusebox.e2e.observe.LoggedNotice;
 import dev.fusebox.e2e.observe.MemberView;
 import dev.fusebox.e2e.observe.PodReport;
 import dev.fusebox.e2e.observe.ProcessorWaits;
 import dev.fusebox.e2e.observe.SampleLog;
-import dev.fusebox.e2e.observe.Told;
 import dev.fusebox.e2e.trial.Trial;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
@@ -28,7 +28,7 @@ final class TestGroup implements AutoCloseable {
     /** Against hanging: six pods need most of a minute to start where other work has the processors. */
     static final Duration PATIENCE = Duration.ofMinutes(4);
 
-    private static final Set<String> BAD_NEWS = Set.of(Told.BURNT, Told.SUSPECTED, Told.FAILED);
+    private static final Set<String> BAD_NEWS = Set.of(LoggedNotice.BURNT, LoggedNotice.SUSPECTED, LoggedNotice.FAILED);
     private static final int WHOLE_LOG_SECONDS = 3600;
     /** Half of the heartbeat interval of the sample's group: later than that, the protocol counts it as the agent's own delay. */
     private static final Duration DELAY = Duration.ofMillis(100);
@@ -88,7 +88,7 @@ final class TestGroup implements AutoCloseable {
     }
 
     /** Bad news that these applications heard in this epoch. */
-    List<Told> badNews(List<MemberPod> pods, long epoch) {
+    List<LoggedNotice> badNews(List<MemberPod> pods, long epoch) {
         return logs(pods).stream()
                 .flatMap(log -> log.told().stream())
                 .filter(notice -> notice.epoch() == epoch && BAD_NEWS.contains(notice.event()))
@@ -100,11 +100,11 @@ final class TestGroup implements AutoCloseable {
      * correct, and only printed, if an agent had just waited for a CPU for more than half a heartbeat interval.
      */
     void assertUndisturbed(GroupState since) {
-        List<Told> ofTheMachine = new ArrayList<>();
-        List<Told> ofTheGroup = new ArrayList<>();
-        for (Told told : badNews(workload.pods(), since.epoch())) {
+        List<LoggedNotice> ofTheMachine = new ArrayList<>();
+        List<LoggedNotice> ofTheGroup = new ArrayList<>();
+        for (LoggedNotice told : badNews(workload.pods(), since.epoch())) {
             Optional<ProcessorWaits.Starved> starved =
-                    told.event().equals(Told.SUSPECTED) ? starved(told) : Optional.empty();
+                    told.event().equals(LoggedNotice.SUSPECTED) ? starved(told) : Optional.empty();
             starved.ifPresent(agent -> System.out.println(workload.namespace() + ": told of a suspicion where "
                     + Duration.ofNanos(agent.nanos()).toMillis() + " ms passed before the agent of " + agent.pod()
                     + " was given a processor: " + told));
@@ -123,7 +123,7 @@ final class TestGroup implements AutoCloseable {
     }
 
     /** Searches a window around the notification: a busy machine also delays the application and the sampler. */
-    private Optional<ProcessorWaits.Starved> starved(Told told) {
+    private Optional<ProcessorWaits.Starved> starved(LoggedNotice told) {
         return ground.waits()
                 .worst(workload.namespace(), told.atNanos() - SUSPICION.toNanos(), told.atNanos() + LATE_LOOK.toNanos())
                 .filter(agent -> agent.nanos() >= DELAY.toNanos());

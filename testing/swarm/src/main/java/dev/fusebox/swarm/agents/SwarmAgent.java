@@ -1,6 +1,6 @@
 package dev.fusebox.swarm.agents;
 
-import dev.fusebox.agent.count.Counts;
+import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.operator.AgentInfo;
 import dev.fusebox.agent.operator.OperatorLink;
 import dev.fusebox.agent.operator.PodCommands;
@@ -56,7 +56,7 @@ final class SwarmAgent implements AgentInfo, PodCommands {
     private final SwarmGroup group;
     private final OperatorLink link;
     private final Deque<GroupEpoch> tombstones = new ArrayDeque<>();
-    private final List<Evidence> testimony = new ArrayList<>();
+    private final List<Evidence> ownStatements = new ArrayList<>();
     private Optional<Roster> roster = Optional.empty();
     private FuseState fuse = FuseState.FORMING;
     private Optional<Cause> cause = Optional.empty();
@@ -84,7 +84,7 @@ final class SwarmAgent implements AgentInfo, PodCommands {
                 .setSession(GroupCodec.encode(new Session(1, random.nextLong())))
                 .build();
         this.link = new OperatorLink(
-                loop, operator, connect, this, this::take, this, System::nanoTime, new Counts(), random);
+                loop, operator, connect, this, this::take, this, System::nanoTime, new AgentCounters(), random);
     }
 
     MemberId id() {
@@ -131,7 +131,7 @@ final class SwarmAgent implements AgentInfo, PodCommands {
             if (distance >= 1 && distance <= OBSERVERS) {
                 Evidence vote = new Evidence(
                         r.groupEpoch(), id, subject, ++evidenceSequence, 0, new Evidence.Vote(1, LEVEL_MILLI, 1));
-                testimony.add(vote);
+                ownStatements.add(vote);
                 link.report(vote);
             }
             tell(new Notice.MemberSuspected(r.groupEpoch(), subject, observers(r), observers(r), LEVEL_MILLI));
@@ -189,7 +189,7 @@ final class SwarmAgent implements AgentInfo, PodCommands {
     }
 
     @Override
-    public boolean dialsInVain(MemberId member) {
+    public boolean cannotConnect(MemberId member) {
         return false;
     }
 
@@ -199,8 +199,8 @@ final class SwarmAgent implements AgentInfo, PodCommands {
     }
 
     @Override
-    public List<Evidence> testimony() {
-        return List.copyOf(testimony);
+    public List<Evidence> ownStatements() {
+        return List.copyOf(ownStatements);
     }
 
     @Override
@@ -264,7 +264,7 @@ final class SwarmAgent implements AgentInfo, PodCommands {
         if (begins) {
             fuse = FuseState.FORMING;
             cause = Optional.empty();
-            testimony.clear();
+            ownStatements.clear();
         }
         tell(new Notice.RosterAcknowledged(newer.groupEpoch(), newer.revision()));
         group.acknowledged(this, newer, begins);

@@ -72,11 +72,11 @@ final class TestingOperator implements AutoCloseable {
     void leads(List<Member> members) {
         hub.lead();
         members.forEach(member -> hub.pod(pod(member)));
-        observe(new GroupState.Life(0, Fuse.NONE));
+        observe(new GroupState.EpochState(0, Fuse.NONE));
     }
 
     /** Loses its lead and all agents, and leads again with a status that says this. */
-    void leadsAgain(GroupState.Life stored) {
+    void leadsAgain(GroupState.EpochState stored) {
         hub.follow();
         gateway.dismissAll(all -> Refusal.newBuilder().setReason("a test").build());
         hub.lead();
@@ -84,7 +84,7 @@ final class TestingOperator implements AutoCloseable {
         observe(stored);
     }
 
-    private void observe(GroupState.Life stored) {
+    private void observe(GroupState.EpochState stored) {
         hub.observe(
                 new GroupSpec(
                         NAMESPACE,

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Locale;
 
 /** An action of the operator on an object that it does not own. */
-public sealed interface Deed {
+public sealed interface OperatorAction {
     Instant at();
 
     /** Returns a readable description. */
@@ -22,7 +22,8 @@ public sealed interface Deed {
      *
      * @param node the pod's node
      */
-    record ToPod(Instant at, Kind kind, String namespace, String pod, String uid, String node) implements Deed {
+    record ToPod(Instant at, Kind kind, String namespace, String pod, String uid, String node)
+            implements OperatorAction {
         @Override
         public String text() {
             return kind.name().toLowerCase(Locale.ROOT) + " pod " + namespace + "/" + pod + " on " + node;
@@ -35,7 +36,7 @@ public sealed interface Deed {
      * @param held whether the node has Fusebox's cordon, taint or ownership annotation afterwards
      * @param schedulable whether the node is uncordoned afterwards
      */
-    record ToNode(Instant at, boolean held, boolean schedulable, String node, String uid) implements Deed {
+    record ToNode(Instant at, boolean held, boolean schedulable, String node, String uid) implements OperatorAction {
         @Override
         public String text() {
             return (held ? "cordoned or tainted node " : "released node ") + node;
@@ -43,7 +44,7 @@ public sealed interface Deed {
     }
 
     /** Any other request. */
-    record Other(Instant at, String request) implements Deed {
+    record Other(Instant at, String request) implements OperatorAction {
         @Override
         public String text() {
             return request;

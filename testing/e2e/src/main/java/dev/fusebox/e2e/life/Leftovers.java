@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Finds what the operator has left behind after all failures are over. */
-record Remains(KubernetesClient client) {
+record Leftovers(KubernetesClient client) {
     private static final Duration POLL = Duration.ofSeconds(2);
 
     /** Polls until nothing is left or the timeout expires, and returns the leftovers. */

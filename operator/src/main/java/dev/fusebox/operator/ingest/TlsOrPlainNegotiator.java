@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  *
  * @param tls called for each connection; empty while the operator has no certificate
  */
-record TlsOrPlain(Supplier<Optional<SslContext>> tls, boolean acceptsPlain, ConnectionLimits limits)
+record TlsOrPlainNegotiator(Supplier<Optional<SslContext>> tls, boolean acceptsPlain, ConnectionLimits limits)
         implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final int RECORD_HEADER_BYTES = 5;
 

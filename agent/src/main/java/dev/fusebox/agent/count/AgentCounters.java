@@ -4,7 +4,7 @@ import dev.fusebox.core.member.Counter;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** Counters since the start. Thread-safe. */
-public final class Counts {
+public final class AgentCounters {
     private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
     private final AtomicLongArray drops = new AtomicLongArray(DropReason.values().length);
 

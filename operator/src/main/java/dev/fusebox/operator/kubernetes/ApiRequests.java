@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
 
 /** Sends single requests to the API server, without hidden retries, and returns the raw status code. */
-interface Requests {
+interface ApiRequests {
     String MERGE_PATCH = "application/merge-patch+json";
     String JSON = "application/json";
 

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * once; only the report waits, until no further verdict has arrived for a while. (After the multi-node cut detection of
  * Rapid: Suresh et al., Stable and Consistent Membership at Scale with Rapid, ATC 2018, section 4.2.) Not thread-safe.
  */
-public final class FailedTogether {
+public final class VerdictBatcher {
     /** A batch is complete after this long without a new verdict. */
     static final long QUIET_NANOS = Nanos.ofMillis(500);
 
@@ -24,7 +24,7 @@ public final class FailedTogether {
     private long latestNanos = Nanos.NEVER;
 
     /** Adds a member that was declared failed to the current batch. */
-    public void convict(MemberId member, long nowNanos) {
+    public void add(MemberId member, long nowNanos) {
         waiting.add(member);
         latestNanos = Math.min(latestNanos, nowNanos + LONGEST_NANOS);
         quietAtNanos = Math.min(latestNanos, nowNanos + QUIET_NANOS);

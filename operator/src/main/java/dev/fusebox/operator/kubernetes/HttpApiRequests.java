@@ -3,7 +3,7 @@ package dev.fusebox.operator.kubernetes;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.fusebox.operator.kubernetes.Requests.Reply;
+import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
  * Sends requests to the real API server: one attempt, with a timeout of five seconds. The client must be configured
  * without retries. Thread-safe.
  */
-record ClientWire(KubernetesClient client) implements Requests {
+record HttpApiRequests(KubernetesClient client) implements ApiRequests {
     private static final int SECONDS = 5;
 
     @Override

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param epoch the group's epoch
  * @param detail words {@code key=value}; the last one of a key wins
  */
-public record Told(String event, long atNanos, String group, long epoch, Map<String, String> detail) {
+public record LoggedNotice(String event, long atNanos, String group, long epoch, Map<String, String> detail) {
     public static final String BURNT = "fuse-burnt";
     public static final String INTACT = "fuse-intact";
     public static final String SUSPECTED = "member-suspected";
@@ -21,12 +21,12 @@ public record Told(String event, long atNanos, String group, long epoch, Map<Str
 
     private static final int FIXED_WORDS = 5;
 
-    public Told {
+    public LoggedNotice {
         detail = Map.copyOf(detail);
     }
 
     /** Reads {@code told <event> <nanos> <group> <epoch> [detail]}; empty for any other line, and for half a line. */
-    public static Optional<Told> read(String line) {
+    public static Optional<LoggedNotice> read(String line) {
         String[] words = line.strip().split(" +");
         if (words.length < FIXED_WORDS || !words[0].equals("told")) {
             return Optional.empty();
@@ -40,14 +40,14 @@ public record Told(String event, long atNanos, String group, long epoch, Map<Str
                 }
             }
             return Optional.of(
-                    new Told(words[1], Long.parseLong(words[2]), words[3], Long.parseLong(words[4]), detail));
+                    new LoggedNotice(words[1], Long.parseLong(words[2]), words[3], Long.parseLong(words[4]), detail));
         } catch (NumberFormatException notANumber) {
             return Optional.empty();
         }
     }
 
-    Told heard(long nanos) {
-        return new Told(event, nanos, group, epoch, detail);
+    LoggedNotice heard(long nanos) {
+        return new LoggedNotice(event, nanos, group, epoch, detail);
     }
 
     public boolean is(String name, String ofGroup, long ofEpoch) {

@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What the operator does from now on. Not thread-safe. */
-public final class Deeds implements AutoCloseable {
+public final class OperatorActions implements AutoCloseable {
     private final AuditLog log;
     private final PodBook pods;
 
-    public Deeds(KubernetesClient client, EmbeddedCluster cluster) {
+    public OperatorActions(KubernetesClient client, EmbeddedCluster cluster) {
         this.log = new AuditLog(cluster.audit());
         this.pods = new PodBook(client);
     }
 
     /** What it did since the last call, oldest first. */
-    public List<Deed> next() {
+    public List<OperatorAction> next() {
         return Stream.concat(
                         pods.restarts().stream(),
                         log.next().stream().flatMap(request -> request.deed(pods::nodeOf).stream()))
-                .sorted(Comparator.comparing(Deed::at))
+                .sorted(Comparator.comparing(OperatorAction::at))
                 .toList();
     }
 

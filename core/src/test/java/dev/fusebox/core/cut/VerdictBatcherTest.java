@@ -6,18 +6,18 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.time.Nanos;
 import org.junit.jupiter.api.Test;
 
-class FailedTogetherTest {
+class VerdictBatcherTest {
     private static final MemberId A = new MemberId("a");
     private static final MemberId B = new MemberId("b");
     private static final MemberId C = new MemberId("c");
-    private static final long QUIET = FailedTogether.QUIET_NANOS;
+    private static final long QUIET = VerdictBatcher.QUIET_NANOS;
 
-    private final FailedTogether together = new FailedTogether();
+    private final VerdictBatcher together = new VerdictBatcher();
 
     @Test
     void verdictsThatFollowEachOtherAreOneSet() {
-        together.convict(B, 0);
-        together.convict(A, QUIET - 1);
+        together.add(B, 0);
+        together.add(A, QUIET - 1);
         assertThat(together.poll(2 * QUIET - 2)).isEmpty();
         assertThat(together.nextDeadlineNanos()).isEqualTo(2 * QUIET - 1);
         assertThat(together.poll(2 * QUIET - 1))
@@ -26,11 +26,11 @@ class FailedTogetherTest {
 
     @Test
     void eachVerdictIsInOneSet() {
-        together.convict(A, 0);
+        together.add(A, 0);
         together.poll(QUIET);
         assertThat(together.poll(10 * QUIET)).isEmpty();
         assertThat(together.nextDeadlineNanos()).isEqualTo(Nanos.NEVER);
-        together.convict(B, 10 * QUIET);
+        together.add(B, 10 * QUIET);
         assertThat(together.poll(11 * QUIET))
                 .hasValueSatisfying(set -> assertThat(set).containsExactly(B));
     }
@@ -38,10 +38,10 @@ class FailedTogetherTest {
     /** An endless series of verdicts must not delay the report for ever. */
     @Test
     void aReportWaitsNoLongerThanItsLongest() {
-        for (long now = 0; now < FailedTogether.LONGEST_NANOS; now += QUIET / 2) {
-            together.convict(C, now);
+        for (long now = 0; now < VerdictBatcher.LONGEST_NANOS; now += QUIET / 2) {
+            together.add(C, now);
             assertThat(together.poll(now)).isEmpty();
         }
-        assertThat(together.poll(FailedTogether.LONGEST_NANOS)).isPresent();
+        assertThat(together.poll(VerdictBatcher.LONGEST_NANOS)).isPresent();
     }
 }
