@@ -86,7 +86,7 @@ public final class RestartController implements NoticeListener {
                 .filter(epoch -> !planner.plan(epoch, pod.nowNanos()))
                 .toList();
         superseded(over);
-        planned.forEach(epoch -> pod.after(waitNanos(), this::restartIfDue));
+        planned.forEach(epoch -> pod.after(waitNanos(), this::onTimer));
     }
 
     /** Returns the latest rules of all groups. */
@@ -138,7 +138,7 @@ public final class RestartController implements NoticeListener {
         boolean done = ledger.filter(l -> l.epochs().contains(epoch)).isPresent();
         if (!done && planner.burnt(epoch, burnt.cause().kind(), nowNanos)) {
             ledger.ifPresent(l -> store.save(l.planning(epoch)));
-            pod.after(waitNanos(), this::restartIfDue);
+            pod.after(waitNanos(), this::onTimer);
         }
     }
 
@@ -168,6 +168,14 @@ public final class RestartController implements NoticeListener {
             end();
         } else {
             count(decision.counted(), 1);
+        }
+    }
+
+    /** A timer is set for the earliest restart. If that one is cancelled or refused, the next needs a new timer. */
+    private void onTimer() {
+        restartIfDue();
+        if (planner.pending()) {
+            pod.after(waitNanos(), this::onTimer);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.fusebox.agent.pod.RestartOrder;
 import dev.fusebox.agent.pod.RestartRule;
 import dev.fusebox.core.fuse.Cause;
 import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,6 +105,21 @@ class RestartControllerTest {
         assertThat(pod.happened).isEmpty();
         assertThat(restarts.pending()).isFalse();
         assertThat(restarts.count(RestartOutcome.BURN)).isEqualTo(1);
+    }
+
+    @Test
+    void aLaterRestartRunsWhenTheEarlierOneOfAnotherGroupIsCancelled() {
+        GroupEpoch other = new GroupEpoch("other", 1);
+        restarts.rules(rules(1, true, 1_000));
+        restarts.rules(new PodRules(other, true, new RestartRule(true, 5_000, 2, 60), Optional.empty()));
+        burn(1);
+        Cause cause = Cause.of(Cause.Kind.SIGNAL, List.of(SELF), SELF, "");
+        restarts.onNotice(new Notice.FuseBurnt(other, cause, 0), pod.nowNanos());
+        restarts.rules(rules(2, true, 1_000));
+        pod.run(4_999);
+        assertThat(pod.happened).isEmpty();
+        pod.run(100);
+        assertThat(pod.happened).containsExactly("leave", "end");
     }
 
     @Test
