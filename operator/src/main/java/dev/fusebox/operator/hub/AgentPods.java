@@ -1,11 +1,10 @@
 package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.roster.PodFact;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /**
  * Tracks which pods have an agent that can get a certificate, and which have one that cannot. One thread writes; any
@@ -48,10 +47,9 @@ final class AgentPods {
      * Returns the namespaces with agents that need certificates, each with a number that grows with every new agent.
      */
     Map<String, Long> namespaces() {
-        return certifiable.entrySet().stream()
-                .filter(entry -> !entry.getValue().isEmpty())
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey,
-                        entry -> Collections.max(entry.getValue().values())));
+        Map<String, Long> newest = new HashMap<>();
+        certifiable.forEach(
+                (namespace, pods) -> pods.values().forEach(number -> newest.merge(namespace, number, Math::max)));
+        return newest;
     }
 }

@@ -3,6 +3,7 @@ package dev.fusebox.operator.hub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.TestingPod;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class AgentPodsTest {
@@ -32,6 +33,21 @@ class AgentPodsTest {
         pods.remove(new TestingPod("b").in("shop").certifiable(true).fact());
         assertThat(pods.namespaces()).isEmpty();
         assertThat(put("c")).as("the namespace may be another one of that name").isGreaterThan(second);
+    }
+
+    @Test
+    void namespacesCanBeReadWhileTheLastPodIsRemoved() {
+        var pod = new TestingPod("a").in("shop").certifiable(true).fact();
+        CompletableFuture<Void> hub = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 500_000; i++) {
+                pods.put(pod);
+                pods.remove(pod);
+            }
+        });
+        while (!hub.isDone()) {
+            assertThat(pods.namespaces().keySet()).isSubsetOf("shop");
+        }
+        hub.join();
     }
 
     /** The number of the namespace shop with that pod. */
