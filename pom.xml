@@ -415,7 +415,7 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <!-- What a fuzzer needs; kept inputs run without its instrumentation. testing/fuzz/run turns that on. -->
-          <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>-XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <jazzer.hooks>${fusebox.fuzz.instrumented}</jazzer.hooks>
           </systemPropertyVariables>
@@ -495,10 +495,12 @@
             <configuration>
               <excludedTestClasses>
                 <param>*FuzzTest</param>
+                <param>*PropertyTest</param>
                 <param>*.ArchitectureTest</param>
               </excludedTestClasses>
               <jvmArgs>
                 <value>-XX:+UseSerialGC</value>
+                <value>-XX:TieredStopAtLevel=1</value>
                 <value>-XX:+EnableDynamicAgentLoading</value>
               </jvmArgs>
               <threads>2</threads>

@@ -15,6 +15,7 @@
   <properties>
     <skipPitest>false</skipPitest>
     <targetClasses>dev.fusebox.core.cut.*,dev.fusebox.core.fuse.*,dev.fusebox.core.suspect.*,dev.fusebox.core.overlay.*</targetClasses>
+    <targetTests>${targetClasses}</targetTests>
   </properties>
 
   <dependencies>
