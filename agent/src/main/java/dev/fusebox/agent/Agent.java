@@ -2,21 +2,21 @@ package dev.fusebox.agent;
 
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
+import dev.fusebox.agent.health.AgentMetrics;
 import dev.fusebox.agent.health.DetectionLatency;
 import dev.fusebox.agent.health.HealthApi;
-import dev.fusebox.agent.health.Metrics;
 import dev.fusebox.agent.http.HttpEndpoint;
 import dev.fusebox.agent.identity.CertificateEnrolment;
 import dev.fusebox.agent.identity.CertificateFiles;
-import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.agent.identity.IdentityFolder;
+import dev.fusebox.agent.identity.TlsCredentials;
+import dev.fusebox.agent.local.DelayScheduler;
 import dev.fusebox.agent.local.LocalApi;
-import dev.fusebox.agent.local.Scheduler;
 import dev.fusebox.agent.loop.EffectHandlers;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.notice.EventPrinter;
-import dev.fusebox.agent.notice.GroupFiles;
+import dev.fusebox.agent.notice.GroupStatusFiles;
 import dev.fusebox.agent.notice.TransitionLog;
 import dev.fusebox.agent.operator.OperatorChannels;
 import dev.fusebox.agent.operator.OperatorLink;
@@ -83,8 +83,8 @@ final class Agent {
             throws IOException {
         MemberId self = options.self();
         SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
-        Credentials credentials =
-                new Credentials(self, InstantSource.system(), refusal -> counts.count(DropReason.CERTIFICATE));
+        TlsCredentials credentials =
+                new TlsCredentials(self, InstantSource.system(), refusal -> counts.count(DropReason.CERTIFICATE));
         if (options.source() instanceof AgentOptions.FromFile from
                 && from.certificates().isPresent()) {
             CertificateFiles files = new CertificateFiles(from.certificates().get(), credentials);
@@ -169,8 +169,8 @@ final class Agent {
         listeners.add(pod.restarts());
         operator.ifPresent(listeners::add);
         Executor delayed = task -> eventLoop.schedule(task, FILES_DELAY_MILLISECONDS, TimeUnit.MILLISECONDS);
-        Optional<GroupFiles> files =
-                options.filesFolder().map(folder -> new GroupFiles(folder, self, loop::view, delayed, fileWriter));
+        Optional<GroupStatusFiles> files = options.filesFolder()
+                .map(folder -> new GroupStatusFiles(folder, self, loop::view, delayed, fileWriter));
         files.ifPresent(listeners::add);
         listeners.add(latency);
         listeners.add(new TransitionLog(loop::rosters, loop::cannotConnect));
@@ -182,7 +182,7 @@ final class Agent {
                 counts::count);
 
         HealthApi health = new HealthApi(
-                new Metrics(Version.current(), counts, latency),
+                new AgentMetrics(Version.current(), counts, latency),
                 new HealthView(loop, operator, store, application, pod.restarts(), pod.checks(), credentials));
         listen(
                 "--local-port",
@@ -247,7 +247,7 @@ final class Agent {
         }
     }
 
-    private static Scheduler scheduler(EventLoop eventLoop) {
+    private static DelayScheduler scheduler(EventLoop eventLoop) {
         return (nanos, action) -> {
             Future<?> due = eventLoop.schedule(action, nanos, TimeUnit.NANOSECONDS);
             return () -> due.cancel(false);

@@ -25,9 +25,9 @@ final class AgentOptionsParser {
     private static final int DEFAULT_LOCAL_PORT = 7117;
     private static final int DEFAULT_HEALTH_PORT = 7118;
 
-    private final Arguments arguments;
+    private final CommandLineArguments arguments;
 
-    AgentOptionsParser(Arguments arguments) {
+    AgentOptionsParser(CommandLineArguments arguments) {
         this.arguments = arguments;
     }
 

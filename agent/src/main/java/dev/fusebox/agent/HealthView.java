@@ -2,7 +2,7 @@ package dev.fusebox.agent;
 
 import dev.fusebox.agent.check.ApplicationChecks;
 import dev.fusebox.agent.health.HealthApi;
-import dev.fusebox.agent.identity.Credentials;
+import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.operator.OperatorLink;
 import dev.fusebox.agent.restart.RestartController;
@@ -20,7 +20,7 @@ record HealthView(
         ApplicationStatus application,
         RestartController restarts,
         ApplicationChecks checks,
-        Credentials credentials)
+        TlsCredentials credentials)
         implements HealthApi.Agent {
     @Override
     public List<GroupView> views() {

@@ -18,7 +18,7 @@ public final class Main {
     public static void main(String[] arguments) {
         AgentOptions options;
         try {
-            Arguments known = new Arguments(arguments);
+            CommandLineArguments known = new CommandLineArguments(arguments);
             if (known.printHelpOrVersion(System.out)) {
                 return;
             }

@@ -7,8 +7,8 @@ import dev.fusebox.agent.operator.AgentInfo;
 import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.agent.wire.RosterCodec;
-import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.GroupView;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -102,7 +102,7 @@ final class PodAgentInfo implements AgentInfo {
     public IdleSummary idle() {
         return IdleSummary.newBuilder()
                 .setLocalHealth(loop.localHealth())
-                .setOwnStallsTotal(counts.of(Counter.OWN_STALLS))
+                .setOwnStallsTotal(counts.of(MetricCounter.OWN_STALLS))
                 .setApplication(application())
                 .build();
     }

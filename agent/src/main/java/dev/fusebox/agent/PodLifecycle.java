@@ -1,11 +1,11 @@
 package dev.fusebox.agent;
 
+import dev.fusebox.agent.check.ApplicationCheckClient;
 import dev.fusebox.agent.check.ApplicationChecks;
-import dev.fusebox.agent.check.CheckClient;
 import dev.fusebox.agent.loop.PeerLinks;
 import dev.fusebox.agent.loop.ProtocolLoop;
+import dev.fusebox.agent.operator.OperatorCommandListener;
 import dev.fusebox.agent.operator.OperatorLink;
-import dev.fusebox.agent.operator.PodCommands;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
@@ -27,7 +27,10 @@ import java.util.random.RandomGenerator;
  * to them. On the loop's thread.
  */
 final class PodLifecycle
-        implements PodCommands, RestartController.Pod, ApplicationChecks.Environment, CaseProbeRunner.Environment {
+        implements OperatorCommandListener,
+                RestartController.Pod,
+                ApplicationChecks.Environment,
+                CaseProbeRunner.Environment {
     private final EventLoop eventLoop;
     private final ProtocolLoop loop;
     private final Runnable exit;
@@ -58,7 +61,7 @@ final class PodLifecycle
                 new RestartStore(options.stateFolder(), BootClock.ofThisMachine()),
                 this);
         this.cases = new CaseProbeRunner(options.self(), random, this);
-        this.checks = new ApplicationChecks(this, new CheckClient(eventLoop), application::progress);
+        this.checks = new ApplicationChecks(this, new ApplicationCheckClient(eventLoop), application::progress);
         application.setCheckSucceeded(checks::armed);
         application.onTermination(restarts::terminating);
     }

@@ -25,7 +25,7 @@ class AgentOptionsParserTest {
     private Path folder;
 
     private static AgentOptions options(String line) throws UsageException {
-        return new AgentOptionsParser(new Arguments(line.split(" "))).options(POD);
+        return new AgentOptionsParser(new CommandLineArguments(line.split(" "))).options(POD);
     }
 
     @Test
@@ -94,10 +94,12 @@ class AgentOptionsParserTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
 
-        assertThat(new Arguments("--version").printHelpOrVersion(print)).isTrue();
+        assertThat(new CommandLineArguments("--version").printHelpOrVersion(print))
+                .isTrue();
         assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("fusebox-agent ");
-        assertThat(new Arguments("-h").printHelpOrVersion(print)).isTrue();
+        assertThat(new CommandLineArguments("-h").printHelpOrVersion(print)).isTrue();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("--roster <FILE>", "Outside Kubernetes:");
-        assertThat(new Arguments("--insecure").printHelpOrVersion(print)).isFalse();
+        assertThat(new CommandLineArguments("--insecure").printHelpOrVersion(print))
+                .isFalse();
     }
 }

@@ -6,7 +6,7 @@ import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.identity.Pem;
-import dev.fusebox.identity.authority.Authority;
+import dev.fusebox.identity.authority.CertificateAuthority;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -30,8 +30,8 @@ class FalseOperatorTest {
 
     @Test
     void anAgentThatCanHaveACertificateNeverTriesPlainText() throws Exception {
-        Authority authority =
-                Authority.create("cluster.local", InstantSource.system().instant(), Duration.ofDays(1));
+        CertificateAuthority authority = CertificateAuthority.create(
+                "cluster.local", InstantSource.system().instant(), Duration.ofDays(1));
         Files.writeString(folder.resolve("token"), "a token");
         Files.writeString(folder.resolve("authorities.pem"), Pem.encode(authority.certificate()));
         try (ServerSocket operator = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {

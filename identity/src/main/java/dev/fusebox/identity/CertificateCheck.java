@@ -35,7 +35,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
     private final Predicate<SpiffeId> wanted;
     private final InstantSource clock;
     private final Predicate<SpiffeId> allowExpired;
-    private final Consumer<Refusal> refused;
+    private final Consumer<CertificateRejection> refused;
 
     /**
      * Creates a check against these authorities.
@@ -47,7 +47,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
             List<X509Certificate> authorities,
             Predicate<SpiffeId> wanted,
             InstantSource clock,
-            Consumer<Refusal> refused) {
+            Consumer<CertificateRejection> refused) {
         this(authorities, wanted, clock, name -> false, refused);
     }
 
@@ -62,7 +62,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
             Predicate<SpiffeId> wanted,
             InstantSource clock,
             Predicate<SpiffeId> allowExpired,
-            Consumer<Refusal> refused) {
+            Consumer<CertificateRejection> refused) {
         this.authorities = List.copyOf(authorities);
         this.wanted = wanted;
         this.clock = clock;
@@ -71,35 +71,35 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
     }
 
     /** Returns why the certificate is rejected; empty if it is accepted. */
-    public Optional<Refusal> refusal(X509Certificate leaf) {
+    public Optional<CertificateRejection> refusal(X509Certificate leaf) {
         if (leaf.getBasicConstraints() >= 0) {
-            return Optional.of(Refusal.IS_AN_AUTHORITY);
+            return Optional.of(CertificateRejection.IS_AN_AUTHORITY);
         }
         if (!(leaf.getPublicKey() instanceof ECPublicKey key)
                 || key.getParams().getCurve().getField().getFieldSize() != P256_BITS) {
-            return Optional.of(Refusal.WEAK_KEY);
+            return Optional.of(CertificateRejection.WEAK_KEY);
         }
         Optional<SpiffeId> name = SpiffeId.of(leaf);
         if (name.isEmpty()) {
-            return Optional.of(Refusal.NOT_ONE_NAME);
+            return Optional.of(CertificateRejection.NOT_ONE_NAME);
         }
         try {
             X509Certificate signer = signer(leaf, name.get(), clock.instant());
             if (!SpiffeId.of(signer)
                     .equals(Optional.of(SpiffeId.ofAuthority(name.get().trustDomain())))) {
-                return Optional.of(Refusal.OTHER_TRUST_DOMAIN);
+                return Optional.of(CertificateRejection.OTHER_TRUST_DOMAIN);
             }
         } catch (CertPathValidatorException invalid) {
             return Optional.of(
                     invalid.getReason() == BasicReason.EXPIRED
-                            ? Refusal.EXPIRED
+                            ? CertificateRejection.EXPIRED
                             : invalid.getReason() == BasicReason.NOT_YET_VALID
-                                    ? Refusal.NOT_YET_VALID
-                                    : Refusal.FOREIGN_AUTHORITY);
+                                    ? CertificateRejection.NOT_YET_VALID
+                                    : CertificateRejection.FOREIGN_AUTHORITY);
         } catch (GeneralSecurityException unusable) {
-            return Optional.of(Refusal.FOREIGN_AUTHORITY);
+            return Optional.of(CertificateRejection.FOREIGN_AUTHORITY);
         }
-        return wanted.test(name.get()) ? Optional.empty() : Optional.of(Refusal.SOMEBODY_ELSE);
+        return wanted.test(name.get()) ? Optional.empty() : Optional.of(CertificateRejection.SOMEBODY_ELSE);
     }
 
     /**
@@ -120,7 +120,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
     }
 
     private void check(X509Certificate[] chain) throws CertificateException {
-        Optional<Refusal> refusal = refusal(chain[0]);
+        Optional<CertificateRejection> refusal = refusal(chain[0]);
         if (refusal.isPresent()) {
             refused.accept(refusal.get());
             throw new CertificateException(refusal.get().text());

@@ -2,7 +2,7 @@ package dev.fusebox.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.identity.authority.Authority;
+import dev.fusebox.identity.authority.CertificateAuthority;
 import java.math.BigInteger;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -28,15 +28,15 @@ class CertificateCheckTest {
     private static final SpiffeId.Pod POD = new SpiffeId.Pod("team", "default", "uid-1");
     private static final SpiffeId AGENT = SpiffeId.of("cluster.local", POD);
 
-    private final Authority ours = Authority.create("cluster.local", NOW, DAY.multipliedBy(365));
+    private final CertificateAuthority ours = CertificateAuthority.create("cluster.local", NOW, DAY.multipliedBy(365));
     private final KeyPair keys = Credential.newKeys();
     private final X509Certificate good = ours.issue(AGENT, keys.getPublic(), NOW, DAY);
 
-    private Optional<Refusal> refusal(X509Certificate certificate) {
+    private Optional<CertificateRejection> refusal(X509Certificate certificate) {
         return refusal(certificate, NOW);
     }
 
-    private Optional<Refusal> refusal(X509Certificate certificate, Instant now) {
+    private Optional<CertificateRejection> refusal(X509Certificate certificate, Instant now) {
         return new CertificateCheck(
                         List.of(ours.certificate()), name -> name.pod().isPresent(), () -> now, refused -> {})
                 .refusal(certificate);
@@ -51,42 +51,43 @@ class CertificateCheckTest {
 
     @Test
     void anotherAuthorityCountsForNothingThoughItHasTheSameName() {
-        Authority foreign = Authority.create("cluster.local", NOW, DAY);
+        CertificateAuthority foreign = CertificateAuthority.create("cluster.local", NOW, DAY);
 
-        assertThat(refusal(foreign.issue(AGENT, keys.getPublic(), NOW, DAY))).contains(Refusal.FOREIGN_AUTHORITY);
+        assertThat(refusal(foreign.issue(AGENT, keys.getPublic(), NOW, DAY)))
+                .contains(CertificateRejection.FOREIGN_AUTHORITY);
     }
 
     @Test
     void anAgentsOwnCertificateSignsNoOthers() {
-        Authority pretender = new Authority(keys.getPrivate(), ours.certificate());
+        CertificateAuthority pretender = new CertificateAuthority(keys.getPrivate(), ours.certificate());
         KeyPair others = Credential.newKeys();
 
         assertThat(refusal(pretender.issue(AGENT, others.getPublic(), NOW, DAY)))
-                .contains(Refusal.FOREIGN_AUTHORITY);
+                .contains(CertificateRejection.FOREIGN_AUTHORITY);
     }
 
     @Test
     void aCertificateHoldsForItsTime() {
         assertThat(refusal(good, NOW.minus(Duration.ofMinutes(4)))).isEmpty();
-        assertThat(refusal(good, NOW.minus(DAY))).contains(Refusal.NOT_YET_VALID);
-        assertThat(refusal(good, NOW.plus(DAY).plusSeconds(1))).contains(Refusal.EXPIRED);
+        assertThat(refusal(good, NOW.minus(DAY))).contains(CertificateRejection.NOT_YET_VALID);
+        assertThat(refusal(good, NOW.plus(DAY).plusSeconds(1))).contains(CertificateRejection.EXPIRED);
     }
 
     @Test
     void whoseMayBeExpiredIsAcceptedWhileItsAuthorityHolds() {
         assertThat(expiredToo(NOW.plus(DAY.multipliedBy(30)))).isEmpty();
-        assertThat(expiredToo(NOW.minus(DAY))).contains(Refusal.NOT_YET_VALID);
-        assertThat(expiredToo(NOW.plus(DAY.multipliedBy(366)))).contains(Refusal.FOREIGN_AUTHORITY);
+        assertThat(expiredToo(NOW.minus(DAY))).contains(CertificateRejection.NOT_YET_VALID);
+        assertThat(expiredToo(NOW.plus(DAY.multipliedBy(366)))).contains(CertificateRejection.FOREIGN_AUTHORITY);
     }
 
-    private Optional<Refusal> expiredToo(Instant now) {
+    private Optional<CertificateRejection> expiredToo(Instant now) {
         return new CertificateCheck(List.of(ours.certificate()), name -> true, () -> now, AGENT::equals, refused -> {})
                 .refusal(good);
     }
 
     @Test
     void anAuthorityThatEndedIsNotBelieved() {
-        Authority ending = Authority.create("cluster.local", NOW, Duration.ofHours(1));
+        CertificateAuthority ending = CertificateAuthority.create("cluster.local", NOW, Duration.ofHours(1));
         CertificateCheck check = new CertificateCheck(
                 List.of(ending.certificate()), name -> true, () -> NOW.plusSeconds(3_601), r -> {});
 
@@ -96,7 +97,7 @@ class CertificateCheckTest {
 
     @Test
     void whoMaySignOthersIsNoEndOfAConnection() {
-        assertThat(refusal(ours.certificate())).contains(Refusal.IS_AN_AUTHORITY);
+        assertThat(refusal(ours.certificate())).contains(CertificateRejection.IS_AN_AUTHORITY);
     }
 
     @Test
@@ -105,15 +106,15 @@ class CertificateCheckTest {
         CertificateCheck ofOperator =
                 new CertificateCheck(List.of(ours.certificate()), SpiffeId::isOperator, () -> NOW, r -> {});
 
-        assertThat(refusal(operator)).contains(Refusal.SOMEBODY_ELSE);
+        assertThat(refusal(operator)).contains(CertificateRejection.SOMEBODY_ELSE);
         assertThat(ofOperator.refusal(operator)).isEmpty();
-        assertThat(ofOperator.refusal(good)).contains(Refusal.SOMEBODY_ELSE);
+        assertThat(ofOperator.refusal(good)).contains(CertificateRejection.SOMEBODY_ELSE);
     }
 
     @Test
     void anAuthoritySpeaksForItsOwnDomain() {
         assertThat(refusal(ours.issue(SpiffeId.of("elsewhere", POD), keys.getPublic(), NOW, DAY)))
-                .contains(Refusal.OTHER_TRUST_DOMAIN);
+                .contains(CertificateRejection.OTHER_TRUST_DOMAIN);
     }
 
     @Test
@@ -124,9 +125,9 @@ class CertificateCheckTest {
         rsa.initialize(2_048);
 
         assertThat(refusal(ours.issue(AGENT, larger.generateKeyPair().getPublic(), NOW, DAY)))
-                .contains(Refusal.WEAK_KEY);
+                .contains(CertificateRejection.WEAK_KEY);
         assertThat(refusal(ours.issue(AGENT, rsa.generateKeyPair().getPublic(), NOW, DAY)))
-                .contains(Refusal.WEAK_KEY);
+                .contains(CertificateRejection.WEAK_KEY);
     }
 
     @Test
@@ -135,9 +136,9 @@ class CertificateCheckTest {
         GeneralName dns = new GeneralName(GeneralName.dNSName, "pod.team");
 
         assertThat(refusal(named(uri))).isEmpty();
-        assertThat(refusal(named(uri, uri))).contains(Refusal.NOT_ONE_NAME);
-        assertThat(refusal(named(uri, dns))).contains(Refusal.NOT_ONE_NAME);
-        assertThat(refusal(named(dns))).contains(Refusal.NOT_ONE_NAME);
+        assertThat(refusal(named(uri, uri))).contains(CertificateRejection.NOT_ONE_NAME);
+        assertThat(refusal(named(uri, dns))).contains(CertificateRejection.NOT_ONE_NAME);
+        assertThat(refusal(named(dns))).contains(CertificateRejection.NOT_ONE_NAME);
     }
 
     /** Returns a certificate signed by the trusted authority, with names that the authority never issues. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.fusebox.identity.authority.Authority;
+import dev.fusebox.identity.authority.CertificateAuthority;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.time.Duration;
@@ -17,8 +17,8 @@ class CredentialTest {
     private static final Duration DAY = Duration.ofDays(1);
 
     private static Credential credential() {
-        Authority authority = Authority.create("cluster.local", NOW, DAY.multipliedBy(2));
-        Authority next = Authority.create("cluster.local", NOW, DAY.multipliedBy(2));
+        CertificateAuthority authority = CertificateAuthority.create("cluster.local", NOW, DAY.multipliedBy(2));
+        CertificateAuthority next = CertificateAuthority.create("cluster.local", NOW, DAY.multipliedBy(2));
         KeyPair keys = Credential.newKeys();
         return new Credential(
                 keys.getPrivate(),

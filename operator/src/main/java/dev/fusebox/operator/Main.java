@@ -2,16 +2,16 @@ package dev.fusebox.operator;
 
 import dev.fusebox.operator.health.review.Review;
 import dev.fusebox.operator.hub.Hub;
-import dev.fusebox.operator.ingest.Admission;
+import dev.fusebox.operator.ingest.AgentAttachGate;
 import dev.fusebox.operator.ingest.AgentGateway;
+import dev.fusebox.operator.kubernetes.DeniedPermissions;
 import dev.fusebox.operator.kubernetes.EventQueue;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.kubernetes.KubernetesApi;
-import dev.fusebox.operator.kubernetes.Right;
-import dev.fusebox.operator.kubernetes.Rights;
+import dev.fusebox.operator.kubernetes.RbacPermission;
 import dev.fusebox.operator.leader.LeaderCandidate;
 import dev.fusebox.operator.leader.Leadership;
-import dev.fusebox.operator.leader.Replica;
+import dev.fusebox.operator.leader.ReplicaIdentity;
 import dev.fusebox.operator.remediation.Read;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.proto.v1.Refusal;
@@ -92,7 +92,7 @@ public final class Main implements Callable<Integer> {
     // These components depend on each other in a cycle, so each is empty until it has been created.
     private volatile Optional<AgentGateway> gateway = Optional.empty();
     private volatile Optional<GroupReconciler> reconciler = Optional.empty();
-    private volatile Optional<Cluster> cluster = Optional.empty();
+    private volatile Optional<ControllerManager> cluster = Optional.empty();
     private volatile Optional<Hub> loop = Optional.empty();
 
     /** What {@code --version} prints. */
@@ -140,19 +140,20 @@ public final class Main implements Callable<Integer> {
         LongSupplier clock = System::nanoTime;
         Clock wall = Clock.systemUTC();
         Leadership leadership = noLeaderElection ? Leadership.alone(clock) : new Leadership(clock);
-        Rights rights = new Rights(missing -> loop.ifPresent(
-                hub -> hub.rightsMissing(missing.stream().map(Right::text).toList())));
+        DeniedPermissions rights = new DeniedPermissions(missing -> loop.ifPresent(hub ->
+                hub.rightsMissing(missing.stream().map(RbacPermission::text).toList())));
         try (KubernetesClient client = ApiClient.create();
                 Candidacy candidacy = new Candidacy(noLeaderElection);
                 EventQueue events = new EventQueue(client, leadership::isLeader, instance, wall);
-                Monitoring monitoring = new Monitoring(
+                OperatorMetrics monitoring = new OperatorMetrics(
                         metricsPort,
                         metricsAuthorization
-                                ? Optional.of(new ScrapeCheck(token -> ScrapeCheck.mayRead(client, token), clock))
+                                ? Optional.of(
+                                        new MetricsAuthorizer(token -> MetricsAuthorizer.mayRead(client, token), clock))
                                 : Optional.empty(),
                         probesPort,
                         version(),
-                        () -> cluster.filter(Cluster::synced).isPresent(),
+                        () -> cluster.filter(ControllerManager::synced).isPresent(),
                         () -> loop.map(Hub::lagNanos).orElse(0L));
                 Hub hub = new Hub(
                         clock,
@@ -189,13 +190,13 @@ public final class Main implements Callable<Integer> {
                     agents.port(),
                     trustDomain.isEmpty() ? "plain text" : insecure ? "TLS and plain text" : "TLS");
             LeaderHandover handover = new LeaderHandover(leadership, hub, agents, groups, events);
-            Replica replica = Replica.of(System.getenv(), agents.port());
+            ReplicaIdentity replica = ReplicaIdentity.of(System.getenv(), agents.port());
             hub.act(
                     new KubernetesApi(client, replica.namespace(), instance, candidacy::holdsLease),
                     leadership::term,
                     () -> "i-" + UUID.randomUUID().toString().substring(0, 18),
                     Set.copyOf(nodeActionNamespaces));
-            try (Cluster running = new Cluster(client, Set.copyOf(watchNamespaces), groups)) {
+            try (ControllerManager running = new ControllerManager(client, Set.copyOf(watchNamespaces), groups)) {
                 cluster = Optional.of(running);
                 running.start();
                 if (noLeaderElection) {
@@ -212,8 +213,8 @@ public final class Main implements Callable<Integer> {
     }
 
     /** Returns the admission rules. An agent that can get a certificate from this operator must attach with it. */
-    private Admission admission(Leadership leadership, Hub hub) {
-        return new Admission() {
+    private AgentAttachGate admission(Leadership leadership, Hub hub) {
+        return new AgentAttachGate() {
             @Override
             public Optional<Refusal> refusal() {
                 return LeaderHandover.admissionRefusal(leadership);
@@ -227,13 +228,18 @@ public final class Main implements Callable<Integer> {
     }
 
     private TransportSecurity security(
-            KubernetesClient client, String instance, Hub hub, Monitoring monitoring, LongSupplier clock, Clock wall) {
+            KubernetesClient client,
+            String instance,
+            Hub hub,
+            OperatorMetrics monitoring,
+            LongSupplier clock,
+            Clock wall) {
         return trustDomain
                 .map(domain -> new TransportSecurity(
                         domain,
                         insecure,
                         client,
-                        Replica.of(System.getenv(), agentsPort).namespace(),
+                        ReplicaIdentity.of(System.getenv(), agentsPort).namespace(),
                         instance,
                         hub::namespaces,
                         monitoring::refused,

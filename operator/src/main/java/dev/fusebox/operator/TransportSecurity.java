@@ -1,6 +1,6 @@
 package dev.fusebox.operator;
 
-import dev.fusebox.identity.Refusal;
+import dev.fusebox.identity.CertificateRejection;
 import dev.fusebox.operator.identity.CertificateIssuer;
 import dev.fusebox.operator.identity.IdentityService;
 import dev.fusebox.operator.identity.PlainTextNotice;
@@ -49,7 +49,7 @@ final class TransportSecurity implements AutoCloseable {
             String namespace,
             String instance,
             Supplier<Map<String, Long>> namespaces,
-            Consumer<Refusal> refused,
+            Consumer<CertificateRejection> refused,
             LongSupplier clock,
             Clock wall) {
         CertificateIssuer issuing = new CertificateIssuer(client, namespace, instance, trustDomain, namespaces, wall);

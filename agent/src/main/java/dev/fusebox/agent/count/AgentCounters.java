@@ -1,14 +1,14 @@
 package dev.fusebox.agent.count;
 
-import dev.fusebox.core.member.Counter;
+import dev.fusebox.core.member.MetricCounter;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** Counters since the start. Thread-safe. */
 public final class AgentCounters {
-    private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
+    private final AtomicLongArray counters = new AtomicLongArray(MetricCounter.values().length);
     private final AtomicLongArray drops = new AtomicLongArray(DropReason.values().length);
 
-    public void count(Counter counter) {
+    public void count(MetricCounter counter) {
         counters.incrementAndGet(counter.ordinal());
     }
 
@@ -16,7 +16,7 @@ public final class AgentCounters {
         drops.incrementAndGet(drop.ordinal());
     }
 
-    public long of(Counter counter) {
+    public long of(MetricCounter counter) {
         return counters.get(counter.ordinal());
     }
 

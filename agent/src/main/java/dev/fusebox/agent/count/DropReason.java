@@ -1,6 +1,6 @@
 package dev.fusebox.agent.count;
 
-/** Why the agent dropped something, in addition to the reasons in {@link dev.fusebox.core.member.Counter}. */
+/** Why the agent dropped something, in addition to the reasons in {@link dev.fusebox.core.member.MetricCounter}. */
 public enum DropReason {
     /** A message for a peer without a stream. */
     NO_STREAM,

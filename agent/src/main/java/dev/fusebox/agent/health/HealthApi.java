@@ -1,8 +1,8 @@
 package dev.fusebox.agent.health;
 
-import dev.fusebox.agent.http.Handler;
+import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Request;
-import dev.fusebox.agent.http.Responder;
+import dev.fusebox.agent.http.RequestHandler;
 import dev.fusebox.agent.restart.RestartOutcome;
 import dev.fusebox.core.member.GroupView;
 import java.time.Duration;
@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code /healthz}, {@code /metrics} and {@code /prestop}. On the loop's thread. */
-public final class HealthApi implements Handler {
-    private final Metrics metrics;
+public final class HealthApi implements RequestHandler {
+    private final AgentMetrics metrics;
     private final Agent agent;
 
     /** The agent's state and callbacks that the endpoints use. */
@@ -47,13 +47,13 @@ public final class HealthApi implements Handler {
         void onPrestop();
     }
 
-    public HealthApi(Metrics metrics, Agent agent) {
+    public HealthApi(AgentMetrics metrics, Agent agent) {
         this.metrics = metrics;
         this.agent = agent;
     }
 
     @Override
-    public void handle(Request request, Responder responder) {
+    public void handle(Request request, HttpResponder responder) {
         if (request.is("GET", "healthz")) {
             Optional<String> healthProblem = agent.healthProblem();
             responder.answer(healthProblem.isEmpty() ? 200 : 503, "text/plain", healthProblem.orElse("ok") + "\n");
@@ -66,7 +66,7 @@ public final class HealthApi implements Handler {
         }
     }
 
-    private void prestop(Responder responder) {
+    private void prestop(HttpResponder responder) {
         if (agent.acceptsPrestop()) {
             agent.onPrestop();
             responder.answer(200, "text/plain", "ok\n");

@@ -29,11 +29,11 @@ import java.util.Optional;
 
 /** One HTTP connection. Serves requests one at a time, or one streaming response until either side closes. */
 final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
-    private final Handler handler;
+    private final RequestHandler handler;
     private Optional<StreamingBody.Listener> streaming = Optional.empty();
     private Optional<Runnable> waiting = Optional.empty();
 
-    HttpConnection(Handler handler) {
+    HttpConnection(RequestHandler handler) {
         this.handler = handler;
     }
 
@@ -146,7 +146,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
     }
 
-    private final class Answer implements Responder, StreamingBody {
+    private final class Answer implements HttpResponder, StreamingBody {
         private final ChannelHandlerContext context;
         private final boolean keepAlive;
 

@@ -51,7 +51,7 @@ public final class HttpEndpoint {
     }
 
     /** Starts listening. Blocks until the socket is bound, so it must not run on the loop's thread. */
-    public static HttpEndpoint listen(EventLoop eventLoop, InetSocketAddress address, Handler handler)
+    public static HttpEndpoint listen(EventLoop eventLoop, InetSocketAddress address, RequestHandler handler)
             throws IOException {
         Map<Channel, HttpConnection> open = new LinkedHashMap<>();
         ChannelFuture bound = new ServerBootstrap()

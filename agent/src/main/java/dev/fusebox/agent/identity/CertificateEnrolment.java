@@ -61,7 +61,7 @@ public final class CertificateEnrolment {
 
     private final IdentityFolder folder;
     private final Optional<ChecksummedFile> savedFile;
-    private final Credentials credentials;
+    private final TlsCredentials credentials;
     private final Function<ChannelCredentials, ManagedChannel> operator;
     private final ScheduledExecutorService thread;
     private final InstantSource clock;
@@ -96,7 +96,7 @@ public final class CertificateEnrolment {
     public CertificateEnrolment(
             IdentityFolder folder,
             Optional<Path> stateFolder,
-            Credentials credentials,
+            TlsCredentials credentials,
             Function<ChannelCredentials, ManagedChannel> operator,
             ScheduledExecutorService thread,
             InstantSource clock,

@@ -15,10 +15,10 @@ public final class CertificateFiles {
     private static final Logger LOG = Logger.getLogger(CertificateFiles.class.getName());
 
     private final Path folder;
-    private final Credentials credentials;
+    private final TlsCredentials credentials;
     private String seen = "";
 
-    public CertificateFiles(Path folder, Credentials credentials) {
+    public CertificateFiles(Path folder, TlsCredentials credentials) {
         this.folder = folder;
         this.credentials = credentials;
     }

@@ -3,9 +3,9 @@ package dev.fusebox.agent.identity;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.fusebox.agent.wire.PeerAddress;
-import dev.fusebox.core.member.Identity;
+import dev.fusebox.core.member.MemberAuthenticator;
 import dev.fusebox.core.message.Message.ProbeReply;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.identity.Credential;
@@ -22,14 +22,14 @@ import java.util.random.RandomGenerator;
  * Signs and verifies replies to indirect probes. A helper relays the reply, and could claim that a dead member is
  * alive, so the subject signs the asker's id and the nonce. Thread-safe.
  */
-public final class ProbeSignatures implements Identity {
+public final class ProbeSignatures implements MemberAuthenticator {
     private static final String ALGORITHM = "SHA256withECDSA";
 
     private final MemberId self;
-    private final Credentials credentials;
+    private final TlsCredentials credentials;
     private final SecureRandom nonces = new SecureRandom();
 
-    ProbeSignatures(MemberId self, Credentials credentials) {
+    ProbeSignatures(MemberId self, TlsCredentials credentials) {
         this.self = self;
         this.credentials = credentials;
     }
@@ -39,16 +39,16 @@ public final class ProbeSignatures implements Identity {
         return self;
     }
 
-    /** Returns a signed proof of life for the asker; {@link Proof#NONE} without a certificate. */
-    public Proof prove(MemberId asker, long nonce) {
+    /** Returns a signed proof of life for the asker; {@link ProbeReplyProof#NONE} without a certificate. */
+    public ProbeReplyProof prove(MemberId asker, long nonce) {
         return credentials
                 .own()
-                .map(own -> Proof.of(LifeProof.newBuilder()
+                .map(own -> ProbeReplyProof.of(LifeProof.newBuilder()
                         .setCertificate(ByteString.copyFrom(Pem.der(own.certificate())))
                         .setSignature(ByteString.copyFrom(sign(own, payload(asker, nonce))))
                         .build()
                         .toByteArray()))
-                .orElse(Proof.NONE);
+                .orElse(ProbeReplyProof.NONE);
     }
 
     /** Returns whether unsigned statements are trusted: true if that member or this one has no certificate. */

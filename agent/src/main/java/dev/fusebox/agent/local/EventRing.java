@@ -11,7 +11,7 @@ final class EventRing {
 
     private static final int COUNTER_BITS = 32;
 
-    private final List<Event> events = new ArrayList<>();
+    private final List<ServerSentEvent> events = new ArrayList<>();
     private long lastId;
 
     /**
@@ -23,8 +23,8 @@ final class EventRing {
         lastId = bootCounter << COUNTER_BITS;
     }
 
-    Event add(String name, String data) {
-        Event event = new Event(++lastId, name, data);
+    ServerSentEvent add(String name, String data) {
+        ServerSentEvent event = new ServerSentEvent(++lastId, name, data);
         events.add(event);
         if (events.size() > CAPACITY) {
             events.remove(0);
@@ -38,7 +38,7 @@ final class EventRing {
     }
 
     /** Returns the events after the id, oldest first. Requires that the ring {@link #covers} the id. */
-    List<Event> after(long id) {
+    List<ServerSentEvent> after(long id) {
         return events.subList((int) (events.size() - (lastId - id)), events.size());
     }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.wire.PeerAddress;
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
@@ -80,7 +80,7 @@ public final class GroupJson {
         json.writeEndArray();
     }
 
-    static void writeCause(JsonGenerator json, Cause cause, Names names) throws IOException {
+    static void writeCause(JsonGenerator json, BurnCause cause, Names names) throws IOException {
         json.writeObjectFieldStart("cause");
         json.writeStringField("kind", apiName(cause.kind()));
         if (cause.verdict().isPresent()) {
@@ -128,7 +128,7 @@ public final class GroupJson {
     }
 
     /** Returns the API name of a kind of cause. */
-    public static String apiName(Cause.Kind kind) {
+    public static String apiName(BurnCause.Kind kind) {
         return switch (kind) {
             case VERDICT -> "Verdict";
             case SIGNAL -> "Signal";

@@ -1,10 +1,10 @@
 package dev.fusebox.agent.local;
 
 import dev.fusebox.agent.count.AgentCounters;
-import dev.fusebox.agent.http.Handler;
+import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.http.Request;
-import dev.fusebox.agent.http.Responder;
+import dev.fusebox.agent.http.RequestHandler;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.wire.PrintableText;
 import dev.fusebox.core.fuse.FuseState;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The HTTP API for the application in this pod. On the loop's thread. */
-public final class LocalApi implements Handler, NoticeListener {
+public final class LocalApi implements RequestHandler, NoticeListener {
     private static final int MAX_REASON_LENGTH = 256;
     private static final String TERMINATES = "the pod terminates";
 
@@ -30,10 +30,10 @@ public final class LocalApi implements Handler, NoticeListener {
     private final Supplier<List<GroupView>> views;
     private final Supplier<List<Roster>> rosters;
     private final Consumer<Input> inputs;
-    private final EventStreams events;
+    private final ServerSentEventStreams events;
     private final PlannedExits exits;
-    private final Lifelines lifelines;
-    private final Rendezvous rendezvous;
+    private final LifelineConnections lifelines;
+    private final GroupBarrier rendezvous;
     private BooleanSupplier operatorAttached = () -> false;
     private Runnable onTermination = this::terminationBegins;
     private long progress;
@@ -65,14 +65,14 @@ public final class LocalApi implements Handler, NoticeListener {
             Supplier<List<GroupView>> views,
             Supplier<List<Roster>> rosters,
             Consumer<Input> inputs,
-            Scheduler scheduler,
+            DelayScheduler scheduler,
             AgentCounters counts) {
         this.self = self;
         this.settings = settings;
         this.views = views;
         this.rosters = rosters;
         this.inputs = inputs;
-        this.events = new EventStreams(new EventRing(bootCounter), counts);
+        this.events = new ServerSentEventStreams(new EventRing(bootCounter), counts);
         this.exits = new PlannedExits(
                 inputs,
                 () -> leave(TERMINATES),
@@ -80,13 +80,13 @@ public final class LocalApi implements Handler, NoticeListener {
                 scheduler,
                 () -> settings.localPrestop() && !operatorAttached.getAsBoolean() ? PlannedExits.EXEC_HOOK_NANOS : 0,
                 System::nanoTime);
-        this.lifelines = new Lifelines(exits::opened, exits::closed);
-        this.rendezvous = new Rendezvous(name -> GroupLookup.of(name, views.get()), self, scheduler);
+        this.lifelines = new LifelineConnections(exits::opened, exits::closed);
+        this.rendezvous = new GroupBarrier(name -> GroupLookup.of(name, views.get()), self, scheduler);
     }
 
     @Override
     public void onNotice(Notice notice, long nowNanos) {
-        NoticeEvents.event(notice, rosters.get()).ifPresent(event -> events.publish(event.name(), event.data()));
+        NoticeEventMapper.event(notice, rosters.get()).ifPresent(event -> events.publish(event.name(), event.data()));
         exits.onNotice(notice, nowNanos);
         if (notice instanceof Notice.FuseIntact) {
             rendezvous.changed();
@@ -161,8 +161,8 @@ public final class LocalApi implements Handler, NoticeListener {
     }
 
     @Override
-    public void handle(Request request, Responder responder) {
-        Optional<String> refusal = CallerCheck.refusal(request, settings.requireClientHeader());
+    public void handle(Request request, HttpResponder responder) {
+        Optional<String> refusal = RequestOriginCheck.refusal(request, settings.requireClientHeader());
         if (refusal.isPresent()) {
             responder.error(403, refusal.get());
         } else {
@@ -170,7 +170,7 @@ public final class LocalApi implements Handler, NoticeListener {
         }
     }
 
-    private void answer(Request request, Responder responder) {
+    private void answer(Request request, HttpResponder responder) {
         if (request.hasPath("v1", "groups")) {
             allow("GET", request, responder, () -> responder.json(200, snapshot()));
         } else if (request.hasPath("v1", "events")) {
@@ -206,7 +206,7 @@ public final class LocalApi implements Handler, NoticeListener {
         }
     }
 
-    private static void allow(String method, Request request, Responder responder, Runnable action) {
+    private static void allow(String method, Request request, HttpResponder responder, Runnable action) {
         if (request.method().equals(method)) {
             action.run();
         } else {
@@ -218,14 +218,14 @@ public final class LocalApi implements Handler, NoticeListener {
         return GroupJson.groups(views.get(), self, leaving || exits.terminating());
     }
 
-    private void leave(Request request, Responder responder) {
+    private void leave(Request request, HttpResponder responder) {
         reason(request, responder).ifPresent(reason -> {
             leave(reason);
             responder.answer(204, "text/plain", "");
         });
     }
 
-    private void terminating(Request request, Responder responder) {
+    private void terminating(Request request, HttpResponder responder) {
         if (isObject(request, responder)) {
             onTermination.run();
             responder.answer(204, "text/plain", "");
@@ -233,7 +233,7 @@ public final class LocalApi implements Handler, NoticeListener {
     }
 
     /** Counts a progress report, for the metrics and for progress checks. */
-    private void progress(Request request, Responder responder) {
+    private void progress(Request request, HttpResponder responder) {
         if (isObject(request, responder)) {
             progress++;
             responder.answer(204, "text/plain", "");
@@ -241,7 +241,7 @@ public final class LocalApi implements Handler, NoticeListener {
     }
 
     /** Returns whether the body is a JSON object or empty; otherwise responds with an error. */
-    private static boolean isObject(Request request, Responder responder) {
+    private static boolean isObject(Request request, HttpResponder responder) {
         boolean is = Json.plainFields(request.body()).isPresent();
         if (!is) {
             responder.error(400, "the body must be a JSON object, or empty");
@@ -249,7 +249,7 @@ public final class LocalApi implements Handler, NoticeListener {
         return is;
     }
 
-    private void signal(GroupView before, Request request, Responder responder) {
+    private void signal(GroupView before, Request request, HttpResponder responder) {
         Optional<String> reason = reason(request, responder);
         if (reason.isEmpty()) {
             return;
@@ -275,7 +275,7 @@ public final class LocalApi implements Handler, NoticeListener {
         }
     }
 
-    private static Optional<String> reason(Request request, Responder responder) {
+    private static Optional<String> reason(Request request, HttpResponder responder) {
         Optional<Map<String, String>> fields = Json.plainFields(request.body());
         if (fields.isEmpty()) {
             responder.error(400, "the body must be a JSON object, or empty");
@@ -290,7 +290,7 @@ public final class LocalApi implements Handler, NoticeListener {
     }
 
     /** Returns the group that the path names; otherwise responds with an error and returns empty. */
-    private Optional<GroupView> group(Request request, Responder responder) {
+    private Optional<GroupView> group(Request request, HttpResponder responder) {
         return switch (GroupLookup.of(request.path().get(2), views.get())) {
             case GroupLookup.Found found -> Optional.of(found.view());
             case GroupLookup.Unknown unknown -> {

@@ -57,7 +57,7 @@ final class PlannedExits implements NoticeListener {
     private final Consumer<Input> inputs;
     private final Runnable leave;
     private final Supplier<List<Roster>> rosters;
-    private final Scheduler scheduler;
+    private final DelayScheduler scheduler;
     private final LongSupplier clock;
     private final LongSupplier stableGraceNanos;
     private int held;
@@ -94,7 +94,7 @@ final class PlannedExits implements NoticeListener {
             Consumer<Input> inputs,
             Runnable leave,
             Supplier<List<Roster>> rosters,
-            Scheduler scheduler,
+            DelayScheduler scheduler,
             LongSupplier stableGraceNanos,
             LongSupplier clock) {
         this.inputs = inputs;

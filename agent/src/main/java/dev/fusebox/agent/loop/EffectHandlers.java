@@ -1,6 +1,6 @@
 package dev.fusebox.agent.loop;
 
-import dev.fusebox.core.member.Counter;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.message.Evidence;
 import java.util.List;
@@ -20,7 +20,7 @@ public record EffectHandlers(
         Consumer<PersistedState> store,
         List<NoticeListener> listeners,
         Consumer<Evidence> reports,
-        Consumer<Counter> counts) {
+        Consumer<MetricCounter> counts) {
     public EffectHandlers {
         listeners = List.copyOf(listeners);
     }

@@ -1,10 +1,10 @@
 package dev.fusebox.agent.loop;
 
-import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Member;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.MemberId;
@@ -85,7 +85,7 @@ public final class ProtocolLoop {
         if (waiting.size() < MAX_WAITING) {
             waiting.add(input);
         } else if (to != null) {
-            to.counts().accept(Counter.DROPPED_QUEUE_FULL);
+            to.counts().accept(MetricCounter.DROPPED_QUEUE_FULL);
         }
         if (to != null && !busy) {
             drainInputs(to);

@@ -1,7 +1,7 @@
 package dev.fusebox.agent.notice;
 
 import dev.fusebox.agent.loop.NoticeListener;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.MemberId;
 import java.io.PrintStream;
@@ -52,11 +52,11 @@ public final class EventPrinter implements NoticeListener {
         };
     }
 
-    private static MemberId about(Cause cause) {
+    private static MemberId about(BurnCause cause) {
         return cause.subjects().isEmpty() ? cause.origin() : cause.subjects().get(0);
     }
 
-    static String describe(Cause cause) {
+    static String describe(BurnCause cause) {
         return cause.kind()
                 + cause.verdict().map(verdict -> " " + verdict).orElse("")
                 + " origin=" + cause.origin()

@@ -43,7 +43,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private final Function<String, ManagedChannel> connect;
     private final AgentInfo agent;
     private final Consumer<Input> inputs;
-    private final PodCommands pod;
+    private final OperatorCommandListener pod;
     private final LongSupplier clock;
     private final AgentCounters counts;
     private final ReconnectBackoff reconnect;
@@ -68,7 +68,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             Function<String, ManagedChannel> connect,
             AgentInfo agent,
             Consumer<Input> inputs,
-            PodCommands pod,
+            OperatorCommandListener pod,
             LongSupplier clock,
             AgentCounters counts,
             RandomGenerator random) {
@@ -81,7 +81,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         this.clock = clock;
         this.counts = counts;
         this.reconnect = new ReconnectBackoff(random);
-        this.queue = new ReportQueue(() -> counts.count(dev.fusebox.core.member.Counter.DROPPED_QUEUE_FULL));
+        this.queue = new ReportQueue(() -> counts.count(dev.fusebox.core.member.MetricCounter.DROPPED_QUEUE_FULL));
     }
 
     /** Connects, and keeps reconnecting from then on. */

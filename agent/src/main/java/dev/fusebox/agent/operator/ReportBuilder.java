@@ -3,7 +3,7 @@ package dev.fusebox.agent.operator;
 import dev.fusebox.agent.wire.EvidenceCodec;
 import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberView;
@@ -34,7 +34,7 @@ final class ReportBuilder {
     private final Map<GroupEpoch, BurnTiming> timings = new LinkedHashMap<>();
 
     /** The causes of burns. A new leader needs them even for epochs that are no longer current. */
-    private final Map<GroupEpoch, Cause> causes = new LinkedHashMap<>();
+    private final Map<GroupEpoch, BurnCause> causes = new LinkedHashMap<>();
 
     private record BurnTiming(long atNanos, long detectionNanos) {}
 

@@ -2,7 +2,7 @@ package dev.fusebox.agent.peer;
 
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
-import dev.fusebox.core.member.Counter;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.proto.v1.PeerMessage;
@@ -37,7 +37,7 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
         this.peerStreams = peerStreams;
         this.counts = counts;
         this.channel = channel;
-        this.call = channel.newCall(PeerMethods.EXCHANGE, CallOptions.DEFAULT);
+        this.call = channel.newCall(PeerGrpcMethods.EXCHANGE, CallOptions.DEFAULT);
         this.stream = peerStreams.stream(this);
     }
 
@@ -108,7 +108,7 @@ final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> imp
             return;
         }
         // A different pod has that address now.
-        hello.ifPresent(other -> counts.count(Counter.DROPPED_STRANGER));
+        hello.ifPresent(other -> counts.count(MetricCounter.DROPPED_STRANGER));
         peerStreams.broken(peer, stream);
     }
 

@@ -108,7 +108,7 @@ final class DirectProbes {
             this.query = query;
             this.channel = channels.open(path.address, connectMilliseconds, () -> accepted = true);
             this.call = channel.newCall(
-                    PeerMethods.PROBE,
+                    PeerGrpcMethods.PROBE,
                     CallOptions.DEFAULT.withDeadlineAfter(ANSWER_TIMEOUT_NANOS, TimeUnit.NANOSECONDS));
         }
 
@@ -123,7 +123,7 @@ final class DirectProbes {
         @Override
         public void onMessage(Optional<ProbeReply> answer) {
             // Another pod may have the subject's address by now, and a certificate of its own.
-            boolean isOther = PeerMethods.peerIdentity(call.getAttributes())
+            boolean isOther = PeerGrpcMethods.peerIdentity(call.getAttributes())
                     .filter(name -> !name.isAgentOf(query.subject().value()))
                     .isPresent();
             reply = isOther ? Optional.empty() : answer.flatMap(ProbeCodec::reply);

@@ -4,10 +4,10 @@ import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.ProbeSignatures;
 import dev.fusebox.agent.wire.ProbeCodec;
-import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.message.Message;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.proto.v1.ProbeQuery;
 import dev.fusebox.proto.v1.ProbeReply;
@@ -75,12 +75,12 @@ final class IncomingProbes {
             public void onMessage(Optional<ProbeQuery> frame) {
                 Optional<Message.ProbeQuery> query = frame.flatMap(ProbeCodec::query);
                 if (query.isEmpty()) {
-                    counts.count(Counter.DROPPED_MALFORMED);
+                    counts.count(MetricCounter.DROPPED_MALFORMED);
                     end(token, Status.INVALID_ARGUMENT.withDescription("malformed probe"));
                     return;
                 }
                 MemberId asker = query.get().asker();
-                boolean asksItself = PeerMethods.peerIdentity(call.getAttributes())
+                boolean asksItself = PeerGrpcMethods.peerIdentity(call.getAttributes())
                         .filter(name -> name.isAgentOf(asker.value()))
                         .isPresent();
                 pending.asker = asksItself ? Optional.empty() : Optional.of(asker);
@@ -97,9 +97,9 @@ final class IncomingProbes {
     void answer(long token, Message.ProbeReply reply) {
         PendingProbe pending = waiting.remove(token);
         if (pending != null) {
-            Proof proof = pending.asker
+            ProbeReplyProof proof = pending.asker
                     .map(asker -> proofs.prove(asker, reply.nonce()))
-                    .orElse(Proof.NONE);
+                    .orElse(ProbeReplyProof.NONE);
             pending.call.sendHeaders(new Metadata());
             pending.call.sendMessage(
                     Optional.of(ProbeCodec.encode(new Message.ProbeReply(reply.nonce(), reply.incarnation(), proof))));

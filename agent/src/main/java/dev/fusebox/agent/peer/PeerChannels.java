@@ -1,6 +1,6 @@
 package dev.fusebox.agent.peer;
 
-import dev.fusebox.agent.identity.Credentials;
+import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.agent.wire.PeerAddress;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -19,7 +19,7 @@ import java.net.InetSocketAddress;
  *
  * @param eventLoops one thread
  */
-record PeerChannels(EventLoopGroup eventLoops, Credentials credentials) {
+record PeerChannels(EventLoopGroup eventLoops, TlsCredentials credentials) {
     /** Timeout for the TCP connection to a peer. */
     static final int CONNECT_TIMEOUT_MILLISECONDS = 1_000;
 
@@ -47,9 +47,9 @@ record PeerChannels(EventLoopGroup eventLoops, Credentials credentials) {
                 .proxyDetector(target -> null)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectTimeoutMilliseconds)
                 .withOption(ChannelOption.TCP_NODELAY, true)
-                .flowControlWindow(PeerMethods.FLOW_CONTROL_BYTES)
-                .maxInboundMessageSize(PeerMethods.MAX_MESSAGE_BYTES)
-                .maxInboundMetadataSize(PeerMethods.MAX_METADATA_BYTES)
+                .flowControlWindow(PeerGrpcMethods.FLOW_CONTROL_BYTES)
+                .maxInboundMessageSize(PeerGrpcMethods.MAX_MESSAGE_BYTES)
+                .maxInboundMetadataSize(PeerGrpcMethods.MAX_METADATA_BYTES)
                 .build();
     }
 

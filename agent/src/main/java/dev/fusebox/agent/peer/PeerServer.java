@@ -2,7 +2,7 @@ package dev.fusebox.agent.peer;
 
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
-import dev.fusebox.agent.identity.Credentials;
+import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.proto.v1.PeerGrpc;
 import dev.fusebox.proto.v1.PeerMessage;
 import dev.fusebox.proto.v1.ProbeQuery;
@@ -58,24 +58,24 @@ final class PeerServer {
     }
 
     /** Starts listening. Blocks until the socket is bound, so it must not run on the loop's thread. */
-    Server listen(InetSocketAddress address, Credentials credentials) throws IOException {
+    Server listen(InetSocketAddress address, TlsCredentials credentials) throws IOException {
         return NettyServerBuilder.forAddress(address, credentials.server(this::admitsHandshake))
                 .bossEventLoopGroup(eventLoop)
                 .workerEventLoopGroup(eventLoop)
                 .channelType(NioServerSocketChannel.class)
                 .withChildOption(ChannelOption.TCP_NODELAY, true)
                 .directExecutor()
-                .flowControlWindow(PeerMethods.FLOW_CONTROL_BYTES)
-                .maxInboundMessageSize(PeerMethods.MAX_MESSAGE_BYTES)
-                .maxInboundMetadataSize(PeerMethods.MAX_METADATA_BYTES)
+                .flowControlWindow(PeerGrpcMethods.FLOW_CONTROL_BYTES)
+                .maxInboundMessageSize(PeerGrpcMethods.MAX_MESSAGE_BYTES)
+                .maxInboundMetadataSize(PeerGrpcMethods.MAX_METADATA_BYTES)
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                 .maxRstFramesPerWindow(MAX_RESETS, RESETS_WINDOW_SECONDS)
                 .maxConnectionIdle(10, TimeUnit.SECONDS)
                 .handshakeTimeout(2, TimeUnit.SECONDS)
                 .addStreamTracerFactory(new OversizedTracer(counts))
                 .addService(ServerServiceDefinition.builder(PeerGrpc.SERVICE_NAME)
-                        .addMethod(PeerMethods.EXCHANGE, (call, headers) -> accept(call))
-                        .addMethod(PeerMethods.PROBE, (call, headers) -> probe(call))
+                        .addMethod(PeerGrpcMethods.EXCHANGE, (call, headers) -> accept(call))
+                        .addMethod(PeerGrpcMethods.PROBE, (call, headers) -> probe(call))
                         .build())
                 .build()
                 .start();

@@ -2,10 +2,10 @@ package dev.fusebox.agent.peer;
 
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
-import dev.fusebox.agent.identity.Credentials;
+import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.agent.wire.PeerCodec;
-import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.proto.v1.PeerMessage;
@@ -25,7 +25,7 @@ import javax.net.ssl.SSLSession;
  * one is closed without notifying the member.
  */
 final class PeerStreams {
-    private final Credentials credentials;
+    private final TlsCredentials credentials;
     private final Predicate<MemberId> known;
     private final Predicate<MemberId> certified;
     private final Consumer<Input> inputs;
@@ -44,7 +44,7 @@ final class PeerStreams {
      * @param certified whether plain text from a member is rejected
      */
     PeerStreams(
-            Credentials credentials,
+            TlsCredentials credentials,
             Predicate<MemberId> known,
             Predicate<MemberId> certified,
             Consumer<Input> inputs,
@@ -57,7 +57,7 @@ final class PeerStreams {
     }
 
     PeerStream stream(PeerStream.Call call) {
-        return new PeerStream(call, () -> counts.count(Counter.DROPPED_QUEUE_FULL));
+        return new PeerStream(call, () -> counts.count(MetricCounter.DROPPED_QUEUE_FULL));
     }
 
     void send(MemberId to, Message message) {
@@ -128,7 +128,7 @@ final class PeerStreams {
         MemberId self = credentials.identity().self();
         Optional<Message> message = frame.flatMap(PeerCodec::decode);
         if (message.isEmpty()) {
-            counts.count(Counter.DROPPED_MALFORMED);
+            counts.count(MetricCounter.DROPPED_MALFORMED);
             return Optional.empty();
         }
         if (message.get() instanceof Message.Hello hello
@@ -138,7 +138,7 @@ final class PeerStreams {
                 && isAuthenticatedAs(hello.member(), call)) {
             return Optional.of(hello);
         }
-        counts.count(Counter.DROPPED_STRANGER);
+        counts.count(MetricCounter.DROPPED_STRANGER);
         return Optional.empty();
     }
 
@@ -147,7 +147,7 @@ final class PeerStreams {
         return session == null
                 ? !certified.test(member)
                 : credentials.isStillValid(session)
-                        && PeerMethods.peerIdentity(call)
+                        && PeerGrpcMethods.peerIdentity(call)
                                 .filter(name -> name.isAgentOf(member.value()))
                                 .isPresent();
     }

@@ -2,7 +2,7 @@ package dev.fusebox.agent.peer;
 
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
-import dev.fusebox.agent.identity.Credentials;
+import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.agent.loop.PeerLinks;
 import dev.fusebox.agent.wire.PeerAddress;
 import dev.fusebox.core.member.Input;
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /** All communication with other agents. On the loop's thread, except for {@link #listen}. */
 public final class PeerTransport implements PeerLinks {
     private final EventLoop eventLoop;
-    private final Credentials credentials;
+    private final TlsCredentials credentials;
     private final Consumer<Input> inputs;
     private final AgentCounters counts;
     private final Predicate<InetAddress> memberAddresses;
@@ -43,7 +43,7 @@ public final class PeerTransport implements PeerLinks {
      */
     public PeerTransport(
             EventLoop eventLoop,
-            Credentials credentials,
+            TlsCredentials credentials,
             Consumer<Input> inputs,
             Predicate<MemberId> known,
             Predicate<MemberId> certified,

@@ -2,7 +2,7 @@ package dev.fusebox.agent.restart;
 
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartRule;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
@@ -53,8 +53,8 @@ public final class RestartPlanner {
     }
 
     /** Handles a burn. Returns whether a restart was planned. */
-    public boolean burnt(GroupEpoch epoch, Cause.Kind cause, long nowNanos) {
-        return cause != Cause.Kind.NOT_FORMED && plan(epoch, nowNanos);
+    public boolean burnt(GroupEpoch epoch, BurnCause.Kind cause, long nowNanos) {
+        return cause != BurnCause.Kind.NOT_FORMED && plan(epoch, nowNanos);
     }
 
     /**

@@ -2,7 +2,7 @@ package dev.fusebox.agent.state;
 
 import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.agent.wire.RosterCodec;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.PersistedEpochs;
 import dev.fusebox.core.fuse.PersistedEpochs.PersistedEpoch;
@@ -59,7 +59,7 @@ final class StateCodec {
         for (int left = count(in, MAX_GROUPS); left > 0; left--) {
             Roster roster = RosterCodec.decode(present(dev.fusebox.proto.v1.Roster.parseDelimitedFrom(in)));
             FuseState fuse = FuseState.valueOf(in.readUTF());
-            Optional<Cause> cause = in.readBoolean()
+            Optional<BurnCause> cause = in.readBoolean()
                     ? Optional.of(GroupCodec.decode(present(dev.fusebox.proto.v1.Cause.parseDelimitedFrom(in))))
                     : Optional.empty();
             groups.add(new PersistedEpoch(roster, fuse, cause));

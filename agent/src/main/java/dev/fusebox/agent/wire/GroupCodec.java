@@ -1,7 +1,7 @@
 package dev.fusebox.agent.wire;
 
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -36,7 +36,7 @@ public final class GroupCodec {
         return new Session(FieldValidator.positive("session counter", wire.getCounter()), wire.getRandom());
     }
 
-    public static dev.fusebox.proto.v1.Cause encode(Cause cause) {
+    public static dev.fusebox.proto.v1.Cause encode(BurnCause cause) {
         return dev.fusebox.proto.v1.Cause.newBuilder()
                 .setKind(encode(cause.kind()))
                 .setVerdict(cause.verdict()
@@ -49,15 +49,15 @@ public final class GroupCodec {
                 .build();
     }
 
-    public static Cause decode(dev.fusebox.proto.v1.Cause wire) {
-        FieldValidator.count("subjects", wire.getSubjectsCount(), Cause.MAX_SUBJECTS);
+    public static BurnCause decode(dev.fusebox.proto.v1.Cause wire) {
+        FieldValidator.count("subjects", wire.getSubjectsCount(), BurnCause.MAX_SUBJECTS);
         List<MemberId> subjects =
                 wire.getSubjectsList().stream().map(FieldValidator::member).toList();
-        Cause.Kind kind = decode(wire.getKind());
+        BurnCause.Kind kind = decode(wire.getKind());
         Optional<VerdictKind> verdict =
-                kind == Cause.Kind.VERDICT ? Optional.of(decode(wire.getVerdict())) : Optional.empty();
-        String detail = FieldValidator.text("detail", wire.getDetail(), Cause.MAX_DETAIL_LENGTH);
-        return new Cause(
+                kind == BurnCause.Kind.VERDICT ? Optional.of(decode(wire.getVerdict())) : Optional.empty();
+        String detail = FieldValidator.text("detail", wire.getDetail(), BurnCause.MAX_DETAIL_LENGTH);
+        return new BurnCause(
                 kind, verdict, subjects, FieldValidator.member(wire.getOrigin()), detail, wire.getUncorroborated());
     }
 
@@ -84,7 +84,7 @@ public final class GroupCodec {
         };
     }
 
-    private static dev.fusebox.proto.v1.Cause.Kind encode(Cause.Kind kind) {
+    private static dev.fusebox.proto.v1.Cause.Kind encode(BurnCause.Kind kind) {
         return switch (kind) {
             case VERDICT -> dev.fusebox.proto.v1.Cause.Kind.VERDICT;
             case SIGNAL -> dev.fusebox.proto.v1.Cause.Kind.SIGNAL;
@@ -94,13 +94,13 @@ public final class GroupCodec {
         };
     }
 
-    private static Cause.Kind decode(dev.fusebox.proto.v1.Cause.Kind wire) {
+    private static BurnCause.Kind decode(dev.fusebox.proto.v1.Cause.Kind wire) {
         return switch (wire) {
-            case VERDICT -> Cause.Kind.VERDICT;
-            case SIGNAL -> Cause.Kind.SIGNAL;
-            case NOT_FORMED -> Cause.Kind.NOT_FORMED;
-            case EPOCH_LOST -> Cause.Kind.EPOCH_LOST;
-            case TOMBSTONE -> Cause.Kind.TOMBSTONE;
+            case VERDICT -> BurnCause.Kind.VERDICT;
+            case SIGNAL -> BurnCause.Kind.SIGNAL;
+            case NOT_FORMED -> BurnCause.Kind.NOT_FORMED;
+            case EPOCH_LOST -> BurnCause.Kind.EPOCH_LOST;
+            case TOMBSTONE -> BurnCause.Kind.TOMBSTONE;
             case CAUSE_UNSPECIFIED, UNRECOGNIZED -> throw FieldValidator.unknown("cause");
         };
     }

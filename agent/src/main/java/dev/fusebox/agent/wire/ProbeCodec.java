@@ -6,7 +6,7 @@ import dev.fusebox.core.message.Message.HelpRequest;
 import dev.fusebox.core.message.Message.HelpResult;
 import dev.fusebox.core.message.Message.ProbeQuery;
 import dev.fusebox.core.message.Message.ProbeReply;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -67,9 +67,9 @@ public final class ProbeCodec {
                 wire.getNonce(), FieldValidator.counter("incarnation", wire.getIncarnation()), proof(wire.getLife()));
     }
 
-    private static Proof proof(ByteString life) {
+    private static ProbeReplyProof proof(ByteString life) {
         FieldValidator.count("proof", life.size(), MAX_PROOF_BYTES);
-        return Proof.of(life.toByteArray());
+        return ProbeReplyProof.of(life.toByteArray());
     }
 
     static dev.fusebox.proto.v1.HelpRequest encode(HelpRequest request) {

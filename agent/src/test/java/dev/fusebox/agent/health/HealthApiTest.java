@@ -3,8 +3,8 @@ package dev.fusebox.agent.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.count.AgentCounters;
+import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Request;
-import dev.fusebox.agent.http.Responder;
 import dev.fusebox.agent.http.StreamingBody;
 import dev.fusebox.agent.restart.RestartOutcome;
 import dev.fusebox.core.member.GroupView;
@@ -18,10 +18,11 @@ import org.junit.jupiter.api.Test;
 class HealthApiTest {
     private final TestingAgent agent = new TestingAgent();
     private final List<String> answers = new ArrayList<>();
-    private final HealthApi api = new HealthApi(new Metrics("1", new AgentCounters(), new DetectionLatency()), agent);
+    private final HealthApi api =
+            new HealthApi(new AgentMetrics("1", new AgentCounters(), new DetectionLatency()), agent);
 
     private void get(String path) {
-        api.handle(new Request("GET", List.of(path), Map.of(), Map.of(), ""), new Responder() {
+        api.handle(new Request("GET", List.of(path), Map.of(), Map.of(), ""), new HttpResponder() {
             @Override
             public void answer(int status, String contentType, String body) {
                 answers.add(status + " " + body);

@@ -115,14 +115,14 @@ class HttpEndpointTest {
         }
     }
 
-    private InetSocketAddress listen(Handler handler) throws IOException {
+    private InetSocketAddress listen(RequestHandler handler) throws IOException {
         return HttpEndpoint.listen(
                         loop.eventLoop(), new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), handler)
                 .address();
     }
 
     /** Returns a connection with a frozen clock. */
-    private static EmbeddedChannel connection(Handler handler) {
+    private static EmbeddedChannel connection(RequestHandler handler) {
         EmbeddedChannel connection = new EmbeddedChannel();
         connection.freezeTime();
         connection.pipeline().addLast(HttpEndpoint.handlers(new HttpConnection(handler)));

@@ -50,12 +50,12 @@ class CertificateEnrolmentTest {
     }
 
     /** Starts an agent. */
-    private Credentials start() {
+    private TlsCredentials start() {
         return start(Optional.of(state), 1);
     }
 
-    private Credentials start(Optional<Path> kept, int seed) {
-        Credentials credentials = new Credentials(new MemberId("uid"), thread, refusal -> {});
+    private TlsCredentials start(Optional<Path> kept, int seed) {
+        TlsCredentials credentials = new TlsCredentials(new MemberId("uid"), thread, refusal -> {});
         new CertificateEnrolment(
                         new IdentityFolder(folder),
                         kept,
@@ -68,13 +68,13 @@ class CertificateEnrolmentTest {
         return credentials;
     }
 
-    private static Duration left(Credentials credentials) {
+    private static Duration left(TlsCredentials credentials) {
         return credentials.left().orElseThrow();
     }
 
     @Test
     void aCertificateIsRenewedBeforeHalfOfItsLifeIsOver() {
-        Credentials credentials = start();
+        TlsCredentials credentials = start();
         for (int minute = 0; minute < 60 * 72; minute++) {
             thread.run(MINUTE);
             assertThat(left(credentials)).isGreaterThanOrEqualTo(VirtualOperator.LIFE.dividedBy(2));
@@ -86,7 +86,7 @@ class CertificateEnrolmentTest {
     /** The outage starts at the worst moment: just before a renewal is due. */
     @Test
     void twelveHoursWithoutAnOperatorAreBridged() {
-        Credentials credentials = start();
+        TlsCredentials credentials = start();
         thread.run(Duration.ofMinutes(60 * 10 + 45));
         operator.away = true;
         thread.run(Duration.ofHours(12));
@@ -107,7 +107,7 @@ class CertificateEnrolmentTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         operator.away = true;
 
-        Credentials again = start();
+        TlsCredentials again = start();
         thread.run(SECOND);
 
         assertThat(again.isCertified()).isTrue();
@@ -117,16 +117,16 @@ class CertificateEnrolmentTest {
     /** Includes an agent that started later, with a certificate that outlasts the others, and a restarted agent. */
     @Test
     void agentsAcceptEachOtherForAsLongAsNoneGetsANewCertificate() throws GeneralSecurityException {
-        Credentials first = start();
+        TlsCredentials first = start();
         thread.run(Duration.ofHours(10));
-        Credentials later = start(Optional.empty(), 2);
+        TlsCredentials later = start(Optional.empty(), 2);
         thread.run(Duration.ofMinutes(45));
         operator.away = true;
         for (int hour = 0; hour < 24 * 30; hour++) {
             assertThat(accept(first, later)).as("hour %d", hour).isTrue();
             thread.run(Duration.ofHours(1));
         }
-        Credentials restarted = start();
+        TlsCredentials restarted = start();
         thread.run(MINUTE);
         assertThat(left(restarted)).isNegative();
         assertThat(accept(restarted, later)).isTrue();
@@ -139,7 +139,7 @@ class CertificateEnrolmentTest {
 
     @Test
     void whoGetsNewCertificatesTakesNoOldOnes() throws GeneralSecurityException {
-        Credentials credentials = start();
+        TlsCredentials credentials = start();
         thread.run(MINUTE);
         X509Certificate old = credentials.own().orElseThrow().certificate();
         thread.run(VirtualOperator.LIFE);
@@ -147,7 +147,7 @@ class CertificateEnrolmentTest {
         assertThat(credentials.accepts(old, name -> true)).isFalse();
     }
 
-    private static boolean accept(Credentials one, Credentials other) throws GeneralSecurityException {
+    private static boolean accept(TlsCredentials one, TlsCredentials other) throws GeneralSecurityException {
         return one.accepts(other.own().orElseThrow().certificate(), name -> true)
                 && other.accepts(one.own().orElseThrow().certificate(), name -> true);
     }
@@ -158,7 +158,7 @@ class CertificateEnrolmentTest {
     @Test
     void twoHundredAgentsAcceptEachOtherWhileTheAuthoritiesChange() throws GeneralSecurityException {
         thread.run(Duration.ofDays(181));
-        List<Credentials> agents = IntStream.range(0, 200)
+        List<TlsCredentials> agents = IntStream.range(0, 200)
                 .mapToObj(i -> start(Optional.empty(), i))
                 .toList();
         Set<X509Certificate> signers = new HashSet<>();
@@ -177,7 +177,7 @@ class CertificateEnrolmentTest {
     }
 
     /** Returns whether the agent would call the operator in plain text now. */
-    private boolean callsInPlainText(Credentials credentials) {
+    private boolean callsInPlainText(TlsCredentials credentials) {
         return credentials.operator(new IdentityFolder(folder).isPlainText()) instanceof InsecureChannelCredentials;
     }
 
@@ -186,7 +186,7 @@ class CertificateEnrolmentTest {
     @CsvSource({"0, 150", "300, 150", "2000, 150", "10000, 800", "120000, 6000", "36000000, 6000"})
     void aCertificateComesSoonAfterItsAuthorities(long missing, long late) throws IOException {
         Files.delete(folder.resolve("authorities.pem"));
-        Credentials credentials = start();
+        TlsCredentials credentials = start();
         thread.run(Duration.ofMillis(missing));
         assertThat(operator.tokens).isEmpty();
         assertThat(changes).as("calls no operator").hasValue(0);
@@ -202,7 +202,7 @@ class CertificateEnrolmentTest {
     @Test
     void anOperatorWithoutCertificatesIsNeverCalledInPlainText() {
         operator.away = true;
-        Credentials credentials = start();
+        TlsCredentials credentials = start();
         thread.run(Duration.ofHours(1));
 
         assertThat(changes).hasValue(0);
@@ -212,7 +212,7 @@ class CertificateEnrolmentTest {
     @Test
     void aPodWithoutATokenStartsAtOnceInPlainText() throws IOException {
         Files.delete(folder.resolve("token"));
-        Credentials credentials = start();
+        TlsCredentials credentials = start();
         thread.run(Duration.ZERO);
 
         assertThat(changes).hasValue(1);
@@ -222,7 +222,7 @@ class CertificateEnrolmentTest {
     @Test
     void anInstallationThatGivesNoCertificatesIsCalledInPlainTextUntilItGivesSome() throws IOException {
         Files.move(folder.resolve("authorities.pem"), folder.resolve("plain-text"));
-        Credentials credentials = start();
+        TlsCredentials credentials = start();
         thread.run(Duration.ofHours(12));
         assertThat(changes).hasValue(1);
         assertThat(callsInPlainText(credentials)).isTrue();
@@ -241,7 +241,7 @@ class CertificateEnrolmentTest {
     /** Members keep using their certificates, because their rosters require TLS. */
     @Test
     void anInstallationThatStopsGivingCertificatesIsCalledInPlainText() throws IOException {
-        Credentials credentials = start();
+        TlsCredentials credentials = start();
         thread.run(SECOND);
         Files.createFile(folder.resolve("plain-text"));
         assertThat(callsInPlainText(credentials)).isTrue();
@@ -254,7 +254,7 @@ class CertificateEnrolmentTest {
     @ParameterizedTest
     @ValueSource(longs = {10, 600})
     void aCertificateThatHoldsIsKeptUntilTheNextOneHolds(long minutesAhead) {
-        Credentials credentials = start();
+        TlsCredentials credentials = start();
         thread.run(SECOND);
         operator.ahead = Duration.ofMinutes(minutesAhead);
         for (int minute = 0; minute < 60 * 72; minute++) {
@@ -268,7 +268,7 @@ class CertificateEnrolmentTest {
 
     @Test
     void aCertificateThatHasEndedIsNotTaken() {
-        Credentials credentials = start();
+        TlsCredentials credentials = start();
         thread.run(SECOND);
         operator.ahead = Duration.ofDays(-2);
         thread.run(Duration.ofHours(13));

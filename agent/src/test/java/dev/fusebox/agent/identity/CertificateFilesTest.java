@@ -7,7 +7,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.identity.Credential;
 import dev.fusebox.identity.Pem;
 import dev.fusebox.identity.SpiffeId;
-import dev.fusebox.identity.authority.Authority;
+import dev.fusebox.identity.authority.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 class CertificateFilesTest {
     private static final InstantSource CLOCK = InstantSource.system();
 
-    private final Authority authority = Authority.create("home", CLOCK.instant(), Duration.ofDays(9));
-    private final Credentials credentials = new Credentials(new MemberId("a"), CLOCK, refusal -> {});
+    private final CertificateAuthority authority =
+            CertificateAuthority.create("home", CLOCK.instant(), Duration.ofDays(9));
+    private final TlsCredentials credentials = new TlsCredentials(new MemberId("a"), CLOCK, refusal -> {});
 
     @TempDir
     private Path folder;

@@ -11,7 +11,7 @@ class ProbeSignaturesTest {
     /** A helper that could predict the nonce could obtain the reply before the subject dies. */
     @Test
     void noNonceFollowsFromTheStateOfTheMembersGenerator() {
-        ProbeSignatures identity = Credentials.insecure(new MemberId("a")).identity();
+        ProbeSignatures identity = TlsCredentials.insecure(new MemberId("a")).identity();
         assertThat(LongStream.range(0, 100).map(i -> identity.nonce(new SplittableRandom(7))))
                 .doesNotHaveDuplicates()
                 .doesNotContain(new SplittableRandom(7).nextLong());

@@ -2,7 +2,7 @@ package dev.fusebox.agent.identity;
 
 import com.google.protobuf.ByteString;
 import dev.fusebox.identity.SpiffeId;
-import dev.fusebox.identity.authority.Authorities;
+import dev.fusebox.identity.authority.CertificateAuthorities;
 import dev.fusebox.proto.v1.CertificateReply;
 import dev.fusebox.proto.v1.CertificateRequest;
 import io.grpc.CallOptions;
@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 final class VirtualOperator extends ManagedChannel {
     static final Duration LIFE = Duration.ofHours(24);
 
-    Authorities authorities;
+    CertificateAuthorities authorities;
     final List<String> tokens = new ArrayList<>();
     boolean away;
 
@@ -38,12 +38,12 @@ final class VirtualOperator extends ManagedChannel {
 
     VirtualOperator(InstantSource clock) {
         this.clock = clock;
-        this.authorities = Authorities.first("cluster.local", clock.instant());
+        this.authorities = CertificateAuthorities.first("cluster.local", clock.instant());
     }
 
     /** Changes the leader. The new replica loads the authorities that the previous one saved. */
     void changes() throws GeneralSecurityException {
-        authorities = Authorities.ofPem(authorities.pem());
+        authorities = CertificateAuthorities.ofPem(authorities.pem());
     }
 
     private CertificateReply reply(CertificateRequest request) throws GeneralSecurityException {

@@ -24,7 +24,7 @@ class EventRingTest {
         ring.add("c", "3");
 
         assertThat(ring.resumable(Long.toString(seen))).hasValue(seen);
-        assertThat(ring.after(seen)).extracting(Event::data).containsExactly("2", "3");
+        assertThat(ring.after(seen)).extracting(ServerSentEvent::data).containsExactly("2", "3");
         assertThat(ring.after(ring.lastId())).isEmpty();
     }
 
@@ -45,7 +45,7 @@ class EventRingTest {
 
     @Test
     void anEventIsThreeLinesAndAnEmptyOne() {
-        assertThat(new Event(7, "fuse-burnt", "{\"epoch\":1}").text())
+        assertThat(new ServerSentEvent(7, "fuse-burnt", "{\"epoch\":1}").text())
                 .isEqualTo("id: 7\nevent: fuse-burnt\ndata: {\"epoch\":1}\n\n");
     }
 }

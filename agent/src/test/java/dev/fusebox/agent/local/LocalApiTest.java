@@ -6,7 +6,7 @@ import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.http.HttpEndpoint;
 import dev.fusebox.agent.peer.LoopThread;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
@@ -113,8 +113,8 @@ class LocalApiTest {
     }
 
     private static GroupView view(GroupEpoch groupEpoch, FuseState fuse) {
-        Optional<Cause> cause = fuse == FuseState.BURNT
-                ? Optional.of(Cause.of(Cause.Kind.SIGNAL, List.of(SELF), SELF, "NaN"))
+        Optional<BurnCause> cause = fuse == FuseState.BURNT
+                ? Optional.of(BurnCause.of(BurnCause.Kind.SIGNAL, List.of(SELF), SELF, "NaN"))
                 : Optional.empty();
         RosterMember self = new RosterMember(SELF, "trainer-0", "tls:10.0.0.1:7946", "node1", "", 1);
         return new GroupView(
@@ -296,7 +296,7 @@ class LocalApiTest {
     @Test
     void thereAreSixteenLifelinesAndNoMore() throws Exception {
         List<Socket> held = new ArrayList<>();
-        for (int i = 0; i < Lifelines.MAX_HELD; i++) {
+        for (int i = 0; i < LifelineConnections.MAX_HELD; i++) {
             held.add(open("GET /v1/lifeline HTTP/1.1\r\nHost: localhost\r\n\r\n"));
             assertThat(nextInput()).isEqualTo(new Input.ApplicationHealthy());
         }
@@ -355,7 +355,8 @@ class LocalApiTest {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             socket.getOutputStream()
                     .write("GET /v1/events HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            Cause burn = Cause.of(Cause.Kind.SIGNAL, java.util.Collections.nCopies(32, SELF), SELF, "x".repeat(256));
+            BurnCause burn =
+                    BurnCause.of(BurnCause.Kind.SIGNAL, java.util.Collections.nCopies(32, SELF), SELF, "x".repeat(256));
             for (int i = 0; i < 20_000 && counts.of(DropReason.SLOW_SUBSCRIBER) == 0; i++) {
                 publish(new Notice.FuseBurnt(G, burn, 0));
             }

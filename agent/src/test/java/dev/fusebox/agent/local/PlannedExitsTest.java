@@ -2,7 +2,7 @@ package dev.fusebox.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.GroupEpoch;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class PlannedExitsTest {
     private static final Notice LEFT = new Notice.MemberLeft(new GroupEpoch("g", 1), new MemberId("other"));
     private static final Notice BURNT = new Notice.FuseBurnt(
-            new GroupEpoch("g", 1), Cause.of(Cause.Kind.SIGNAL, List.of(), new MemberId("self"), ""), 0);
+            new GroupEpoch("g", 1), BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), new MemberId("self"), ""), 0);
     private static final long MS = 1_000_000;
 
     private long now;

@@ -1,9 +1,9 @@
 package dev.fusebox.agent.loop;
 
 import dev.fusebox.core.fuse.FuseState;
-import dev.fusebox.core.member.Identity;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Member;
+import dev.fusebox.core.member.MemberAuthenticator;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.message.Message;
@@ -107,8 +107,8 @@ final class VirtualLoops {
         Station(MemberId id) {
             this.id = id;
             this.eventLoop = new ManualIoEventLoop(null, null, executor -> this, time);
-            Member member =
-                    new Member(Identity.insecure(id), PersistedState.NONE, new SplittableRandom(7), time.nanoTime());
+            Member member = new Member(
+                    MemberAuthenticator.insecure(id), PersistedState.NONE, new SplittableRandom(7), time.nanoTime());
             this.loop = new ProtocolLoop(member, eventLoop, time::nanoTime);
         }
 

@@ -8,7 +8,7 @@ import dev.fusebox.agent.peer.LoopThread;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.wire.GroupCodec;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.GroupView;
@@ -147,7 +147,7 @@ class OperatorLinkTest {
     @Test
     void theNextLeaderHearsWhyTheEpochBeforeBurnt() throws Exception {
         GroupEpoch ended = new GroupEpoch("team/g", 1);
-        Cause cause = Cause.of(Cause.Kind.SIGNAL, List.of(PEER), PEER, "asked for");
+        BurnCause cause = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(PEER), PEER, "asked for");
         GroupView intact = view;
         view = new GroupView(ended, 3, FuseState.BURNT, Optional.of(cause), List.of());
         attach(operator.address());
@@ -307,7 +307,7 @@ class OperatorLinkTest {
     }
 
     /** Records the commands that it receives. */
-    private final class TestPod implements PodCommands {
+    private final class TestPod implements OperatorCommandListener {
         private final List<String> received = new CopyOnWriteArrayList<>();
 
         List<String> received() throws Exception {

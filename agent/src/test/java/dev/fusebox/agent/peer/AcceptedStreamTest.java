@@ -3,7 +3,7 @@ package dev.fusebox.agent.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.count.AgentCounters;
-import dev.fusebox.agent.identity.Credentials;
+import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.proto.v1.PeerMessage;
 import io.grpc.Metadata;
@@ -19,7 +19,11 @@ class AcceptedStreamTest {
     private final AcceptedStream stream = new AcceptedStream(
             new SilentCall(),
             new PeerStreams(
-                    Credentials.insecure(new MemberId("a")), id -> true, id -> false, input -> {}, new AgentCounters()),
+                    TlsCredentials.insecure(new MemberId("a")),
+                    id -> true,
+                    id -> false,
+                    input -> {},
+                    new AgentCounters()),
             () -> {});
 
     /** A call that receives nothing and discards what is sent. */
@@ -43,7 +47,7 @@ class AcceptedStreamTest {
 
         @Override
         public MethodDescriptor<Optional<PeerMessage>, Optional<PeerMessage>> getMethodDescriptor() {
-            return PeerMethods.EXCHANGE;
+            return PeerGrpcMethods.EXCHANGE;
         }
     }
 

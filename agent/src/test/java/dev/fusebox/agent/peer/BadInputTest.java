@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
-import dev.fusebox.agent.identity.Credentials;
+import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.agent.loop.EffectHandlers;
 import dev.fusebox.agent.loop.ProtocolLoop;
-import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Member;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.roster.DetectionSettings;
@@ -49,7 +49,7 @@ class BadInputTest {
     private final List<Notice> notices = new CopyOnWriteArrayList<>();
     private final ProtocolLoop loop = new ProtocolLoop(
             new Member(
-                    Credentials.insecure(SELF).identity(),
+                    TlsCredentials.insecure(SELF).identity(),
                     PersistedState.NONE,
                     new SplittableRandom(1),
                     System.nanoTime()),
@@ -57,7 +57,7 @@ class BadInputTest {
             System::nanoTime);
     private final PeerTransport transport = new PeerTransport(
             thread.eventLoop(),
-            Credentials.insecure(SELF),
+            TlsCredentials.insecure(SELF),
             loop::accept,
             id -> id.value().equals("a"),
             id -> false,
@@ -96,18 +96,18 @@ class BadInputTest {
 
     @Test
     void bytesThatAreNoMessageAreCountedAndTheStreamGoesOn() throws Exception {
-        assertDropped(Counter.DROPPED_MALFORMED, "\377\377 no protobuf".getBytes(StandardCharsets.ISO_8859_1));
+        assertDropped(MetricCounter.DROPPED_MALFORMED, "\377\377 no protobuf".getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Test
     void aMessageWithoutABodyIsCounted() throws Exception {
-        assertDropped(Counter.DROPPED_MALFORMED, new byte[0]);
+        assertDropped(MetricCounter.DROPPED_MALFORMED, new byte[0]);
     }
 
     @Test
     void aNumberOutOfRangeIsCounted() throws Exception {
         assertDropped(
-                Counter.DROPPED_MALFORMED,
+                MetricCounter.DROPPED_MALFORMED,
                 PeerMessage.newBuilder()
                         .setHeartbeat(Heartbeat.newBuilder().setSequence(1).setLocalHealth(99))
                         .build()
@@ -116,28 +116,28 @@ class BadInputTest {
 
     @Test
     void aVoteInAnUnknownGroupIsCounted() throws Exception {
-        assertDropped(Counter.DROPPED_UNKNOWN_GROUP, vote("other", 3));
+        assertDropped(MetricCounter.DROPPED_UNKNOWN_GROUP, vote("other", 3));
     }
 
     @Test
     void aVoteInAWrongEpochIsCounted() throws Exception {
-        assertDropped(Counter.DROPPED_WRONG_EPOCH, vote("g", 2));
+        assertDropped(MetricCounter.DROPPED_WRONG_EPOCH, vote("g", 2));
     }
 
     @Test
     void aBurnOfAnUnknownGroupIsCounted() throws Exception {
-        assertDropped(Counter.DROPPED_UNKNOWN_GROUP, burn("other", 3));
+        assertDropped(MetricCounter.DROPPED_UNKNOWN_GROUP, burn("other", 3));
     }
 
     @Test
     void aBurnOfAWrongEpochIsCounted() throws Exception {
-        assertDropped(Counter.DROPPED_WRONG_EPOCH, burn("g", 2));
+        assertDropped(MetricCounter.DROPPED_WRONG_EPOCH, burn("g", 2));
     }
 
     @Test
     void aMessageOverTheLimitEndsItsStreamAndNothingElse() throws Exception {
         List<GroupView> before = thread.call(loop::views);
-        peer.send(new byte[PeerMethods.MAX_MESSAGE_BYTES + 1]);
+        peer.send(new byte[PeerGrpcMethods.MAX_MESSAGE_BYTES + 1]);
         peer.awaitClosed();
 
         assertThat(thread.call(() -> counts.of(DropReason.OVERSIZED))).isEqualTo(1);
@@ -164,7 +164,7 @@ class BadInputTest {
         }
     }
 
-    private void assertDropped(Counter counter, byte[] message) throws Exception {
+    private void assertDropped(MetricCounter counter, byte[] message) throws Exception {
         List<GroupView> before = thread.call(loop::views);
         peer.send(message);
         peer.awaitProcessed();

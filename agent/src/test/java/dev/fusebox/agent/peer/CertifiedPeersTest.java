@@ -2,18 +2,18 @@ package dev.fusebox.agent.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.identity.Credentials;
 import dev.fusebox.agent.identity.ProbeSignatures;
-import dev.fusebox.core.member.Counter;
+import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.message.Message;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
+import dev.fusebox.identity.CertificateRejection;
 import dev.fusebox.identity.Credential;
-import dev.fusebox.identity.Refusal;
 import dev.fusebox.identity.SpiffeId;
-import dev.fusebox.identity.authority.Authority;
+import dev.fusebox.identity.authority.CertificateAuthority;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,10 +40,10 @@ class CertifiedPeersTest {
     /** How far the members' clocks are ahead of the test's clock. */
     private volatile Duration passed = Duration.ZERO;
 
-    private final BlockingQueue<Refusal> refused = new LinkedBlockingQueue<>();
-    private final Authority authority = Authority.create("cluster.local", CLOCK.instant(), DAY);
-    private final Credentials ofA = new Credentials(A, this::now, refused::add);
-    private final Credentials ofB = new Credentials(B, this::now, refused::add);
+    private final BlockingQueue<CertificateRejection> refused = new LinkedBlockingQueue<>();
+    private final CertificateAuthority authority = CertificateAuthority.create("cluster.local", CLOCK.instant(), DAY);
+    private final TlsCredentials ofA = new TlsCredentials(A, this::now, refused::add);
+    private final TlsCredentials ofB = new TlsCredentials(B, this::now, refused::add);
     private final TestAgent a = new TestAgent(ofA, id -> bothCertified(), "a", "b");
     private final TestAgent b = new TestAgent(ofB, id -> bothCertified(), "a", "b");
 
@@ -64,11 +64,11 @@ class CertifiedPeersTest {
         return ofA.isCertified() && ofB.isCertified();
     }
 
-    private Credential certificate(Authority by, String pod) {
+    private Credential certificate(CertificateAuthority by, String pod) {
         return certificate(by, pod, CLOCK.instant());
     }
 
-    private static Credential certificate(Authority by, String pod, Instant from) {
+    private static Credential certificate(CertificateAuthority by, String pod, Instant from) {
         KeyPair keys = Credential.newKeys();
         SpiffeId name = SpiffeId.of("cluster.local", new SpiffeId.Pod("team", "default", pod));
         return new Credential(
@@ -139,11 +139,11 @@ class CertifiedPeersTest {
     void aDialThatFailsLeavesTheStreamThatStands() throws Exception {
         dial("");
         greet();
-        ofA.use(certificate(Authority.create("cluster.local", CLOCK.instant(), DAY), "a"));
+        ofA.use(certificate(CertificateAuthority.create("cluster.local", CLOCK.instant(), DAY), "a"));
         ofB.use(certificate(authority, "b"));
 
         dial("tls:");
-        assertThat(refused.poll(30, TimeUnit.SECONDS)).isEqualTo(Refusal.FOREIGN_AUTHORITY);
+        assertThat(refused.poll(30, TimeUnit.SECONDS)).isEqualTo(CertificateRejection.FOREIGN_AUTHORITY);
 
         a.send("b", heartbeat(1));
         assertThat(b.inputs.next()).isEqualTo(new Input.Received(A, heartbeat(1)));
@@ -169,7 +169,7 @@ class CertifiedPeersTest {
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamOpened(B));
         a.send("b", a.helloTo("b"));
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamClosed(B));
-        assertThat(b.counts.of(Counter.DROPPED_STRANGER)).isEqualTo(1);
+        assertThat(b.counts.of(MetricCounter.DROPPED_STRANGER)).isEqualTo(1);
         assertThat(b.inputs.isEmpty()).isTrue();
     }
 
@@ -183,31 +183,31 @@ class CertifiedPeersTest {
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamOpened(B));
         a.send("b", a.helloTo("b"));
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamClosed(B));
-        assertThat(b.counts.of(Counter.DROPPED_STRANGER)).isEqualTo(1);
+        assertThat(b.counts.of(MetricCounter.DROPPED_STRANGER)).isEqualTo(1);
         assertThat(b.inputs.isEmpty()).isTrue();
     }
 
     @Test
     void aForeignAuthorityIsRefusedInTheHandshake() throws Exception {
-        ofA.use(certificate(Authority.create("cluster.local", CLOCK.instant(), DAY), "a"));
+        ofA.use(certificate(CertificateAuthority.create("cluster.local", CLOCK.instant(), DAY), "a"));
         ofB.use(certificate(authority, "b"));
 
         dial("tls:");
 
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamClosed(B));
-        assertThat(refused.poll(30, TimeUnit.SECONDS)).isEqualTo(Refusal.FOREIGN_AUTHORITY);
+        assertThat(refused.poll(30, TimeUnit.SECONDS)).isEqualTo(CertificateRejection.FOREIGN_AUTHORITY);
         assertThat(b.inputs.isEmpty()).isTrue();
     }
 
     @Test
     void whoseCertificatesEndedTalkWhereNeitherGetsANewOne() throws Exception {
         Instant before = CLOCK.instant().minus(DAY.multipliedBy(2));
-        Authority old = Authority.create("cluster.local", before, DAY.multipliedBy(30));
+        CertificateAuthority old = CertificateAuthority.create("cluster.local", before, DAY.multipliedBy(30));
         ofA.use(certificate(old, "a", before));
         ofB.use(certificate(old, "b", before));
         dial("tls:");
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamClosed(B));
-        assertThat(refused.poll(30, TimeUnit.SECONDS)).isEqualTo(Refusal.EXPIRED);
+        assertThat(refused.poll(30, TimeUnit.SECONDS)).isEqualTo(CertificateRejection.EXPIRED);
 
         ofA.cannotRenew();
         ofB.cannotRenew();
@@ -232,7 +232,7 @@ class CertifiedPeersTest {
         a.send("b", a.helloTo("b"));
 
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamClosed(B));
-        assertThat(b.counts.of(Counter.DROPPED_STRANGER)).isEqualTo(1);
+        assertThat(b.counts.of(MetricCounter.DROPPED_STRANGER)).isEqualTo(1);
         assertThat(refused).as("refused by a handshake").isEmpty();
     }
 
@@ -250,9 +250,10 @@ class CertifiedPeersTest {
 
         assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeAccepted(B, 7));
         Input.FreshProbeReceived received = (Input.FreshProbeReceived) b.inputs.next();
-        b.loop.run(() -> b.transport.answerFreshProbe(received.callToken(), new Message.ProbeReply(7, 1, Proof.NONE)));
+        b.loop.run(() ->
+                b.transport.answerFreshProbe(received.callToken(), new Message.ProbeReply(7, 1, ProbeReplyProof.NONE)));
         assertThat(a.inputs.next())
-                .isEqualTo(new Input.FreshProbeAnswered(B, new Message.ProbeReply(7, 1, Proof.NONE)));
+                .isEqualTo(new Input.FreshProbeAnswered(B, new Message.ProbeReply(7, 1, ProbeReplyProof.NONE)));
     }
 
     /** C asks about B, and A helps. */
@@ -261,8 +262,8 @@ class CertifiedPeersTest {
                 "tls:" + b.address(), new Message.ProbeQuery(C, B, nonce, OptionalLong.empty()), SECOND));
         assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeAccepted(B, nonce));
         Input.FreshProbeReceived received = (Input.FreshProbeReceived) b.inputs.next();
-        b.loop.run(
-                () -> b.transport.answerFreshProbe(received.callToken(), new Message.ProbeReply(nonce, 1, Proof.NONE)));
+        b.loop.run(() -> b.transport.answerFreshProbe(
+                received.callToken(), new Message.ProbeReply(nonce, 1, ProbeReplyProof.NONE)));
         return ((Input.FreshProbeAnswered) a.inputs.next()).reply();
     }
 
@@ -274,7 +275,7 @@ class CertifiedPeersTest {
     void aHelperBringsTheWordOfTheSubjectAndCannotMakeOneUp() throws Exception {
         ofA.use(certificate(authority, "a"));
         ofB.use(certificate(authority, "b"));
-        Credentials ofC = new Credentials(C, CLOCK, refused::add);
+        TlsCredentials ofC = new TlsCredentials(C, CLOCK, refused::add);
         ofC.use(certificate(authority, "c"));
 
         Message.ProbeReply word = askedThroughA(7);
@@ -287,13 +288,13 @@ class CertifiedPeersTest {
         assertThat(ofA.identity().isAnswerOf(certified(B), word))
                 .as("to another asker")
                 .isFalse();
-        Proof own = ofA.identity().prove(C, 7);
+        ProbeReplyProof own = ofA.identity().prove(C, 7);
         assertThat(c.isAnswerOf(certified(B), new Message.ProbeReply(7, 1, own)))
                 .as("in the name of another")
                 .isFalse();
-        assertThat(c.isAnswerOf(certified(B), new Message.ProbeReply(7, 1, Proof.NONE)))
+        assertThat(c.isAnswerOf(certified(B), new Message.ProbeReply(7, 1, ProbeReplyProof.NONE)))
                 .isFalse();
-        assertThat(c.isAnswerOf(certified(B), new Message.ProbeReply(7, 1, new Proof("ff00"))))
+        assertThat(c.isAnswerOf(certified(B), new Message.ProbeReply(7, 1, new ProbeReplyProof("ff00"))))
                 .isFalse();
     }
 
@@ -304,7 +305,7 @@ class CertifiedPeersTest {
         assertThat(ofA.identity()
                         .isAnswerOf(
                                 new RosterMember(B, "", "127.0.0.1:7946", "", "", 1),
-                                new Message.ProbeReply(7, 1, Proof.NONE)))
+                                new Message.ProbeReply(7, 1, ProbeReplyProof.NONE)))
                 .isTrue();
     }
 
@@ -331,11 +332,11 @@ class CertifiedPeersTest {
 
         probe(7);
         assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeAccepted(B, 7));
-        ofB.use(certificate(Authority.create("cluster.local", CLOCK.instant(), DAY), "b"));
+        ofB.use(certificate(CertificateAuthority.create("cluster.local", CLOCK.instant(), DAY), "b"));
         probe(8);
         assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeAccepted(B, 8));
 
-        assertThat(refused.poll(30, TimeUnit.SECONDS)).isEqualTo(Refusal.FOREIGN_AUTHORITY);
+        assertThat(refused.poll(30, TimeUnit.SECONDS)).isEqualTo(CertificateRejection.FOREIGN_AUTHORITY);
         a.loop.run(() -> {});
         assertThat(a.inputs.isEmpty()).isTrue();
     }

@@ -142,10 +142,10 @@ class FloodTest {
     /** Groups of unknown fields, one in the other, as deep as a message is long. */
     @Test
     void aMessageThatNests() {
-        byte[] nested = new byte[PeerMethods.MAX_MESSAGE_BYTES];
+        byte[] nested = new byte[PeerGrpcMethods.MAX_MESSAGE_BYTES];
         Arrays.fill(nested, (byte) (99 << 3 & 0x7f | 3));
 
-        assertThat(PeerMethods.EXCHANGE.parseRequest(new ByteArrayInputStream(nested)))
+        assertThat(PeerGrpcMethods.EXCHANGE.parseRequest(new ByteArrayInputStream(nested)))
                 .isEmpty();
     }
 }

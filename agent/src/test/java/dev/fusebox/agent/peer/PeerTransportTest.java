@@ -4,10 +4,10 @@ import static com.google.common.util.concurrent.Uninterruptibles.awaitUninterrup
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.count.DropReason;
-import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.message.Message;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.MemberId;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -193,7 +193,7 @@ class PeerTransportTest {
             stranger.send("b", stranger.helloTo("b"));
 
             assertThat(stranger.inputs.next()).isEqualTo(new Input.StreamClosed(B));
-            assertThat(b.counts.of(Counter.DROPPED_STRANGER)).isEqualTo(1);
+            assertThat(b.counts.of(MetricCounter.DROPPED_STRANGER)).isEqualTo(1);
             assertThat(b.inputs.isEmpty()).isTrue();
         }
     }
@@ -205,7 +205,7 @@ class PeerTransportTest {
         a.send("b", a.helloTo("c"));
 
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamClosed(B));
-        assertThat(b.counts.of(Counter.DROPPED_STRANGER)).isEqualTo(1);
+        assertThat(b.counts.of(MetricCounter.DROPPED_STRANGER)).isEqualTo(1);
         assertThat(b.inputs.isEmpty()).isTrue();
     }
 
@@ -217,7 +217,7 @@ class PeerTransportTest {
     }
 
     private static Message.ProbeReply reply(long nonce) {
-        return new Message.ProbeReply(nonce, 4, Proof.NONE);
+        return new Message.ProbeReply(nonce, 4, ProbeReplyProof.NONE);
     }
 
     private static Message.ProbeQuery query(long nonce) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.GroupEpoch;
@@ -92,7 +92,7 @@ class SendQueueTest {
             outbox.add(leave(i));
             outbox.add(burn(i));
             outbox.add(vote(new MemberId("m" + i), i));
-            outbox.add(new Message.ProbeReply(i, 0, dev.fusebox.core.message.Proof.NONE));
+            outbox.add(new Message.ProbeReply(i, 0, dev.fusebox.core.message.ProbeReplyProof.NONE));
             outbox.add(heartbeat(i));
         }
         int kept = all().size();
@@ -132,6 +132,7 @@ class SendQueueTest {
     }
 
     private static Message burn(long sequence) {
-        return new Message.Reliable(sequence, 0, new Message.Burn(G, Cause.of(Cause.Kind.SIGNAL, List.of(), A, "")));
+        return new Message.Reliable(
+                sequence, 0, new Message.Burn(G, BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), A, "")));
     }
 }

@@ -1,7 +1,7 @@
 package dev.fusebox.agent.peer;
 
 import dev.fusebox.agent.count.AgentCounters;
-import dev.fusebox.agent.identity.Credentials;
+import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
@@ -22,16 +22,16 @@ final class TestAgent implements AutoCloseable {
     final Server server;
 
     TestAgent(String id, String... known) throws Exception {
-        this(Credentials.insecure(new MemberId(id)), member -> false, known);
+        this(TlsCredentials.insecure(new MemberId(id)), member -> false, known);
     }
 
     /** Creates an agent with these credentials, which rejects plain text from certified members. */
-    TestAgent(Credentials credentials, Predicate<MemberId> certified, String... known) throws Exception {
+    TestAgent(TlsCredentials credentials, Predicate<MemberId> certified, String... known) throws Exception {
         this(credentials, certified, System::nanoTime, known);
     }
 
     /** Creates an agent with this clock. The agent knows the ids of members, but not their addresses. */
-    TestAgent(Credentials credentials, Predicate<MemberId> certified, LongSupplier clock, String... known)
+    TestAgent(TlsCredentials credentials, Predicate<MemberId> certified, LongSupplier clock, String... known)
             throws Exception {
         this.id = credentials.identity().self();
         Set<String> members = Set.of(known);

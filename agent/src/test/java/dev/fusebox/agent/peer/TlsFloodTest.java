@@ -2,13 +2,13 @@ package dev.fusebox.agent.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.identity.Credentials;
+import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.identity.Credential;
 import dev.fusebox.identity.SpiffeId;
-import dev.fusebox.identity.authority.Authority;
+import dev.fusebox.identity.authority.CertificateAuthority;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -31,7 +31,7 @@ class TlsFloodTest {
     private static final int HANDSHAKE = 22;
     private static final int ALERT = 21;
 
-    private final Authority authority = Authority.create("cluster.local", CLOCK.instant(), DAY);
+    private final CertificateAuthority authority = CertificateAuthority.create("cluster.local", CLOCK.instant(), DAY);
     private final TestAgent a = agent("a");
 
     /** This agent's clock is frozen, so the quota is never refilled. */
@@ -44,7 +44,7 @@ class TlsFloodTest {
     private TestAgent agent(String id) throws Exception {
         KeyPair keys = Credential.newKeys();
         SpiffeId name = SpiffeId.of("cluster.local", new SpiffeId.Pod("team", "default", id));
-        Credentials credentials = new Credentials(new MemberId(id), CLOCK, refusal -> {});
+        TlsCredentials credentials = new TlsCredentials(new MemberId(id), CLOCK, refusal -> {});
         credentials.use(new Credential(
                 keys.getPrivate(),
                 authority.issue(name, keys.getPublic(), CLOCK.instant(), DAY),

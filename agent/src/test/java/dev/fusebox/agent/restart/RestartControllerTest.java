@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
 import dev.fusebox.agent.pod.RestartRule;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -57,7 +57,7 @@ class RestartControllerTest {
     }
 
     private void burn(long epoch) {
-        Cause cause = Cause.of(Cause.Kind.SIGNAL, List.of(SELF), SELF, "");
+        BurnCause cause = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(SELF), SELF, "");
         restarts.onNotice(new Notice.FuseBurnt(epoch(epoch), cause, 0), pod.nowNanos());
     }
 
@@ -113,7 +113,7 @@ class RestartControllerTest {
         restarts.rules(rules(1, true, 1_000));
         restarts.rules(new PodRules(other, true, new RestartRule(true, 5_000, 2, 60), Optional.empty()));
         burn(1);
-        Cause cause = Cause.of(Cause.Kind.SIGNAL, List.of(SELF), SELF, "");
+        BurnCause cause = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(SELF), SELF, "");
         restarts.onNotice(new Notice.FuseBurnt(other, cause, 0), pod.nowNanos());
         restarts.rules(rules(2, true, 1_000));
         pod.run(4_999);
@@ -247,7 +247,7 @@ class RestartControllerTest {
         restarts.onNotice(
                 new Notice.FuseBurnt(
                         new dev.fusebox.core.roster.GroupEpoch("team/h", 3),
-                        Cause.of(Cause.Kind.SIGNAL, List.of(SELF), SELF, ""),
+                        BurnCause.of(BurnCause.Kind.SIGNAL, List.of(SELF), SELF, ""),
                         0),
                 pod.nowNanos());
         burn(1);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartRule;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.time.Nanos;
 import java.util.Optional;
@@ -27,7 +27,7 @@ class RestartPlannerTest {
     @Test
     void aBurnRestartsAfterTheDelay() {
         planner.rules(rules(7, true, 1_500));
-        assertThat(planner.burnt(epoch(7), Cause.Kind.VERDICT, BURN)).isTrue();
+        assertThat(planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN)).isTrue();
 
         assertThat(planner.pending()).isTrue();
         assertThat(planner.nextDeadlineNanos()).isEqualTo(BURN + Nanos.ofMillis(1_500));
@@ -40,24 +40,24 @@ class RestartPlannerTest {
     @Test
     void withoutThatFateOrWithoutAnyRuleNothingFollows() {
         planner.rules(rules(7, false, 0));
-        assertThat(planner.burnt(epoch(7), Cause.Kind.VERDICT, BURN)).isFalse();
-        assertThat(planner.burnt(new GroupEpoch("other", 7), Cause.Kind.VERDICT, BURN))
+        assertThat(planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN)).isFalse();
+        assertThat(planner.burnt(new GroupEpoch("other", 7), BurnCause.Kind.VERDICT, BURN))
                 .isFalse();
         assertThat(planner.pending()).isFalse();
     }
 
     @ParameterizedTest
-    @EnumSource(Cause.Kind.class)
-    void whateverBurntItCountsButThatItNeverFormed(Cause.Kind cause) {
+    @EnumSource(BurnCause.Kind.class)
+    void whateverBurntItCountsButThatItNeverFormed(BurnCause.Kind cause) {
         planner.rules(rules(7, true, 0));
-        assertThat(planner.burnt(epoch(7), cause, BURN)).isEqualTo(cause != Cause.Kind.NOT_FORMED);
+        assertThat(planner.burnt(epoch(7), cause, BURN)).isEqualTo(cause != BurnCause.Kind.NOT_FORMED);
     }
 
     @Test
     void anEpochIsPlannedOnce() {
         planner.rules(rules(7, true, 1_000));
-        assertThat(planner.burnt(epoch(7), Cause.Kind.VERDICT, BURN)).isTrue();
-        assertThat(planner.burnt(epoch(7), Cause.Kind.VERDICT, BURN + 1)).isFalse();
+        assertThat(planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN)).isTrue();
+        assertThat(planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN + 1)).isFalse();
         assertThat(planner.nextDeadlineNanos()).isEqualTo(BURN + Nanos.ofMillis(1_000));
     }
 
@@ -65,16 +65,16 @@ class RestartPlannerTest {
     @Test
     void theNextEpochSupersedesWhatIsPlanned() {
         planner.rules(rules(7, true, 1_000));
-        planner.burnt(epoch(7), Cause.Kind.VERDICT, BURN);
+        planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN);
         assertThat(planner.rules(rules(8, true, 1_000))).containsExactly(epoch(7));
         assertThat(planner.pending()).isFalse();
-        assertThat(planner.burnt(epoch(7), Cause.Kind.TOMBSTONE, BURN)).isFalse();
+        assertThat(planner.burnt(epoch(7), BurnCause.Kind.TOMBSTONE, BURN)).isFalse();
     }
 
     @Test
     void aNewRevisionOfTheSameEpochKeepsWhatIsPlannedAndItsRuleHolds() {
         planner.rules(rules(7, true, 1_000));
-        planner.burnt(epoch(7), Cause.Kind.VERDICT, BURN);
+        planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN);
         planner.rules(new PodRules(epoch(7), true, RestartRule.FORBIDDEN, Optional.empty()));
         assertThat(planner.pending()).isTrue();
         assertThat(planner.rule(epoch(7)).allowed()).isFalse();
@@ -84,13 +84,13 @@ class RestartPlannerTest {
     void anOlderEpochChangesNothing() {
         planner.rules(rules(8, true, 0));
         planner.rules(rules(7, false, 0));
-        assertThat(planner.burnt(epoch(8), Cause.Kind.VERDICT, BURN)).isTrue();
+        assertThat(planner.burnt(epoch(8), BurnCause.Kind.VERDICT, BURN)).isTrue();
     }
 
     @Test
     void aGroupThatIsNoMoreRestartsNothing() {
         planner.rules(rules(7, true, 1_000));
-        planner.burnt(epoch(7), Cause.Kind.VERDICT, BURN);
+        planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN);
         assertThat(planner.removed("team/g")).containsExactly(epoch(7));
         assertThat(planner.pending()).isFalse();
         assertThat(planner.rule(epoch(7)).allowed()).isFalse();

@@ -3,7 +3,7 @@ package dev.fusebox.agent.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.PersistedEpochs;
 import dev.fusebox.core.member.PersistedState;
@@ -35,8 +35,8 @@ class ReleasedStateTest {
                 new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 100, 9_000, 4, 0, 500, 20, true),
                 Fate.NOTIFY,
                 true);
-        Cause isolated =
-                new Cause(Cause.Kind.VERDICT, Optional.of(VerdictKind.ISOLATED), List.of(a), a, "nobody answers", true);
+        BurnCause isolated = new BurnCause(
+                BurnCause.Kind.VERDICT, Optional.of(VerdictKind.ISOLATED), List.of(a), a, "nobody answers", true);
         Path folder = Path.of(Objects.requireNonNull(ReleasedStateTest.class.getResource("/b76ea12"))
                 .toURI());
 

@@ -3,7 +3,7 @@ package dev.fusebox.agent.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.PersistedEpochs;
 import dev.fusebox.core.member.PersistedState;
@@ -48,8 +48,8 @@ class StateFileTest {
                             new PersistedEpochs.PersistedEpoch(
                                     ROSTER,
                                     FuseState.BURNT,
-                                    Optional.of(new Cause(
-                                            Cause.Kind.VERDICT,
+                                    Optional.of(new BurnCause(
+                                            BurnCause.Kind.VERDICT,
                                             Optional.of(VerdictKind.ISOLATED),
                                             List.of(A),
                                             A,

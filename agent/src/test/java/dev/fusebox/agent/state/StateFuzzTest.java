@@ -3,12 +3,12 @@ package dev.fusebox.agent.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.PersistedEpochs;
-import dev.fusebox.core.member.Identity;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Member;
+import dev.fusebox.core.member.MemberAuthenticator;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.Fate;
@@ -54,7 +54,7 @@ class StateFuzzTest {
         GroupEpoch group = new GroupEpoch("team/group", 7);
         Roster roster =
                 new Roster(group, 2, List.of(member("a"), member("b")), DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
-        Cause cause = Cause.of(Cause.Kind.SIGNAL, List.of(SELF), SELF, "out of memory");
+        BurnCause cause = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(SELF), SELF, "out of memory");
         return Stream.of(
                 StateCodec.encode(PersistedState.NONE),
                 StateCodec.encode(new PersistedState(-1, 0, new PersistedEpochs(List.of(), List.of()))),
@@ -102,7 +102,7 @@ class StateFuzzTest {
     private void startWith(byte[] file) throws IOException {
         Files.write(folder.resolve("state"), file);
         PersistedState kept = new StateFile(folder).read();
-        Member member = new Member(Identity.insecure(SELF), kept, new Random(1), 0);
+        Member member = new Member(MemberAuthenticator.insecure(SELF), kept, new Random(1), 0);
         member.start();
         member.handle(new Input.TimerFired(), 1_000_000_000L);
         assertThat(StateCodec.decode(StateCodec.encode(kept))).isEqualTo(kept);

@@ -8,10 +8,10 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
@@ -44,11 +44,11 @@ class PeerCodecTest {
     private static final MemberId A = new MemberId("a");
     private static final MemberId B = new MemberId("b");
     private static final GroupEpoch G = new GroupEpoch("team/group", 7);
-    private static final Proof PROOF = Proof.of(new byte[] {1, 2, 3});
+    private static final ProbeReplyProof PROOF = ProbeReplyProof.of(new byte[] {1, 2, 3});
 
     static List<Message> messages() {
-        Cause cause = new Cause(
-                Cause.Kind.VERDICT, Optional.of(VerdictKind.UNREACHABLE), List.of(A, B), A, "4 of 5 votes", true);
+        BurnCause cause = new BurnCause(
+                BurnCause.Kind.VERDICT, Optional.of(VerdictKind.UNREACHABLE), List.of(A, B), A, "4 of 5 votes", true);
         return List.of(
                 new Message.Hello(1, A, B, new Session(3, -9), 12, 0),
                 new Message.Heartbeat(1, 2, 8, true, -1),
@@ -63,7 +63,7 @@ class PeerCodecTest {
                 new Message.EpochList(List.of(new AdvertisedEpoch(G, 2, true, List.of(-1L, 5L))), true, true, -4, 2),
                 new Message.Reliable(1, 1, new Message.Burn(G, cause)),
                 new Message.Reliable(
-                        2, 2, new Message.Burn(G, Cause.of(Cause.Kind.SIGNAL, List.of(), A, "NaN in step 14"))),
+                        2, 2, new Message.Burn(G, BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), A, "NaN in step 14"))),
                 new Message.Reliable(3, 0, new Message.Leave(List.of(G), "scale-down")),
                 new Message.Ack(0),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty()),
@@ -74,7 +74,7 @@ class PeerCodecTest {
                         9,
                         B,
                         Message.HelpResult.Outcome.ANSWERED,
-                        Optional.of(new Message.ProbeReply(9, 1, Proof.NONE))),
+                        Optional.of(new Message.ProbeReply(9, 1, ProbeReplyProof.NONE))),
                 new Message.HelpResult(9, B, Message.HelpResult.Outcome.REFUSED, Optional.empty()),
                 new Message.PathBeat(G, new PathHeartbeat(List.of(B, A))),
                 new Message.Gossip(G, new GossipTable(List.of())),

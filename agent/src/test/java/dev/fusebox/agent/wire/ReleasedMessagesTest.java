@@ -6,10 +6,10 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
@@ -36,8 +36,8 @@ class ReleasedMessagesTest {
 
     /** In the order of the file. */
     private static List<Message> meant() {
-        Cause verdict = new Cause(
-                Cause.Kind.VERDICT, Optional.of(VerdictKind.UNREACHABLE), List.of(A, B), A, "4 of 5 votes", true);
+        BurnCause verdict = new BurnCause(
+                BurnCause.Kind.VERDICT, Optional.of(VerdictKind.UNREACHABLE), List.of(A, B), A, "4 of 5 votes", true);
         return List.of(
                 new Message.Hello(1, A, B, new Session(3, -9), 12, 0),
                 new Message.Heartbeat(1, 2, 8, true, -1),
@@ -53,18 +53,18 @@ class ReleasedMessagesTest {
                 new Message.EpochList(List.of(new AdvertisedEpoch(G, 2, true, List.of(-1L, 5L))), true, true, -4, 2),
                 new Message.Reliable(1, 1, new Message.Burn(G, verdict)),
                 new Message.Reliable(
-                        2, 2, new Message.Burn(G, Cause.of(Cause.Kind.SIGNAL, List.of(), A, "NaN in step 14"))),
+                        2, 2, new Message.Burn(G, BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), A, "NaN in step 14"))),
                 new Message.Reliable(3, 0, new Message.Leave(List.of(G), "scale-down")),
                 new Message.Ack(0),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty()),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.of(0)),
-                new Message.ProbeReply(-1, 3, Proof.NONE),
+                new Message.ProbeReply(-1, 3, ProbeReplyProof.NONE),
                 new Message.HelpRequest(G, B, 9, 100, OptionalLong.of(4)),
                 new Message.HelpResult(
                         9,
                         B,
                         Message.HelpResult.Outcome.ANSWERED,
-                        Optional.of(new Message.ProbeReply(9, 1, Proof.NONE))),
+                        Optional.of(new Message.ProbeReply(9, 1, ProbeReplyProof.NONE))),
                 new Message.HelpResult(9, B, Message.HelpResult.Outcome.REFUSED, Optional.empty()),
                 new Message.PathBeat(G, new PathHeartbeat(List.of(B, A))),
                 new Message.Gossip(G, new GossipTable(List.of())),

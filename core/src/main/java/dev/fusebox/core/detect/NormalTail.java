@@ -4,7 +4,7 @@ package dev.fusebox.core.detect;
  * The upper tail of the standard normal distribution on a logarithmic scale, without cancellation: Laplace's continued
  * fraction (Abramowitz and Stegun, 26.2.14) from z = 2 on, the series 26.2.11 below.
  */
-public record NormalTail() implements Distribution {
+public record NormalTail() implements InterArrivalDistribution {
     private static final double LOG10_E = 0.4342944819032518;
     private static final double HALF_LOG_TWO_PI = 0.9189385332046727;
     private static final double SERIES_BELOW = 2.0;

@@ -63,7 +63,7 @@ public final class PhiAccrual implements Detector {
     public record Settings(
             double threshold,
             int windowSize,
-            Distribution distribution,
+            InterArrivalDistribution distribution,
             long firstIntervalNanos,
             long minDeviationNanos,
             long acceptablePauseNanos,

@@ -28,11 +28,11 @@ public final class EpochFuse {
     private BitSet awaited = new BitSet();
     private Roster roster;
     private FuseState state;
-    private Optional<Cause> cause;
+    private Optional<BurnCause> cause;
     private RevalidationPoll doubt = RevalidationPoll.NONE;
 
     /** Creates a fuse. Its state goes from forming to intact to burnt, or from forming to burnt, and never back. */
-    EpochFuse(MemberId self, Roster roster, FuseState state, Optional<Cause> cause, boolean kept) {
+    EpochFuse(MemberId self, Roster roster, FuseState state, Optional<BurnCause> cause, boolean kept) {
         this.self = self;
         this.kept = kept;
         this.roster = roster;
@@ -44,7 +44,7 @@ public final class EpochFuse {
         awaitFounders();
     }
 
-    EpochFuse copy(UnaryOperator<Cause> causes) {
+    EpochFuse copy(UnaryOperator<BurnCause> causes) {
         EpochFuse copy = new EpochFuse(self, roster, state, cause.map(causes), kept);
         copy.acknowledged = (BitSet) acknowledged.clone();
         copy.awaited = (BitSet) awaited.clone();
@@ -69,7 +69,7 @@ public final class EpochFuse {
     }
 
     /** Returns the cause of the burn; empty if the fuse is not burnt. */
-    public Optional<Cause> cause() {
+    public Optional<BurnCause> cause() {
         return cause;
     }
 
@@ -177,8 +177,8 @@ public final class EpochFuse {
      * Burns the fuse and discards acknowledgements and revalidation. With {@link Fate#NONE}, only a failure to form
      * burns. Returns whether the state changed.
      */
-    boolean burn(Cause why) {
-        boolean matters = roster.fate() != Fate.NONE || why.kind() == Cause.Kind.NOT_FORMED;
+    boolean burn(BurnCause why) {
+        boolean matters = roster.fate() != Fate.NONE || why.kind() == BurnCause.Kind.NOT_FORMED;
         boolean burns = matters && !isBurnt();
         if (burns) {
             state = FuseState.BURNT;

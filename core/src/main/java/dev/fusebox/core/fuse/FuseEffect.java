@@ -28,13 +28,13 @@ public sealed interface FuseEffect {
     record NotifyIntact(GroupEpoch groupEpoch, long revision) implements FuseEffect {}
 
     /** Notify the local application that the fuse burnt; at most once per epoch. */
-    record NotifyBurnt(GroupEpoch groupEpoch, Cause cause) implements FuseEffect {}
+    record NotifyBurnt(GroupEpoch groupEpoch, BurnCause cause) implements FuseEffect {}
 
     /** Forward the burn reliably to this member's peers in the epoch; at most once per epoch. */
-    record ForwardBurn(GroupEpoch groupEpoch, Cause cause) implements FuseEffect {}
+    record ForwardBurn(GroupEpoch groupEpoch, BurnCause cause) implements FuseEffect {}
 
     /** Send the burn reliably to a peer that still advertises the epoch, unless the burn is already in flight. */
-    record Answer(MemberId to, GroupEpoch groupEpoch, Cause cause) implements FuseEffect {}
+    record Answer(MemberId to, GroupEpoch groupEpoch, BurnCause cause) implements FuseEffect {}
 
     /** Advertise this member's epochs to its peers in the given epoch, and request theirs. */
     record AdvertiseToAll(GroupEpoch groupEpoch) implements FuseEffect {}

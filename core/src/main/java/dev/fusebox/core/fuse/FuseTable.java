@@ -38,7 +38,7 @@ public final class FuseTable {
     private final MemberId self;
     private final Map<String, EpochFuse> inForce = new TreeMap<>();
     private final Map<String, Roster> retired = new TreeMap<>();
-    private final Tombstones tombstones;
+    private final EpochTombstones tombstones;
 
     /** For each peer and each epoch that is not burnt, the session in which the peer last advertised the epoch. */
     private final Map<MemberId, Map<GroupEpoch, Session>> advertisedBy = new TreeMap<>();
@@ -48,14 +48,14 @@ public final class FuseTable {
 
     private long lastDigest = StableHash.of();
 
-    private FuseTable(MemberId self, Tombstones tombstones) {
+    private FuseTable(MemberId self, EpochTombstones tombstones) {
         this.self = self;
         this.tombstones = tombstones;
     }
 
     /** Creates an empty table. */
     public FuseTable(MemberId self) {
-        this(self, new Tombstones());
+        this(self, new EpochTombstones());
     }
 
     /** Returns an equal copy that shares no mutable state with this table. */
@@ -64,7 +64,7 @@ public final class FuseTable {
     }
 
     /** Returns a copy with every cause mapped, for callers that only care whether there is a cause. */
-    public FuseTable copy(UnaryOperator<Cause> causes) {
+    public FuseTable copy(UnaryOperator<BurnCause> causes) {
         FuseTable copy = new FuseTable(self, tombstones.copy());
         inForce.forEach((group, fuse) -> copy.inForce.put(group, fuse.copy(causes)));
         copy.retired.putAll(retired);
@@ -187,7 +187,7 @@ public final class FuseTable {
         } else {
             String why = "epoch " + groupEpoch.epoch() + " has begun";
             known.ifPresent(old -> effects.addAll(
-                    burn(old.groupEpoch(), Cause.of(Cause.Kind.TOMBSTONE, List.of(), self, why), nowNanos)));
+                    burn(old.groupEpoch(), BurnCause.of(BurnCause.Kind.TOMBSTONE, List.of(), self, why), nowNanos)));
             begin(roster);
         }
         effects.add(new FuseEffect.RosterApplied(roster, !revision));
@@ -307,18 +307,18 @@ public final class FuseTable {
         return Optional.ofNullable(advertisedBy.getOrDefault(peer, Map.of()).get(fuse.groupEpoch()));
     }
 
-    private Cause lostBy(MemberId peer) {
-        return Cause.of(Cause.Kind.EPOCH_LOST, List.of(peer), self, "no longer known by " + peer);
+    private BurnCause lostBy(MemberId peer) {
+        return BurnCause.of(BurnCause.Kind.EPOCH_LOST, List.of(peer), self, "no longer known by " + peer);
     }
 
-    private FuseEffect.Answer answer(MemberId peer, GroupEpoch groupEpoch, Optional<Cause> cause) {
-        Cause why =
-                cause.orElseGet(() -> Cause.of(Cause.Kind.TOMBSTONE, List.of(), self, groupEpoch + " burnt earlier"));
+    private FuseEffect.Answer answer(MemberId peer, GroupEpoch groupEpoch, Optional<BurnCause> cause) {
+        BurnCause why = cause.orElseGet(
+                () -> BurnCause.of(BurnCause.Kind.TOMBSTONE, List.of(), self, groupEpoch + " burnt earlier"));
         return new FuseEffect.Answer(peer, groupEpoch, why);
     }
 
     /** Processes a burn from a peer. Only a current epoch can burn. */
-    public List<FuseEffect> onPeerBurn(MemberId peer, GroupEpoch groupEpoch, Cause cause, long nowNanos) {
+    public List<FuseEffect> onPeerBurn(MemberId peer, GroupEpoch groupEpoch, BurnCause cause, long nowNanos) {
         Optional<EpochFuse> fuse = fuse(groupEpoch.group());
         if (fuse.isEmpty()) {
             return List.of(new FuseEffect.Refused(FuseEffect.Refused.Reason.UNKNOWN_GROUP));
@@ -343,7 +343,7 @@ public final class FuseTable {
      * Burns the fuse after a verdict, a signal or isolation. The burn is persisted, notified and forwarded, in this
      * order and only once.
      */
-    public List<FuseEffect> burn(GroupEpoch groupEpoch, Cause cause, long nowNanos) {
+    public List<FuseEffect> burn(GroupEpoch groupEpoch, BurnCause cause, long nowNanos) {
         if (fuse(groupEpoch).filter(p -> p.burn(cause)).isEmpty()) {
             return List.of();
         }

@@ -22,5 +22,5 @@ public record PersistedEpochs(List<PersistedEpoch> epochs, List<GroupEpoch> tomb
      *
      * @param cause present when burnt
      */
-    public record PersistedEpoch(Roster roster, FuseState state, Optional<Cause> cause) {}
+    public record PersistedEpoch(Roster roster, FuseState state, Optional<BurnCause> cause) {}
 }

@@ -45,5 +45,5 @@ public sealed interface Effect {
     record Report(Evidence evidence) implements Effect {}
 
     /** Increment a counter. */
-    record Count(Counter counter) implements Effect {}
+    record Count(MetricCounter counter) implements Effect {}
 }

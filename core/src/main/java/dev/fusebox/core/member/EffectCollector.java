@@ -15,7 +15,7 @@ public final class EffectCollector {
         effects.add(new Effect.Notify(notice));
     }
 
-    public void count(Counter counter) {
+    public void count(MetricCounter counter) {
         effects.add(new Effect.Count(counter));
     }
 

@@ -1,7 +1,7 @@
 package dev.fusebox.core.member;
 
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.RosterMember;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param cause present when burnt
  */
 public record GroupView(
-        GroupEpoch groupEpoch, long revision, FuseState fuse, Optional<Cause> cause, List<MemberView> members) {
+        GroupEpoch groupEpoch, long revision, FuseState fuse, Optional<BurnCause> cause, List<MemberView> members) {
     public GroupView {
         members = List.copyOf(members);
     }

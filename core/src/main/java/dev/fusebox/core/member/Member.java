@@ -1,18 +1,18 @@
 package dev.fusebox.core.member;
 
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseTable;
-import dev.fusebox.core.member.group.Group;
-import dev.fusebox.core.member.group.Groups;
+import dev.fusebox.core.member.group.GroupProtocol;
+import dev.fusebox.core.member.group.GroupRegistry;
 import dev.fusebox.core.member.peer.HeartbeatSender;
 import dev.fusebox.core.member.peer.IndirectProbes;
 import dev.fusebox.core.member.peer.Peer;
-import dev.fusebox.core.member.peer.Peers;
+import dev.fusebox.core.member.peer.PeerConnections;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.Session;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.LoopClock;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
@@ -43,10 +43,10 @@ public final class Member {
     private final LoopClock clock;
     private final OwnState self;
     private final FuseTable fuseTable;
-    private final Peers peers;
+    private final PeerConnections peers;
     private final IndirectProbes indirectProbes;
     private final HeartbeatSender heartbeats;
-    private final Groups groups;
+    private final GroupRegistry groups;
     private final MessageReceiver receiver;
     private final PersistedState kept;
     private long nextDeadlineNanos;
@@ -59,17 +59,17 @@ public final class Member {
      * @param random the source of randomness for everything except the identity's nonces
      * @param nowNanos monotonic time of the start
      */
-    public Member(Identity identity, PersistedState kept, RandomGenerator random, long nowNanos) {
+    public Member(MemberAuthenticator identity, PersistedState kept, RandomGenerator random, long nowNanos) {
         Session session = new Session(kept.bootCounter() + 1, random.nextLong());
         this.kept = kept;
         this.nextDeadlineNanos = nowNanos;
         this.clock = new LoopClock(nowNanos);
         this.self = new OwnState(identity, session, kept.incarnation(), random);
         this.fuseTable = new FuseTable(self.id());
-        this.peers = new Peers(self, out);
+        this.peers = new PeerConnections(self, out);
         this.indirectProbes = new IndirectProbes(peers);
         this.heartbeats = new HeartbeatSender(self, peers, fuseTable, out);
-        this.groups = new Groups(self, peers, heartbeats, fuseTable, out);
+        this.groups = new GroupRegistry(self, peers, heartbeats, fuseTable, out);
         this.receiver = new MessageReceiver(self, peers, groups, fuseTable, indirectProbes, out);
     }
 
@@ -174,7 +174,7 @@ public final class Member {
             groups.all().forEach(g -> g.onStall(stallNanos, clock.nowNanos()));
         }
         if (stallNanos >= STALL_NANOS) {
-            out.count(Counter.OWN_STALLS);
+            out.count(MetricCounter.OWN_STALLS);
             groups.onLongStall(clock.nowNanos());
         }
     }
@@ -183,7 +183,7 @@ public final class Member {
         switch (input) {
             case Input.TimerFired fired -> {}
             case Input.Received received -> receiver.received(received.from(), received.message(), nowNanos);
-            case Input.Malformed malformed -> out.count(Counter.DROPPED_MALFORMED);
+            case Input.Malformed malformed -> out.count(MetricCounter.DROPPED_MALFORMED);
             case Input.StreamOpened opened -> peers.find(opened.peer()).ifPresent(p -> peers.opened(p, nowNanos));
             case Input.StreamClosed closed -> receiver.closed(closed.peer(), nowNanos);
             case Input.FreshProbeReceived probe -> receiver.freshProbe(probe.callToken(), probe.query(), nowNanos);
@@ -206,7 +206,7 @@ public final class Member {
 
     private void advance() {
         long nowNanos = clock.nowNanos();
-        Deadline next = new Deadline();
+        EarliestDeadline next = new EarliestDeadline();
         self.advance(nowNanos, next);
         indirectProbes.advance(nowNanos, next);
         groups.advance(nowNanos, next);
@@ -218,7 +218,7 @@ public final class Member {
     }
 
     private void signalled(String group, String reason, long nowNanos) {
-        Cause cause = Cause.of(Cause.Kind.SIGNAL, List.of(self.id()), self.id(), reason);
+        BurnCause cause = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(self.id()), self.id(), reason);
         groups.find(group).ifPresent(g -> groups.burn(g.groupEpoch(), cause, nowNanos));
     }
 
@@ -230,9 +230,9 @@ public final class Member {
     }
 
     private void factReported(Input.FactReported fact, long nowNanos) {
-        Optional<Group> group = groups.find(fact.groupEpoch());
+        Optional<GroupProtocol> group = groups.find(fact.groupEpoch());
         if (group.isEmpty()) {
-            out.count(Counter.DROPPED_WRONG_EPOCH);
+            out.count(MetricCounter.DROPPED_WRONG_EPOCH);
         } else if (fact.fact() != Input.FactReported.Fact.POD_LEFT) {
             if (fact.fact() == Input.FactReported.Fact.POD_FAILED) {
                 group.get().notLeft(fact.subject());

@@ -1,12 +1,12 @@
 package dev.fusebox.core.member;
 
 import dev.fusebox.core.fuse.FuseTable;
-import dev.fusebox.core.member.group.Group;
-import dev.fusebox.core.member.group.Groups;
-import dev.fusebox.core.member.peer.Handshake;
+import dev.fusebox.core.member.group.GroupProtocol;
+import dev.fusebox.core.member.group.GroupRegistry;
 import dev.fusebox.core.member.peer.IndirectProbes;
 import dev.fusebox.core.member.peer.Peer;
-import dev.fusebox.core.member.peer.Peers;
+import dev.fusebox.core.member.peer.PeerConnections;
+import dev.fusebox.core.member.peer.PeerHandshake;
 import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
@@ -38,9 +38,9 @@ final class MessageReceiver {
     private static final long STRANGERS_PERIOD_NANOS = Nanos.ofMillis(1_000);
 
     private final OwnState self;
-    private final Peers peers;
-    private final Handshake handshake;
-    private final Groups groups;
+    private final PeerConnections peers;
+    private final PeerHandshake handshake;
+    private final GroupRegistry groups;
     private final FuseTable fuseTable;
     private final IndirectProbes indirectProbes;
     private final EffectCollector out;
@@ -49,14 +49,14 @@ final class MessageReceiver {
 
     MessageReceiver(
             OwnState self,
-            Peers peers,
-            Groups groups,
+            PeerConnections peers,
+            GroupRegistry groups,
             FuseTable fuseTable,
             IndirectProbes indirectProbes,
             EffectCollector out) {
         this.self = self;
         this.peers = peers;
-        this.handshake = new Handshake(self.id(), peers, out);
+        this.handshake = new PeerHandshake(self.id(), peers, out);
         this.groups = groups;
         this.fuseTable = fuseTable;
         this.indirectProbes = indirectProbes;
@@ -66,7 +66,7 @@ final class MessageReceiver {
     void received(MemberId from, Message message, long nowNanos) {
         Optional<Peer> known = peers.find(from);
         if (known.isEmpty()) {
-            out.count(Counter.DROPPED_STRANGER);
+            out.count(MetricCounter.DROPPED_STRANGER);
             return;
         }
         Peer peer = known.get();
@@ -75,7 +75,7 @@ final class MessageReceiver {
             return;
         }
         if (!peer.greeted()) {
-            out.count(Counter.DROPPED_STALE);
+            out.count(MetricCounter.DROPPED_STALE);
             return;
         }
         peers.onContact(peer, nowNanos);
@@ -132,7 +132,7 @@ final class MessageReceiver {
     }
 
     private void heartbeat(Peer peer, Heartbeat heartbeat, long nowNanos) {
-        out.count(Counter.HEARTBEATS_RECEIVED);
+        out.count(MetricCounter.HEARTBEATS_RECEIVED);
         peers.onIncarnation(peer, heartbeat.incarnation());
         forEachMonitor(peer.id(), w -> w.heartbeat(heartbeat.sequence(), nowNanos));
         boolean same = heartbeat.epochsDigest() == fuseTable.digestFor(peer.id());
@@ -145,7 +145,7 @@ final class MessageReceiver {
         if (peers.onEpochList(peer, list)) {
             groups.onEpochList(peer, list, nowNanos);
         } else {
-            out.count(Counter.DROPPED_STALE);
+            out.count(MetricCounter.DROPPED_STALE);
         }
     }
 
@@ -163,23 +163,23 @@ final class MessageReceiver {
     // ---- evidence ----
 
     private void evidence(Peer peer, Evidence evidence, long nowNanos) {
-        Optional<Group> group = inForce(evidence.groupEpoch());
+        Optional<GroupProtocol> group = inForce(evidence.groupEpoch());
         if (group.isEmpty()) {
             return;
         }
         if (!comesFrom(evidence, peer.id(), group.get())) {
-            out.count(Counter.DROPPED_STRANGER);
+            out.count(MetricCounter.DROPPED_STRANGER);
         } else {
             group.get().onEvidence(evidence, peer.id(), nowNanos);
         }
     }
 
     /** Returns the group if the epoch is current; otherwise counts the message as dropped. */
-    private Optional<Group> inForce(GroupEpoch groupEpoch) {
-        Optional<Group> group = groups.find(groupEpoch);
+    private Optional<GroupProtocol> inForce(GroupEpoch groupEpoch) {
+        Optional<GroupProtocol> group = groups.find(groupEpoch);
         if (group.isEmpty()) {
             boolean knownGroup = groups.find(groupEpoch.group()).isPresent();
-            out.count(knownGroup ? Counter.DROPPED_WRONG_EPOCH : Counter.DROPPED_UNKNOWN_GROUP);
+            out.count(knownGroup ? MetricCounter.DROPPED_WRONG_EPOCH : MetricCounter.DROPPED_UNKNOWN_GROUP);
         }
         return group;
     }
@@ -188,7 +188,7 @@ final class MessageReceiver {
      * Returns whether the sender is the observer itself or may forward this evidence. An acknowledgement must be about
      * its own author.
      */
-    private boolean comesFrom(Evidence evidence, MemberId sender, Group group) {
+    private boolean comesFrom(Evidence evidence, MemberId sender, GroupProtocol group) {
         boolean acknowledgement = evidence.statement() instanceof Evidence.Acknowledgement;
         if (acknowledgement && !evidence.observer().equals(evidence.subject())) {
             return false;
@@ -210,7 +210,7 @@ final class MessageReceiver {
     void freshProbe(long callToken, ProbeQuery query, long nowNanos) {
         boolean known = peers.find(query.asker()).isPresent() || groups.knows(query.asker());
         if (!query.subject().equals(self.id()) || !(known || strangerMayAsk(nowNanos))) {
-            out.count(Counter.DROPPED_STRANGER);
+            out.count(MetricCounter.DROPPED_STRANGER);
             return;
         }
         out.add(new Effect.AnswerFreshProbe(callToken, self.answer(query)));
@@ -231,11 +231,11 @@ final class MessageReceiver {
     /** Handles a reply on a peer's stream. Only the ping detector sends requests there. */
     private void replied(MemberId subject, ProbeReply reply, long nowNanos) {
         boolean asked = false;
-        for (Group group : groups.all()) {
+        for (GroupProtocol group : groups.all()) {
             asked |= group.feed().replied(subject, reply, nowNanos);
         }
         if (!asked) {
-            out.count(Counter.DROPPED_STALE);
+            out.count(MetricCounter.DROPPED_STALE);
         }
     }
 
@@ -268,7 +268,7 @@ final class MessageReceiver {
                 .flatMap(g -> g.fuse().roster().member(request.subject()))
                 .filter(m -> !m.id().equals(self.id()));
         if (subject.isEmpty()) {
-            out.count(Counter.DROPPED_WRONG_EPOCH);
+            out.count(MetricCounter.DROPPED_WRONG_EPOCH);
             return;
         }
         ProbeQuery query =

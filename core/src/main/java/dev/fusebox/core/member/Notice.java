@@ -1,7 +1,7 @@
 package dev.fusebox.core.member;
 
 import dev.fusebox.core.cut.Verdict;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import java.util.List;
@@ -63,5 +63,5 @@ public sealed interface Notice {
      * @param detectionNanos time from this member's first suspicion of a subject of the cause until now; 0 if it had
      *     none
      */
-    record FuseBurnt(GroupEpoch groupEpoch, Cause cause, long detectionNanos) implements Notice {}
+    record FuseBurnt(GroupEpoch groupEpoch, BurnCause cause, long detectionNanos) implements Notice {}
 }

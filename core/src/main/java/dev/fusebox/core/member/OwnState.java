@@ -2,10 +2,10 @@ package dev.fusebox.core.member;
 
 import dev.fusebox.core.message.Message.ProbeQuery;
 import dev.fusebox.core.message.Message.ProbeReply;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -20,7 +20,7 @@ public final class OwnState {
     /** How long to wait after SIGTERM for the operator to report a planned exit. */
     static final long TERMINATION_GRACE_NANOS = Nanos.ofMillis(250);
 
-    private final Identity identity;
+    private final MemberAuthenticator identity;
     private final Session session;
     private final long incarnation;
     private final RandomGenerator random;
@@ -30,7 +30,7 @@ public final class OwnState {
     private long failsAtNanos = Nanos.NEVER;
     private String pendingFailure = "";
 
-    OwnState(Identity identity, Session session, long incarnation, RandomGenerator random) {
+    OwnState(MemberAuthenticator identity, Session session, long incarnation, RandomGenerator random) {
         this.identity = identity;
         this.session = session;
         this.incarnation = incarnation;
@@ -41,7 +41,7 @@ public final class OwnState {
         return identity.self();
     }
 
-    public Identity identity() {
+    public MemberAuthenticator identity() {
         return identity;
     }
 
@@ -69,7 +69,7 @@ public final class OwnState {
     }
 
     public ProbeReply answer(ProbeQuery query) {
-        return new ProbeReply(query.nonce(), incarnation, Proof.NONE);
+        return new ProbeReply(query.nonce(), incarnation, ProbeReplyProof.NONE);
     }
 
     /** Starts a planned exit. Later failures of the application are ignored. */
@@ -100,7 +100,7 @@ public final class OwnState {
         return failure;
     }
 
-    void advance(long nowNanos, Deadline next) {
+    void advance(long nowNanos, EarliestDeadline next) {
         if (nowNanos >= failsAtNanos) {
             failure = Optional.of(pendingFailure);
             failsAtNanos = Nanos.NEVER;

@@ -3,7 +3,7 @@ package dev.fusebox.core.message;
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -78,7 +78,7 @@ public sealed interface Message
     sealed interface Payload permits Burn, Leave, Evidence {}
 
     /** The fuse of this epoch is burnt. */
-    record Burn(GroupEpoch groupEpoch, Cause cause) implements Payload {}
+    record Burn(GroupEpoch groupEpoch, BurnCause cause) implements Payload {}
 
     /**
      * The sender exits as planned.
@@ -104,7 +104,7 @@ public sealed interface Message
      *
      * @param proof lets the requester verify a reply forwarded by a helper
      */
-    record ProbeReply(long nonce, long incarnation, Proof proof) implements Message {}
+    record ProbeReply(long nonce, long incarnation, ProbeReplyProof proof) implements Message {}
 
     /**
      * Asks a helper for an indirect probe.

@@ -27,7 +27,7 @@ public final class WatchGraph {
 
     private static final int NOT_FOUND = -1;
 
-    private final Rings rings;
+    private final ObserverRings rings;
     private final BitSet present;
     private final int size;
     private final int nodes;
@@ -45,14 +45,14 @@ public final class WatchGraph {
      * @param rings K, 1 or more
      */
     public WatchGraph(GroupEpoch groupEpoch, Collection<RosterMember> members, int rings) {
-        this(new Rings(groupEpoch, members, rings), member -> true);
+        this(new ObserverRings(groupEpoch, members, rings), member -> true);
     }
 
-    private WatchGraph(Rings rings, Predicate<MemberId> takesPart) {
+    private WatchGraph(ObserverRings rings, Predicate<MemberId> takesPart) {
         this(rings, presentOf(rings, takesPart));
     }
 
-    private WatchGraph(Rings rings, BitSet present) {
+    private WatchGraph(ObserverRings rings, BitSet present) {
         BitSet nodesPresent = new BitSet();
         present.stream().map(rings::node).forEach(nodesPresent::set);
         this.rings = rings;
@@ -74,7 +74,7 @@ public final class WatchGraph {
         }
     }
 
-    private static BitSet presentOf(Rings rings, Predicate<MemberId> takesPart) {
+    private static BitSet presentOf(ObserverRings rings, Predicate<MemberId> takesPart) {
         BitSet present = new BitSet(rings.size());
         for (int member = 0; member < rings.size(); member++) {
             present.set(member, takesPart.test(rings.id(member)));

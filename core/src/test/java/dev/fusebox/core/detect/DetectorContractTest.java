@@ -19,7 +19,7 @@ class DetectorContractTest {
     }
 
     private Detector detector(DetectorKind kind) {
-        return Detectors.of(settings(kind), START);
+        return DetectorFactory.of(settings(kind), START);
     }
 
     private Detector fed(DetectorKind kind, int heartbeats) {
@@ -49,7 +49,7 @@ class DetectorContractTest {
     void theThresholdIsReachedWhenForetoldAndNotBefore(DetectorKind kind) {
         Detector detector = fed(kind, 50);
         for (double factor : new double[] {1, 2, 7}) {
-            double threshold = Detectors.threshold(settings(kind)) * factor;
+            double threshold = DetectorFactory.threshold(settings(kind)) * factor;
             long reached = detector.reachesAtNanos(threshold);
             assertThat(detector.level(reached - 1_000)).isLessThan(threshold);
             assertThat(detector.level(reached + 1_000)).isGreaterThanOrEqualTo(threshold);
@@ -61,7 +61,7 @@ class DetectorContractTest {
     void regularHeartbeatsAreNeverSuspicious(DetectorKind kind) {
         Detector detector = fed(kind, 500);
         for (int i = 0; i < 500; i++) {
-            assertThat(detector.reachesAtNanos(Detectors.threshold(settings(kind))))
+            assertThat(detector.reachesAtNanos(DetectorFactory.threshold(settings(kind))))
                     .isGreaterThan(now + 210 * MS);
             now += 200 * MS;
             detector.heartbeat(++sequence, now);
@@ -70,29 +70,31 @@ class DetectorContractTest {
 
     @EveryDetector
     void aSubjectThatNeverSpeaksBecomesSuspicious(DetectorKind kind) {
-        long reached = detector(kind).reachesAtNanos(Detectors.threshold(settings(kind)));
+        long reached = detector(kind).reachesAtNanos(DetectorFactory.threshold(settings(kind)));
         assertThat(reached).isBetween(START + 300 * MS, START + 4_000 * MS);
     }
 
     @EveryDetector
     void duplicatesAndOvertakenHeartbeatsDoNotExtendLife(DetectorKind kind) {
         Detector detector = fed(kind, 20);
-        long reached = detector.reachesAtNanos(Detectors.threshold(settings(kind)));
+        long reached = detector.reachesAtNanos(DetectorFactory.threshold(settings(kind)));
         for (long stale : new long[] {sequence, sequence - 1, 1, 0, -1, Long.MIN_VALUE}) {
             assertThat(detector.heartbeat(stale, now + 150 * MS)).isFalse();
         }
-        assertThat(detector.reachesAtNanos(Detectors.threshold(settings(kind)))).isEqualTo(reached);
+        assertThat(detector.reachesAtNanos(DetectorFactory.threshold(settings(kind))))
+                .isEqualTo(reached);
     }
 
     @EveryDetector
     void lifeShownInAnotherWayGivesTheSubjectItsTimeAgain(DetectorKind kind) {
         Detector detector = fed(kind, 20);
-        long patience = detector.reachesAtNanos(Detectors.threshold(settings(kind))) - now;
+        long patience = detector.reachesAtNanos(DetectorFactory.threshold(settings(kind))) - now;
         detector.restart(now + 90 * MS);
-        long reached = detector.reachesAtNanos(Detectors.threshold(settings(kind)));
+        long reached = detector.reachesAtNanos(DetectorFactory.threshold(settings(kind)));
         assertThat(reached).isBetween(now + 80 * MS + patience, now + 100 * MS + patience);
         detector.restart(now);
-        assertThat(detector.reachesAtNanos(Detectors.threshold(settings(kind)))).isEqualTo(reached);
+        assertThat(detector.reachesAtNanos(DetectorFactory.threshold(settings(kind))))
+                .isEqualTo(reached);
     }
 
     @EveryDetector
@@ -100,13 +102,14 @@ class DetectorContractTest {
         Detector detector = fed(kind, 20);
         detector.senderRestarted();
         assertThat(detector.heartbeat(1, now + 300 * MS)).isTrue();
-        assertThat(detector.reachesAtNanos(Detectors.threshold(settings(kind)))).isGreaterThan(now + 500 * MS);
+        assertThat(detector.reachesAtNanos(DetectorFactory.threshold(settings(kind))))
+                .isGreaterThan(now + 500 * MS);
     }
 
     @EveryDetector
     void anOutageLeavesNoTrace(DetectorKind kind) {
         Detector detector = fed(kind, 300);
-        long patience = detector.reachesAtNanos(Detectors.threshold(settings(kind))) - now;
+        long patience = detector.reachesAtNanos(DetectorFactory.threshold(settings(kind))) - now;
         now += 60_000 * MS;
         for (int queued = 0; queued < 20; queued++) {
             now += MS;
@@ -116,7 +119,7 @@ class DetectorContractTest {
             now += 200 * MS;
             detector.heartbeat(++sequence, now);
         }
-        assertThat(detector.reachesAtNanos(Detectors.threshold(settings(kind))) - now)
+        assertThat(detector.reachesAtNanos(DetectorFactory.threshold(settings(kind))) - now)
                 .isBetween(patience - 40 * MS, patience + 40 * MS);
     }
 
@@ -132,7 +135,7 @@ class DetectorContractTest {
                 detector.senderRestarted();
             }
             assertThat(detector.level(now + random.nextLong(1L << 50))).isBetween(0.0, Detector.MAX_LEVEL);
-            assertThat(detector.reachesAtNanos(Detectors.threshold(settings(kind))))
+            assertThat(detector.reachesAtNanos(DetectorFactory.threshold(settings(kind))))
                     .isGreaterThanOrEqualTo(life);
         }
     }

@@ -24,8 +24,8 @@ class FuseTableTest {
     private static final GroupEpoch FIRST = new GroupEpoch("g", 1);
     private static final Session ONE = new Session(1, 1);
     private static final Session TWO = new Session(2, 2);
-    private static final Cause SIGNAL = Cause.of(Cause.Kind.SIGNAL, List.of(A), A, "test");
-    private static final Cause HEARD = Cause.of(Cause.Kind.SIGNAL, List.of(B), B, "heard");
+    private static final BurnCause SIGNAL = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(A), A, "test");
+    private static final BurnCause HEARD = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(B), B, "heard");
 
     private final FuseTable fuseTable = new FuseTable(A);
 
@@ -302,7 +302,7 @@ class FuseTableTest {
         assertThat(fuseTable.onAdvertisement(B, ONE, list(FIRST), 0))
                 .as("a tombstone answers, too")
                 .singleElement()
-                .matches(e -> e instanceof FuseEffect.Answer a && a.cause().kind() == Cause.Kind.TOMBSTONE);
+                .matches(e -> e instanceof FuseEffect.Answer a && a.cause().kind() == BurnCause.Kind.TOMBSTONE);
     }
 
     @Test
@@ -384,7 +384,7 @@ class FuseTableTest {
     void aLostEpochIsStillNoticedAfterAnotherGroupBegins() {
         intact().rosterReceived(otherGroup(), 0);
         fuseTable.onAdvertisement(B, ONE, list(), 0);
-        assertThat(fuse().cause().map(Cause::kind)).contains(Cause.Kind.EPOCH_LOST);
+        assertThat(fuse().cause().map(BurnCause::kind)).contains(BurnCause.Kind.EPOCH_LOST);
     }
 
     @Test

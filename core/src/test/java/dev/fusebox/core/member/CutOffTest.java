@@ -9,7 +9,7 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message.ProbeReply;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -63,8 +63,8 @@ class CutOffTest {
     void anyAnswerIsCompany() {
         LoneMember lone = silencedFor(1_108);
         finalProbe(lone)
-                .forEach(asked -> lone.give(
-                        new Input.FreshProbeAnswered(asked.subject(), new ProbeReply(asked.nonce(), 0, Proof.NONE))));
+                .forEach(asked -> lone.give(new Input.FreshProbeAnswered(
+                        asked.subject(), new ProbeReply(asked.nonce(), 0, ProbeReplyProof.NONE))));
         lone.run(200);
         assertThat(lone.view().fuse()).isEqualTo(FuseState.INTACT);
     }

@@ -61,7 +61,7 @@ class DetectorsInGroupTest {
         for (int i = 0; i < MEMBERS; i++) {
             assertThat(group.fuse(i)).isEqualTo(FuseState.INTACT);
             assertThat(group.notices(i, Notice.MemberSuspected.class)).isEmpty();
-            assertThat(group.count(i, Counter.PROBE_ROUNDS)).isZero();
+            assertThat(group.count(i, MetricCounter.PROBE_ROUNDS)).isZero();
         }
     }
 
@@ -115,7 +115,7 @@ class DetectorsInGroupTest {
         form(DetectorKind.HEARTBEAT_PATH);
         group.lose((from, to) -> from.equals(m(0)) && to.equals(m(1)));
         group.run(1_500);
-        assertThat(group.count(1, Counter.PROBE_ROUNDS)).isZero();
+        assertThat(group.count(1, MetricCounter.PROBE_ROUNDS)).isZero();
     }
 
     @Test
@@ -134,10 +134,10 @@ class DetectorsInGroupTest {
         form(DetectorKind.PING);
         group.lose((from, to) -> to.equals(m(1)));
         group.run(900);
-        int before = group.count(0, Counter.PROBE_ROUNDS);
+        int before = group.count(0, MetricCounter.PROBE_ROUNDS);
         group.run(700);
         assertThat(before).isZero();
-        assertThat(group.count(0, Counter.PROBE_ROUNDS)).isPositive();
+        assertThat(group.count(0, MetricCounter.PROBE_ROUNDS)).isPositive();
     }
 
     @Test
@@ -164,8 +164,8 @@ class DetectorsInGroupTest {
                 sent.addAndGet(message instanceof Gossip || message instanceof PathBeat ? 1 : 0));
         form(DetectorKind.PHI_ACCRUAL);
         assertThat(sent.get()).isZero();
-        receive(new PathBeat(EPOCH, new PathHeartbeat(List.of(m(1)))), Counter.DROPPED_STALE);
-        receive(new Gossip(EPOCH, new GossipTable(List.of())), Counter.DROPPED_STALE);
+        receive(new PathBeat(EPOCH, new PathHeartbeat(List.of(m(1)))), MetricCounter.DROPPED_STALE);
+        receive(new Gossip(EPOCH, new GossipTable(List.of())), MetricCounter.DROPPED_STALE);
     }
 
     @Test
@@ -178,12 +178,12 @@ class DetectorsInGroupTest {
                                 && beat.heartbeat().path().size() > 1
                         ? 1
                         : 0));
-        receive(path(EPOCH, STRANGER, m(1)), Counter.DROPPED_STRANGER);
-        receive(path(EPOCH, m(1), m(2)), Counter.DROPPED_STRANGER);
-        receive(path(EPOCH, m(0), m(1)), Counter.DROPPED_OUT_OF_RANGE);
-        receive(path(EPOCH, m(3), m(2), m(1)), Counter.DROPPED_OUT_OF_RANGE);
-        receive(path(new GroupEpoch(VirtualGroup.GROUP, 2), m(1)), Counter.DROPPED_WRONG_EPOCH);
-        receive(path(new GroupEpoch("other", 1), m(1)), Counter.DROPPED_UNKNOWN_GROUP);
+        receive(path(EPOCH, STRANGER, m(1)), MetricCounter.DROPPED_STRANGER);
+        receive(path(EPOCH, m(1), m(2)), MetricCounter.DROPPED_STRANGER);
+        receive(path(EPOCH, m(0), m(1)), MetricCounter.DROPPED_OUT_OF_RANGE);
+        receive(path(EPOCH, m(3), m(2), m(1)), MetricCounter.DROPPED_OUT_OF_RANGE);
+        receive(path(new GroupEpoch(VirtualGroup.GROUP, 2), m(1)), MetricCounter.DROPPED_WRONG_EPOCH);
+        receive(path(new GroupEpoch("other", 1), m(1)), MetricCounter.DROPPED_UNKNOWN_GROUP);
         assertThat(passedOn.get()).isZero();
     }
 
@@ -191,14 +191,14 @@ class DetectorsInGroupTest {
     void badTablesAreCountedAndDropped() {
         form(DetectorKind.GOSSIP_COUNTER);
         long session = 1L << 20 | 1;
-        receive(table(EPOCH, STRANGER, session, 1), Counter.DROPPED_STRANGER);
-        receive(table(EPOCH, m(0), session, 100_000), Counter.DROPPED_OUT_OF_RANGE);
-        receive(table(EPOCH, m(0), session + 1, 1), Counter.DROPPED_OUT_OF_RANGE);
-        receive(table(EPOCH, m(2), session, 100_000), Counter.DROPPED_OUT_OF_RANGE);
-        receive(table(new GroupEpoch(VirtualGroup.GROUP, 2), m(1), session, 1), Counter.DROPPED_WRONG_EPOCH);
-        receive(table(new GroupEpoch("other", 1), m(1), session, 1), Counter.DROPPED_UNKNOWN_GROUP);
+        receive(table(EPOCH, STRANGER, session, 1), MetricCounter.DROPPED_STRANGER);
+        receive(table(EPOCH, m(0), session, 100_000), MetricCounter.DROPPED_OUT_OF_RANGE);
+        receive(table(EPOCH, m(0), session + 1, 1), MetricCounter.DROPPED_OUT_OF_RANGE);
+        receive(table(EPOCH, m(2), session, 100_000), MetricCounter.DROPPED_OUT_OF_RANGE);
+        receive(table(new GroupEpoch(VirtualGroup.GROUP, 2), m(1), session, 1), MetricCounter.DROPPED_WRONG_EPOCH);
+        receive(table(new GroupEpoch("other", 1), m(1), session, 1), MetricCounter.DROPPED_UNKNOWN_GROUP);
         group.run(10_000);
-        assertThat(group.count(0, Counter.PROBE_ROUNDS)).isZero();
+        assertThat(group.count(0, MetricCounter.PROBE_ROUNDS)).isZero();
     }
 
     private static PathBeat path(GroupEpoch epoch, MemberId... path) {
@@ -210,7 +210,7 @@ class DetectorsInGroupTest {
     }
 
     /** Delivers the message from member 1 to member 0. */
-    private void receive(Message message, Counter reason) {
+    private void receive(Message message, MetricCounter reason) {
         int before = group.count(0, reason);
         group.give(0, new Input.Received(m(1), message));
         assertThat(group.count(0, reason)).isEqualTo(before + 1);

@@ -5,7 +5,7 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.message.Message.Ack;
@@ -22,7 +22,7 @@ import dev.fusebox.core.message.Message.Payload;
 import dev.fusebox.core.message.Message.ProbeQuery;
 import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.message.Message.Reliable;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
@@ -100,8 +100,8 @@ record FuzzedMessages(
                 : askedNonces.get(data.consumeInt(0, askedNonces.size() - 1));
     }
 
-    private Proof proof() {
-        return Proof.of(data.consumeBytes(data.consumeInt(0, 2)));
+    private ProbeReplyProof proof() {
+        return ProbeReplyProof.of(data.consumeBytes(data.consumeInt(0, 2)));
     }
 
     private OptionalLong suspected() {
@@ -133,11 +133,11 @@ record FuzzedMessages(
         };
     }
 
-    private Cause cause() {
-        Cause.Kind kind = data.pickValue(Cause.Kind.values());
+    private BurnCause cause() {
+        BurnCause.Kind kind = data.pickValue(BurnCause.Kind.values());
         Optional<VerdictKind> verdict =
-                kind == Cause.Kind.VERDICT ? Optional.of(data.pickValue(VerdictKind.values())) : Optional.empty();
-        return new Cause(kind, verdict, list(this::member), member(), data.consumeString(8), data.consumeBoolean());
+                kind == BurnCause.Kind.VERDICT ? Optional.of(data.pickValue(VerdictKind.values())) : Optional.empty();
+        return new BurnCause(kind, verdict, list(this::member), member(), data.consumeString(8), data.consumeBoolean());
     }
 
     private Evidence evidence() {

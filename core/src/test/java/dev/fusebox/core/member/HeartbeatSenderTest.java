@@ -53,7 +53,7 @@ class HeartbeatSenderTest {
 
     @Test
     void areNumberedFromOneWithoutAGapForEachReceiver() {
-        LoneMember lone = new LoneMember(Identity.insecure(SELF), PersistedState.NONE);
+        LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         lone.give(new Input.RosterReceived(LoneMember.roster(3)));
         lone.greet(peer(1));
         lone.greet(peer(2));

@@ -1,7 +1,7 @@
 package dev.fusebox.core.member;
 
 import dev.fusebox.core.fuse.AdvertisedEpoch;
-import dev.fusebox.core.member.peer.Peers;
+import dev.fusebox.core.member.peer.PeerConnections;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.message.Message.EpochList;
@@ -48,14 +48,14 @@ final class LoneMember {
 
     /** Returns a member of a formed group of this size, with one member per node. */
     static LoneMember formed(int members) {
-        return formed(members, Identity.insecure(SELF));
+        return formed(members, MemberAuthenticator.insecure(SELF));
     }
 
-    static LoneMember formed(int members, Identity identity) {
+    static LoneMember formed(int members, MemberAuthenticator identity) {
         return formed(roster(members), identity);
     }
 
-    static LoneMember formed(Roster roster, Identity identity) {
+    static LoneMember formed(Roster roster, MemberAuthenticator identity) {
         LoneMember lone = new LoneMember(identity, PersistedState.NONE);
         lone.give(new Input.RosterReceived(roster));
         for (int i = 1; i < roster.members().size(); i++) {
@@ -66,7 +66,7 @@ final class LoneMember {
         return lone;
     }
 
-    LoneMember(Identity identity, PersistedState kept) {
+    LoneMember(MemberAuthenticator identity, PersistedState kept) {
         member = new Member(identity, kept, new Random(5), now);
         take(member.start());
     }
@@ -88,7 +88,7 @@ final class LoneMember {
     }
 
     static Hello hello(MemberId from, long counter) {
-        return new Hello(Peers.PROTOCOL_VERSION, from, SELF, new Session(counter, 1), 0, 0);
+        return new Hello(PeerConnections.PROTOCOL_VERSION, from, SELF, new Session(counter, 1), 0, 0);
     }
 
     /** Opens a stream with the peer and delivers its Hello and epoch list. */
@@ -213,7 +213,7 @@ final class LoneMember {
                 .toList();
     }
 
-    long counted(Counter counter) {
+    long counted(MetricCounter counter) {
         return effects(Effect.Count.class).stream()
                 .filter(c -> c.counter() == counter)
                 .count();

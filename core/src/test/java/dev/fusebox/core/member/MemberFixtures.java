@@ -14,7 +14,7 @@ public final class MemberFixtures {
 
     /** A member at its first start. */
     public static OwnState self(MemberId id) {
-        return new OwnState(Identity.insecure(id), new Session(1, 1), 0, new Random(5));
+        return new OwnState(MemberAuthenticator.insecure(id), new Session(1, 1), 0, new Random(5));
     }
 
     /** Returns and removes the collected effects. */

@@ -4,7 +4,7 @@ import static dev.fusebox.core.member.VirtualGroup.m;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -135,7 +135,7 @@ class MemberTest {
         group.give(3, new Input.Signalled("g", "out of memory"));
         assertThat(group.node(3).kept.fuses().epochs().get(0).state()).isEqualTo(FuseState.BURNT);
         assertAllToldOnceWithin(group, 6, Set.of(), 10);
-        assertThat(group.burns(0).get(0).cause().kind()).isEqualTo(Cause.Kind.SIGNAL);
+        assertThat(group.burns(0).get(0).cause().kind()).isEqualTo(BurnCause.Kind.SIGNAL);
     }
 
     @Test

@@ -18,7 +18,7 @@ class NoncesTest {
     private static final long MOST = 1_000;
 
     /** Its nonces are 1, 2, 3 and so on; those of a random generator would hardly ever be so small. */
-    private static final class Counting implements Identity {
+    private static final class Counting implements MemberAuthenticator {
         private long last;
 
         @Override

@@ -85,9 +85,9 @@ class OverlappingGroupsTest {
         group.run(1_200);
         group.resume(0);
         group.run(2_000);
-        assertThat(group.count(0, Counter.OWN_STALLS)).isEqualTo(1);
+        assertThat(group.count(0, MetricCounter.OWN_STALLS)).isEqualTo(1);
         assertThat(burns(group, 0, LEFT)).hasSize(1);
-        int suspicions = group.count(3, Counter.SUSPICIONS_RAISED);
+        int suspicions = group.count(3, MetricCounter.SUSPICIONS_RAISED);
         List<Heartbeat> heartbeats = new ArrayList<>();
         group.onSend((at, from, to, message) -> {
             if (from.equals(m(0)) && to.equals(m(3)) && message instanceof Heartbeat beat) {
@@ -96,7 +96,7 @@ class OverlappingGroupsTest {
         });
         group.run(10_000);
         assertThat(heartbeats).hasSizeBetween(45, 60);
-        assertThat(group.count(3, Counter.SUSPICIONS_RAISED)).isEqualTo(suspicions);
+        assertThat(group.count(3, MetricCounter.SUSPICIONS_RAISED)).isEqualTo(suspicions);
         assertThat(burns(group, 3, RIGHT)).isEmpty();
     }
 
@@ -111,7 +111,7 @@ class OverlappingGroupsTest {
         group.run(1_200);
         group.resume(0);
         group.run(5_000);
-        assertThat(group.count(0, Counter.OWN_STALLS)).isEqualTo(1);
+        assertThat(group.count(0, MetricCounter.OWN_STALLS)).isEqualTo(1);
         List<Heartbeat> heartbeats = new ArrayList<>();
         group.onSend((at, from, to, message) -> {
             if (from.equals(m(0)) && to.equals(m(1)) && message instanceof Heartbeat beat) {
@@ -160,10 +160,12 @@ class OverlappingGroupsTest {
         for (int seed = 0; seed < 10; seed++) {
             VirtualGroup group = new VirtualGroup(3, 3, seed);
             group.formed(group.roster(LEFT, 1, interval(10_000), Fate.NOTIFY, 0, 1, 2));
-            int before = group.count(0, Counter.PROBE_ROUNDS);
+            int before = group.count(0, MetricCounter.PROBE_ROUNDS);
             Roster fast = group.roster(RIGHT, 1, interval(200), Fate.NOTIFY, 0, 1, 2);
             group.formed(fast);
-            assertThat(group.count(0, Counter.PROBE_ROUNDS)).as("seed %d", seed).isEqualTo(before);
+            assertThat(group.count(0, MetricCounter.PROBE_ROUNDS))
+                    .as("seed %d", seed)
+                    .isEqualTo(before);
             assertCalm(group, RIGHT, 0, 1, 2);
         }
     }

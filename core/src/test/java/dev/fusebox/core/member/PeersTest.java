@@ -6,16 +6,16 @@ import static dev.fusebox.core.member.LoneMember.hello;
 import static dev.fusebox.core.member.LoneMember.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
-import dev.fusebox.core.member.peer.Peers;
+import dev.fusebox.core.member.peer.PeerConnections;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message.Ack;
 import dev.fusebox.core.message.Message.Burn;
 import dev.fusebox.core.message.Message.Hello;
 import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.message.Message.Reliable;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.overlay.WatchGraph;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
@@ -38,7 +38,7 @@ class PeersTest {
 
     @Test
     void theSmallerIdDialsAndSaysHelloOnceTheStreamStands() {
-        LoneMember lone = new LoneMember(Identity.insecure(SELF), PersistedState.NONE);
+        LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         List<Effect> effects = lone.give(new Input.RosterReceived(LoneMember.roster(3)));
         assertThat(effects).contains(new Effect.Dial(peer(1), "m1:1"), new Effect.Dial(peer(2), "m2:1"));
         assertThat(lone.give(new Input.StreamOpened(peer(1))))
@@ -49,7 +49,7 @@ class PeersTest {
     @Test
     void theLargerIdWaitsToBeDialled() {
         Roster roster = LoneMember.roster(2);
-        LoneMember larger = new LoneMember(Identity.insecure(peer(1)), PersistedState.NONE);
+        LoneMember larger = new LoneMember(MemberAuthenticator.insecure(peer(1)), PersistedState.NONE);
         larger.give(new Input.RosterReceived(roster));
         larger.run(5_000);
         assertThat(dialsMillis(larger)).isEmpty();
@@ -57,7 +57,7 @@ class PeersTest {
 
     @Test
     void aDialThatFailsIsRepeatedWithExponentialBackOffUpToTwoSeconds() {
-        LoneMember lone = new LoneMember(Identity.insecure(SELF), PersistedState.NONE);
+        LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         lone.give(new Input.RosterReceived(LoneMember.roster(2)));
         List<Long> gaps = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
@@ -77,7 +77,7 @@ class PeersTest {
 
     @Test
     void aDialWithoutAnAnswerIsGivenUpAfterTwoSeconds() {
-        LoneMember lone = new LoneMember(Identity.insecure(SELF), PersistedState.NONE);
+        LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         lone.give(new Input.RosterReceived(LoneMember.roster(2)));
         lone.run(1_990);
         assertThat(lone.effects(Effect.Drop.class)).isEmpty();
@@ -109,7 +109,7 @@ class PeersTest {
         lone.talking.remove(peer(2));
         lone.log.clear();
         lone.run(1_050);
-        lone.give(new Input.FreshProbeAnswered(peer(2), new ProbeReply(1, 0, Proof.NONE)));
+        lone.give(new Input.FreshProbeAnswered(peer(2), new ProbeReply(1, 0, ProbeReplyProof.NONE)));
         lone.run(290);
         assertThat(lone.effects(Effect.Drop.class)).isEmpty();
         lone.run(20);
@@ -157,7 +157,7 @@ class PeersTest {
 
     @Test
     void aDialToAnAddressThatIsOutOfDateIsGivenUp() {
-        LoneMember lone = new LoneMember(Identity.insecure(SELF), PersistedState.NONE);
+        LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         Roster old = LoneMember.roster(2);
         lone.give(new Input.RosterReceived(old));
         List<RosterMember> members = new ArrayList<>(old.members());
@@ -206,7 +206,8 @@ class PeersTest {
     @Test
     void aBurnThatIsHeardTwiceIsToldOnceAndAcknowledgedTwice() {
         LoneMember lone = LoneMember.formed(3);
-        Reliable burn = new Reliable(1, 1, new Burn(EPOCH, Cause.of(Cause.Kind.SIGNAL, List.of(), peer(1), "x")));
+        Reliable burn =
+                new Reliable(1, 1, new Burn(EPOCH, BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), peer(1), "x")));
         lone.log.clear();
         lone.receive(peer(1), burn);
         lone.receive(peer(1), burn);
@@ -246,7 +247,7 @@ class PeersTest {
         assertThat(lone.view().members()).anyMatch(m -> m.votes() == 1);
         lone.give(new Input.StreamClosed(peer(1)));
         lone.give(new Input.StreamOpened(peer(1)));
-        lone.receive(peer(1), new Hello(Peers.PROTOCOL_VERSION, peer(1), SELF, new Session(1, 1), 0, 9));
+        lone.receive(peer(1), new Hello(PeerConnections.PROTOCOL_VERSION, peer(1), SELF, new Session(1, 1), 0, 9));
         Evidence takenBack = new Evidence(EPOCH, peer(1), peer(2), 2, 0, new Evidence.Withdrawal());
         lone.receive(peer(1), new Reliable(1, 1, takenBack));
         assertThat(lone.view().members()).allMatch(m -> m.votes() == 0);

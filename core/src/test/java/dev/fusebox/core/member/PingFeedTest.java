@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.message.Message.ProbeQuery;
 import dev.fusebox.core.message.Message.ProbeReply;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
@@ -20,7 +20,7 @@ class PingFeedTest {
 
     private final LoneMember lone = LoneMember.formed(
             new Roster(LoneMember.EPOCH, 1, LoneMember.roster(3).members(), PING, Fate.NOTIFY, false),
-            Identity.insecure(LoneMember.SELF));
+            MemberAuthenticator.insecure(LoneMember.SELF));
 
     /** The nonce of the question that was just put to that peer. */
     private long asked(MemberId subject) {
@@ -32,9 +32,9 @@ class PingFeedTest {
     }
 
     private boolean counts(MemberId from, long nonce) {
-        long before = lone.counted(Counter.DROPPED_STALE);
-        lone.receive(from, new ProbeReply(nonce, 0, Proof.NONE));
-        return lone.counted(Counter.DROPPED_STALE) == before;
+        long before = lone.counted(MetricCounter.DROPPED_STALE);
+        lone.receive(from, new ProbeReply(nonce, 0, ProbeReplyProof.NONE));
+        return lone.counted(MetricCounter.DROPPED_STALE) == before;
     }
 
     @Test

@@ -90,7 +90,7 @@ class PromiseTest {
 
     @Test
     void anEpochThatAPeerHasNeverShownIsFormingThereAndOneThatItHasShownIsBurnt() {
-        LoneMember lone = new LoneMember(Identity.insecure(LoneMember.SELF), PersistedState.NONE);
+        LoneMember lone = new LoneMember(MemberAuthenticator.insecure(LoneMember.SELF), PersistedState.NONE);
         lone.give(new Input.RosterReceived(LoneMember.roster(2)));
         lone.give(new Input.StreamOpened(peer(1)));
         lone.receive(peer(1), LoneMember.hello(peer(1), 1));
@@ -182,7 +182,7 @@ class PromiseTest {
     }
 
     private static LoneMember forming(Roster roster) {
-        LoneMember lone = new LoneMember(Identity.insecure(LoneMember.SELF), PersistedState.NONE);
+        LoneMember lone = new LoneMember(MemberAuthenticator.insecure(LoneMember.SELF), PersistedState.NONE);
         lone.give(new Input.RosterReceived(roster));
         lone.give(new Input.StreamOpened(peer(1)));
         lone.receive(peer(1), LoneMember.hello(peer(1), 1));

@@ -10,7 +10,7 @@ import dev.fusebox.core.message.Message;
 import dev.fusebox.core.message.Message.EpochList;
 import dev.fusebox.core.message.Message.HelpRequest;
 import dev.fusebox.core.message.Message.ProbeQuery;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
@@ -30,14 +30,14 @@ class ReceiveFuzzTest {
     private static final MemberId STRANGER = new MemberId("stranger");
     private static final List<GroupEpoch> EPOCHS =
             List.of(EPOCH, EPOCH, EPOCH, new GroupEpoch("g", 2), new GroupEpoch("other", 1));
-    private static final Set<Counter> REFUSALS = EnumSet.of(
-            Counter.DROPPED_MALFORMED,
-            Counter.DROPPED_STRANGER,
-            Counter.DROPPED_UNKNOWN_GROUP,
-            Counter.DROPPED_WRONG_EPOCH,
-            Counter.DROPPED_STALE,
-            Counter.DROPPED_OUT_OF_RANGE,
-            Counter.DROPPED_UNPROVEN);
+    private static final Set<MetricCounter> REFUSALS = EnumSet.of(
+            MetricCounter.DROPPED_MALFORMED,
+            MetricCounter.DROPPED_STRANGER,
+            MetricCounter.DROPPED_UNKNOWN_GROUP,
+            MetricCounter.DROPPED_WRONG_EPOCH,
+            MetricCounter.DROPPED_STALE,
+            MetricCounter.DROPPED_OUT_OF_RANGE,
+            MetricCounter.DROPPED_UNPROVEN);
 
     /** The group is a full mesh. */
     @FuzzTest(maxDuration = "2m")
@@ -52,7 +52,7 @@ class ReceiveFuzzTest {
     }
 
     private static void tell(FuzzedDataProvider data, int members) {
-        Identity identity = data.consumeBoolean() ? Identity.insecure(SELF) : strict();
+        MemberAuthenticator identity = data.consumeBoolean() ? MemberAuthenticator.insecure(SELF) : strict();
         LoneMember lone = LoneMember.formed(members, identity);
         List<MemberId> known = new ArrayList<>(List.of(SELF, STRANGER));
         lone.view().members().stream()
@@ -119,9 +119,9 @@ class ReceiveFuzzTest {
     }
 
     /** Only one proof convinces, and a message may carry it. */
-    private static Identity strict() {
-        return new Identity() {
-            private static final Proof RIGHT = Proof.of(new byte[] {1});
+    private static MemberAuthenticator strict() {
+        return new MemberAuthenticator() {
+            private static final ProbeReplyProof RIGHT = ProbeReplyProof.of(new byte[] {1});
 
             @Override
             public MemberId self() {

@@ -7,7 +7,7 @@ import static dev.fusebox.core.member.LoneMember.list;
 import static dev.fusebox.core.member.LoneMember.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
@@ -19,7 +19,7 @@ import dev.fusebox.core.message.Message.HelpResult;
 import dev.fusebox.core.message.Message.ProbeQuery;
 import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.message.Message.Reliable;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.overlay.StableHash;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -43,7 +43,7 @@ class RejectionTest {
     private static final MemberId STRANGER = new MemberId("stranger");
 
     /** An input and the reason for which it is refused. */
-    record Refused(String name, Input input, Counter reason) {
+    record Refused(String name, Input input, MetricCounter reason) {
         @Override
         public String toString() {
             return name;
@@ -51,7 +51,7 @@ class RejectionTest {
     }
 
     private static LoneMember member() {
-        LoneMember lone = new LoneMember(Identity.insecure(SELF), PersistedState.NONE);
+        LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         lone.digest = StableHash.of(NOW);
         lone.give(new Input.RosterReceived(LoneMember.roster(NOW, 3, 4)));
         for (int i = 1; i < 4; i++) {
@@ -70,62 +70,71 @@ class RejectionTest {
     }
 
     private static Reliable burn(GroupEpoch groupEpoch) {
-        return new Reliable(1, 1, new Burn(groupEpoch, Cause.of(Cause.Kind.SIGNAL, List.of(), peer(1), "x")));
+        return new Reliable(1, 1, new Burn(groupEpoch, BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), peer(1), "x")));
     }
 
-    private static Refused from1(String name, Message message, Counter reason) {
+    private static Refused from1(String name, Message message, MetricCounter reason) {
         return new Refused(name, new Input.Received(peer(1), message), reason);
     }
 
     static Stream<Refused> inputs() {
         Session session = new Session(5, 1);
-        ProbeReply reply = new ProbeReply(77, 0, Proof.NONE);
+        ProbeReply reply = new ProbeReply(77, 0, ProbeReplyProof.NONE);
         ProbeQuery elsewhere = new ProbeQuery(peer(1), peer(2), 5, OptionalLong.empty());
         HelpRequest strangeHelp = new HelpRequest(NOW, STRANGER, 5, 100, OptionalLong.empty());
         HelpRequest oldHelp = new HelpRequest(EARLIER, peer(2), 5, 100, OptionalLong.empty());
         return Stream.of(
-                new Refused("not decodable", new Input.Malformed(peer(1)), Counter.DROPPED_MALFORMED),
+                new Refused("not decodable", new Input.Malformed(peer(1)), MetricCounter.DROPPED_MALFORMED),
                 new Refused(
                         "from a stranger",
                         new Input.Received(STRANGER, new Heartbeat(1, 0, 0, false, 0)),
-                        Counter.DROPPED_STRANGER),
-                from1("vote in an unknown group", vote(UNKNOWN, peer(1), peer(2), 0), Counter.DROPPED_UNKNOWN_GROUP),
-                from1("vote in an earlier epoch", vote(EARLIER, peer(1), peer(2), 0), Counter.DROPPED_WRONG_EPOCH),
-                from1("vote in a later epoch", vote(LATER, peer(1), peer(2), 0), Counter.DROPPED_WRONG_EPOCH),
-                from1("vote of another in its name", vote(NOW, peer(3), peer(2), 0), Counter.DROPPED_STRANGER),
-                from1("vote about a stranger", vote(NOW, peer(1), STRANGER, 0), Counter.DROPPED_STRANGER),
-                from1("burn of an unknown group", burn(UNKNOWN), Counter.DROPPED_UNKNOWN_GROUP),
-                from1("burn of an earlier epoch", burn(EARLIER), Counter.DROPPED_WRONG_EPOCH),
-                from1("burn of a later epoch", burn(LATER), Counter.DROPPED_WRONG_EPOCH),
-                from1("answer to nothing", reply, Counter.DROPPED_STALE),
-                from1("help for a stranger", strangeHelp, Counter.DROPPED_WRONG_EPOCH),
-                from1("help in an earlier epoch", oldHelp, Counter.DROPPED_WRONG_EPOCH),
+                        MetricCounter.DROPPED_STRANGER),
+                from1(
+                        "vote in an unknown group",
+                        vote(UNKNOWN, peer(1), peer(2), 0),
+                        MetricCounter.DROPPED_UNKNOWN_GROUP),
+                from1(
+                        "vote in an earlier epoch",
+                        vote(EARLIER, peer(1), peer(2), 0),
+                        MetricCounter.DROPPED_WRONG_EPOCH),
+                from1("vote in a later epoch", vote(LATER, peer(1), peer(2), 0), MetricCounter.DROPPED_WRONG_EPOCH),
+                from1("vote of another in its name", vote(NOW, peer(3), peer(2), 0), MetricCounter.DROPPED_STRANGER),
+                from1("vote about a stranger", vote(NOW, peer(1), STRANGER, 0), MetricCounter.DROPPED_STRANGER),
+                from1("burn of an unknown group", burn(UNKNOWN), MetricCounter.DROPPED_UNKNOWN_GROUP),
+                from1("burn of an earlier epoch", burn(EARLIER), MetricCounter.DROPPED_WRONG_EPOCH),
+                from1("burn of a later epoch", burn(LATER), MetricCounter.DROPPED_WRONG_EPOCH),
+                from1("answer to nothing", reply, MetricCounter.DROPPED_STALE),
+                from1("help for a stranger", strangeHelp, MetricCounter.DROPPED_WRONG_EPOCH),
+                from1("help in an earlier epoch", oldHelp, MetricCounter.DROPPED_WRONG_EPOCH),
                 new Refused(
                         "fresh probe for somebody else",
                         new Input.FreshProbeReceived(1, elsewhere),
-                        Counter.DROPPED_STRANGER),
+                        MetricCounter.DROPPED_STRANGER),
                 new Refused(
                         "roster of an earlier epoch",
                         new Input.RosterReceived(LoneMember.roster(EARLIER, 9, 2)),
-                        Counter.DROPPED_STALE),
+                        MetricCounter.DROPPED_STALE),
                 new Refused(
                         "roster of an earlier revision",
                         new Input.RosterReceived(LoneMember.roster(NOW, 2, 2)),
-                        Counter.DROPPED_STALE),
+                        MetricCounter.DROPPED_STALE),
                 new Refused(
                         "fact about an earlier epoch",
                         new Input.FactReported(EARLIER, peer(1), Input.FactReported.Fact.POD_GONE, ""),
-                        Counter.DROPPED_WRONG_EPOCH),
+                        MetricCounter.DROPPED_WRONG_EPOCH),
                 from1(
                         "hello for somebody else",
                         new Hello(1, peer(1), peer(2), session, 0, 0),
-                        Counter.DROPPED_STRANGER),
-                from1("hello of somebody else", new Hello(1, peer(2), SELF, session, 0, 0), Counter.DROPPED_STRANGER),
-                from1("hello of an earlier session", hello(peer(1), 4), Counter.DROPPED_STALE),
+                        MetricCounter.DROPPED_STRANGER),
+                from1(
+                        "hello of somebody else",
+                        new Hello(1, peer(2), SELF, session, 0, 0),
+                        MetricCounter.DROPPED_STRANGER),
+                from1("hello of an earlier session", hello(peer(1), 4), MetricCounter.DROPPED_STALE),
                 from1(
                         "hello of an earlier protocol",
                         new Hello(0, peer(1), SELF, session, 0, 0),
-                        Counter.DROPPED_STALE));
+                        MetricCounter.DROPPED_STALE));
     }
 
     @ParameterizedTest
@@ -148,7 +157,7 @@ class RejectionTest {
         LoneMember lone = member();
         lone.receive(peer(1), vote(NOW, peer(1), peer(2), 0));
         Evidence older = new Evidence(NOW, peer(1), peer(2), 10, 0, new Evidence.Withdrawal());
-        assertThat(lone.receive(peer(1), older)).contains(new Effect.Count(Counter.DROPPED_STALE));
+        assertThat(lone.receive(peer(1), older)).contains(new Effect.Count(MetricCounter.DROPPED_STALE));
         assertThat(lone.view().members()).anyMatch(m -> m.votes() == 1);
     }
 
@@ -160,7 +169,7 @@ class RejectionTest {
         lone.give(new Input.StreamOpened(peer(1)));
         GroupView before = lone.view();
         assertThat(lone.receive(peer(1), vote(NOW, peer(1), peer(2), 0)))
-                .contains(new Effect.Count(Counter.DROPPED_STALE));
+                .contains(new Effect.Count(MetricCounter.DROPPED_STALE));
         assertThat(lone.view()).isEqualTo(before);
     }
 
@@ -207,12 +216,12 @@ class RejectionTest {
         lone.receive(peer(1), hello(peer(1), 6));
         assertThat(lone.view().members()).allMatch(m -> m.votes() == 0);
         assertThat(lone.receive(peer(1), new Evidence(NOW, peer(1), peer(2), 1, 0, new Evidence.Vote(1, 9_000, 1))))
-                .doesNotContain(new Effect.Count(Counter.DROPPED_STALE));
+                .doesNotContain(new Effect.Count(MetricCounter.DROPPED_STALE));
     }
 
     /** An identity to which only one proof is good enough. */
-    private static Identity strict() {
-        return new Identity() {
+    private static MemberAuthenticator strict() {
+        return new MemberAuthenticator() {
             @Override
             public MemberId self() {
                 return SELF;
@@ -225,7 +234,7 @@ class RejectionTest {
 
             @Override
             public boolean isAnswerOf(RosterMember subject, ProbeReply reply) {
-                return subject.id().equals(peer(2)) && reply.proof().equals(new Proof("bb"));
+                return subject.id().equals(peer(2)) && reply.proof().equals(new ProbeReplyProof("bb"));
             }
         };
     }
@@ -242,7 +251,7 @@ class RejectionTest {
 
         lone.receive(peer(1), answered(nonce, nonce, "aa"));
         lone.receive(peer(1), answered(nonce, nonce - 1, "bb"));
-        assertThat(lone.counted(Counter.DROPPED_UNPROVEN))
+        assertThat(lone.counted(MetricCounter.DROPPED_UNPROVEN))
                 .as("a made-up answer, and one to an earlier question")
                 .isEqualTo(2);
         lone.run(100);
@@ -263,12 +272,12 @@ class RejectionTest {
         lone.receive(peer(1), answered(nonce, nonce, "bb"));
         lone.run(100);
 
-        assertThat(lone.counted(Counter.DROPPED_UNPROVEN)).isZero();
+        assertThat(lone.counted(MetricCounter.DROPPED_UNPROVEN)).isZero();
         assertThat(lone.effects(Effect.Report.class)).isEmpty();
     }
 
     private static HelpResult answered(long nonce, long replied, String proof) {
-        Optional<ProbeReply> reply = Optional.of(new ProbeReply(replied, 0, new Proof(proof)));
+        Optional<ProbeReply> reply = Optional.of(new ProbeReply(replied, 0, new ProbeReplyProof(proof)));
         return new HelpResult(nonce, peer(2), HelpResult.Outcome.ANSWERED, reply);
     }
 
@@ -278,12 +287,12 @@ class RejectionTest {
         LoneMember strict = LoneMember.formed(66, strict());
         strict.log.clear();
         strict.receive(peer(1), another);
-        assertThat(strict.counted(Counter.DROPPED_STRANGER)).isEqualTo(1);
+        assertThat(strict.counted(MetricCounter.DROPPED_STRANGER)).isEqualTo(1);
 
         LoneMember lone = LoneMember.formed(66);
         lone.log.clear();
         lone.receive(peer(1), another);
-        assertThat(lone.counted(Counter.DROPPED_STRANGER)).isZero();
+        assertThat(lone.counted(MetricCounter.DROPPED_STRANGER)).isZero();
     }
 
     @Test
@@ -291,9 +300,9 @@ class RejectionTest {
         LoneMember lone = LoneMember.formed(4);
         lone.log.clear();
         lone.receive(peer(1), new Evidence(EPOCH, peer(1), peer(2), 1, 0, new Evidence.Acknowledgement(9)));
-        assertThat(lone.counted(Counter.DROPPED_STRANGER)).isEqualTo(1);
+        assertThat(lone.counted(MetricCounter.DROPPED_STRANGER)).isEqualTo(1);
         lone.receive(peer(2), new Evidence(EPOCH, peer(2), peer(2), 1, 0, new Evidence.Acknowledgement(9)));
-        assertThat(lone.counted(Counter.DROPPED_STRANGER)).isEqualTo(1);
-        assertThat(lone.counted(Counter.DROPPED_STALE)).isZero();
+        assertThat(lone.counted(MetricCounter.DROPPED_STRANGER)).isEqualTo(1);
+        assertThat(lone.counted(MetricCounter.DROPPED_STALE)).isZero();
     }
 }

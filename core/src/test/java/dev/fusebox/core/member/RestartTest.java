@@ -7,7 +7,7 @@ import static dev.fusebox.core.member.LoneMember.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.fuse.AdvertisedEpoch;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.PersistedEpochs;
 import dev.fusebox.core.message.Message.EpochList;
@@ -17,7 +17,7 @@ import dev.fusebox.core.message.Message.HelpRequest;
 import dev.fusebox.core.message.Message.HelpResult;
 import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.message.Message.Reliable;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.Session;
 import java.util.List;
@@ -29,15 +29,15 @@ import org.junit.jupiter.api.Test;
 /** An agent that comes back with what it kept on disk. */
 class RestartTest {
     private static PersistedState kept(FuseState fuse, GroupEpoch... tombstones) {
-        Optional<Cause> cause = fuse == FuseState.BURNT
-                ? Optional.of(Cause.of(Cause.Kind.SIGNAL, List.of(), SELF, "before"))
+        Optional<BurnCause> cause = fuse == FuseState.BURNT
+                ? Optional.of(BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), SELF, "before"))
                 : Optional.empty();
         PersistedEpochs.PersistedEpoch group = new PersistedEpochs.PersistedEpoch(LoneMember.roster(3), fuse, cause);
         return new PersistedState(41, 6, new PersistedEpochs(List.of(group), List.of(tombstones)));
     }
 
     private static LoneMember restarted(PersistedState kept) {
-        LoneMember lone = new LoneMember(Identity.insecure(SELF), kept);
+        LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), kept);
         for (int i = 1; i < 3; i++) {
             lone.give(new Input.StreamOpened(peer(i)));
             lone.receive(peer(i), LoneMember.hello(peer(i), 1));
@@ -91,10 +91,10 @@ class RestartTest {
     @Test
     void anEpochThatBurntBeforeTheRestartIsNotTakenAgain() {
         PersistedState tombstoneOnly = new PersistedState(41, 6, new PersistedEpochs(List.of(), List.of(EPOCH)));
-        LoneMember lone = new LoneMember(Identity.insecure(SELF), tombstoneOnly);
+        LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), tombstoneOnly);
         lone.give(new Input.RosterReceived(LoneMember.roster(3)));
         assertThat(lone.member.views(lone.now)).isEmpty();
-        assertThat(lone.counted(Counter.DROPPED_WRONG_EPOCH)).isEqualTo(1);
+        assertThat(lone.counted(MetricCounter.DROPPED_WRONG_EPOCH)).isEqualTo(1);
     }
 
     @Test
@@ -125,7 +125,7 @@ class RestartTest {
         for (long nonce = 1; nonce <= 4; nonce++) {
             lone.receive(peer(1), new HelpRequest(EPOCH, peer(2), nonce, 100, OptionalLong.empty()));
         }
-        lone.give(new Input.FreshProbeAnswered(peer(2), new ProbeReply(1, 0, Proof.NONE)));
+        lone.give(new Input.FreshProbeAnswered(peer(2), new ProbeReply(1, 0, ProbeReplyProof.NONE)));
         lone.give(new Input.FreshProbeRefused(peer(2), 2));
         lone.give(new Input.FreshProbeAccepted(peer(2), 3));
         lone.run(79);
@@ -136,7 +136,7 @@ class RestartTest {
         assertThat(lone.sentTo(HelpResult.class, Set.of(peer(1))))
                 .extracting(HelpResult::outcome)
                 .endsWith(HelpResult.Outcome.ACCEPTED, HelpResult.Outcome.CANNOT_TELL);
-        lone.give(new Input.FreshProbeAnswered(peer(2), new ProbeReply(4, 0, Proof.NONE)));
+        lone.give(new Input.FreshProbeAnswered(peer(2), new ProbeReply(4, 0, ProbeReplyProof.NONE)));
         assertThat(lone.sent(HelpResult.class)).hasSize(4);
     }
 }

@@ -40,7 +40,7 @@ class StallTest {
     @Test
     void itAsksItsPeersAndSaysThatItIsUnsure() {
         LoneMember lone = stalled();
-        assertThat(lone.counted(Counter.OWN_STALLS)).isEqualTo(1);
+        assertThat(lone.counted(MetricCounter.OWN_STALLS)).isEqualTo(1);
         assertThat(lone.sent(EpochList.class)).hasSize(2).allMatch(l -> l.reply() && l.validating() && l.nonce() != 0);
     }
 
@@ -93,11 +93,11 @@ class StallTest {
     @Test
     void anOwnStallDoesNotCountAsSilenceOfPeers() {
         LoneMember lone = stalled();
-        assertThat(lone.counted(Counter.PROBE_ROUNDS)).isZero();
+        assertThat(lone.counted(MetricCounter.PROBE_ROUNDS)).isZero();
         lone.receive(peer(1), list(false, question(lone), EPOCH));
         lone.talking.addAll(List.of(peer(1), peer(2)));
         lone.run(1_000);
-        assertThat(lone.counted(Counter.PROBE_ROUNDS)).isZero();
+        assertThat(lone.counted(MetricCounter.PROBE_ROUNDS)).isZero();
     }
 
     @Test
@@ -108,7 +108,7 @@ class StallTest {
             lone.give(new Input.TimerFired());
             assertThat(lone.member.localHealth()).isEqualTo(i);
         }
-        assertThat(lone.counted(Counter.OWN_STALLS)).isZero();
+        assertThat(lone.counted(MetricCounter.OWN_STALLS)).isZero();
     }
 
     @Test

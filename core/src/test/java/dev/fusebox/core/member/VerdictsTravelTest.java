@@ -5,7 +5,7 @@ import static dev.fusebox.core.member.LoneMember.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message.Burn;
 import dev.fusebox.core.message.Message.Payload;
@@ -34,7 +34,7 @@ class VerdictsTravelTest {
 
     private final WatchGraph graph =
             new WatchGraph(EPOCH, ROSTER.members(), ROSTER.detection().observersPerMember());
-    private final LoneMember lone = LoneMember.formed(ROSTER, Identity.insecure(SELF));
+    private final LoneMember lone = LoneMember.formed(ROSTER, MemberAuthenticator.insecure(SELF));
     private final MemberId near = graph.subjectsOf(SELF).iterator().next();
     private final MemberId far = ROSTER.members().stream()
             .map(member -> member.id())
@@ -65,7 +65,11 @@ class VerdictsTravelTest {
 
     private void hearVerdict(MemberId from, MemberId subject, boolean uncorroborated) {
         Optional<VerdictKind> verdict = Optional.of(VerdictKind.UNREACHABLE);
-        hear(from, new Burn(EPOCH, new Cause(Cause.Kind.VERDICT, verdict, List.of(subject), from, "", uncorroborated)));
+        hear(
+                from,
+                new Burn(
+                        EPOCH,
+                        new BurnCause(BurnCause.Kind.VERDICT, verdict, List.of(subject), from, "", uncorroborated)));
     }
 
     /** Delivers an objection from one of the subject's observers. */
@@ -249,7 +253,7 @@ class VerdictsTravelTest {
     /** A burn caused by a failed application, a leave or a signal says nothing about reachability. */
     @Test
     void otherBurnsConvictNoMember() {
-        Cause signal = Cause.of(Cause.Kind.SIGNAL, List.of(far), far, "test");
+        BurnCause signal = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(far), far, "test");
         hear(sender, new Burn(EPOCH, signal));
         lone.run(1_000);
         assertThat(state(far)).isEqualTo(GroupView.MemberState.HEALTHY);

@@ -116,7 +116,7 @@ final class VirtualGroup {
         final Map<Long, Call> calls = new HashMap<>();
         Member member;
         PersistedState kept = PersistedState.NONE;
-        final Map<Counter, Integer> counts = new EnumMap<>(Counter.class);
+        final Map<MetricCounter, Integer> counts = new EnumMap<>(MetricCounter.class);
         boolean dead;
         boolean paused;
         int wakeUps;
@@ -130,7 +130,7 @@ final class VirtualGroup {
 
         void start() {
             dead = false;
-            member = new Member(Identity.insecure(id), kept, new Random(random.nextLong()), nowNanos);
+            member = new Member(MemberAuthenticator.insecure(id), kept, new Random(random.nextLong()), nowNanos);
             carryOut(member.start());
         }
 
@@ -272,7 +272,7 @@ final class VirtualGroup {
     }
 
     /** How often that member counted this. */
-    int count(int number, Counter counter) {
+    int count(int number, MetricCounter counter) {
         return node(number).counts.getOrDefault(counter, 0);
     }
 

@@ -106,7 +106,7 @@ public final class CheckCommand implements Callable<Integer> {
     private SearchResult search(Model model) {
         PrintWriter err = spec.commandLine().getErr();
         boolean shown = System.console() != null && !json;
-        return new Search(model, maxStates, states -> {
+        return new StateSpaceSearch(model, maxStates, states -> {
                     if (shown) {
                         err.printf(Locale.ROOT, "\r%,d states", states);
                         err.flush();

@@ -6,9 +6,9 @@ import dev.fusebox.core.roster.MemberId;
 /** Applies the effects of a fuse table to the model state, and checks the invariants of each effect. */
 final class EffectExecutor {
     private final InternedValues interned;
-    private final Streams streams;
+    private final ModelStreams streams;
 
-    EffectExecutor(InternedValues interned, Streams streams) {
+    EffectExecutor(InternedValues interned, ModelStreams streams) {
         this.interned = interned;
         this.streams = streams;
     }

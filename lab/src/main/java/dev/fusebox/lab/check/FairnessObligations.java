@@ -1,6 +1,6 @@
 package dev.fusebox.lab.check;
 
-import dev.fusebox.lab.check.Step.Kind;
+import dev.fusebox.lab.check.ModelStep.Kind;
 
 /**
  * Computes the steps that cannot be postponed forever in a state: a timer fires, a needed advertisement is sent and
@@ -8,16 +8,16 @@ import dev.fusebox.lab.check.Step.Kind;
  */
 final class FairnessObligations {
     private final InternedValues interned;
-    private final Streams streams;
+    private final ModelStreams streams;
     private final StatePredicates predicates;
 
-    FairnessObligations(InternedValues interned, Streams streams, StatePredicates predicates) {
+    FairnessObligations(InternedValues interned, ModelStreams streams, StatePredicates predicates) {
         this.interned = interned;
         this.streams = streams;
         this.predicates = predicates;
     }
 
-    /** Returns the owed steps as bits of {@link Step#obligation}. */
+    /** Returns the owed steps as bits of {@link ModelStep#obligation}. */
     long in(GroupState w) {
         long owed = 0;
         for (int i = 0; i < w.members; i++) {
@@ -51,6 +51,6 @@ final class FairnessObligations {
     }
 
     private static long owe(boolean due, Kind kind, int i, int j) {
-        return due ? Step.of(kind, i, j, 0).obligation() : 0;
+        return due ? ModelStep.of(kind, i, j, 0).obligation() : 0;
     }
 }

@@ -1,6 +1,6 @@
 package dev.fusebox.lab.check;
 
-import dev.fusebox.lab.check.Step.Kind;
+import dev.fusebox.lab.check.ModelStep.Kind;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ final class FaultFreeSteps implements Model.Steps {
 
     @Override
     public void step(int code, char[] after) {
-        Step step = Step.of(code);
+        ModelStep step = ModelStep.of(code);
         int at = KINDS.indexOf(step.kind());
         if (!step.isFault() && at >= 0 && at < rank) {
             rank = at;

@@ -3,7 +3,7 @@ package dev.fusebox.lab.check;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.PersistedEpochs;
 import dev.fusebox.lab.check.GroupState.FaultKind;
-import dev.fusebox.lab.check.Step.Kind;
+import dev.fusebox.lab.check.ModelStep.Kind;
 import java.util.Arrays;
 import java.util.List;
 
@@ -13,10 +13,10 @@ final class FaultSteps {
 
     private final SearchBounds bounds;
     private final InternedValues interned;
-    private final Streams streams;
+    private final ModelStreams streams;
     private final StatePredicates predicates;
 
-    FaultSteps(SearchBounds bounds, InternedValues interned, Streams streams, StatePredicates predicates) {
+    FaultSteps(SearchBounds bounds, InternedValues interned, ModelStreams streams, StatePredicates predicates) {
         this.bounds = bounds;
         this.interned = interned;
         this.streams = streams;
@@ -30,21 +30,23 @@ final class FaultSteps {
         int e = f.epoch();
         boolean burnt = f.is(FuseState.BURNT);
         if (f.inForce() && !burnt && w.left(FaultKind.SIGNAL, bounds)) {
-            expansion.cause(Step.of(Kind.SIGNAL, i, i, e), using(w, FaultKind.SIGNAL), new FuseTableInput.Burn(e));
+            expansion.cause(ModelStep.of(Kind.SIGNAL, i, i, e), using(w, FaultKind.SIGNAL), new FuseTableInput.Burn(e));
         }
         if (f.inForce() && !burnt && w.left(FaultKind.STALL, bounds)) {
             GroupState next = using(w, FaultKind.STALL);
             next.late[i] = predicates.allOthersNotified(w, i, e);
-            expansion.input(Step.of(Kind.STALL, i, i, e), next, new FuseTableInput.Stalled(next.nextNonce(i)));
+            expansion.input(ModelStep.of(Kind.STALL, i, i, e), next, new FuseTableInput.Stalled(next.nextNonce(i)));
         }
         if (burnt && w.left(FaultKind.REMOVAL, bounds)) {
             expansion.input(
-                    Step.of(Kind.REMOVAL, i, i, e), using(w, FaultKind.REMOVAL), new FuseTableInput.GroupRemoved());
+                    ModelStep.of(Kind.REMOVAL, i, i, e),
+                    using(w, FaultKind.REMOVAL),
+                    new FuseTableInput.GroupRemoved());
         }
         if (w.left(FaultKind.CRASH, bounds)) {
             GroupState next = w.copy();
             next.crash(i);
-            expansion.done(Step.of(Kind.CRASH, i, i, 0), next);
+            expansion.done(ModelStep.of(Kind.CRASH, i, i, 0), next);
         }
     }
 
@@ -58,7 +60,8 @@ final class FaultSteps {
         next.late[i] = kept.epochs().stream()
                 .anyMatch(k -> predicates.allOthersNotified(
                         w, i, k.roster().groupEpoch().epoch()));
-        expansion.input(Step.of(Kind.RESTART, i, i, 0), next, new FuseTableInput.Restarted(kept, next.nextNonce(i)));
+        expansion.input(
+                ModelStep.of(Kind.RESTART, i, i, 0), next, new FuseTableInput.Restarted(kept, next.nextNonce(i)));
 
         GroupState lost = w.copy();
         lost.start(i, 1);
@@ -66,7 +69,9 @@ final class FaultSteps {
         lost.mustBurn |= predicates.missedBy(w, i);
         Arrays.fill(lost.late, false);
         expansion.cause(
-                Step.of(Kind.RESTART_LOST, i, i, 0), lost, new FuseTableInput.Restarted(NOTHING, lost.nextNonce(i)));
+                ModelStep.of(Kind.RESTART_LOST, i, i, 0),
+                lost,
+                new FuseTableInput.Restarted(NOTHING, lost.nextNonce(i)));
     }
 
     /** Generates the faults of the link between members i and j. */
@@ -75,13 +80,13 @@ final class FaultSteps {
         if (!interned.queue(w, j, i).isEmpty()) {
             GroupState next = w.copy();
             streams.removeFirst(next, j, i);
-            expansion.done(Step.of(Kind.LOSS, i, j, 0), next);
+            expansion.done(ModelStep.of(Kind.LOSS, i, j, 0), next);
         }
         boolean needless = streams.connected(w, i, j) && !streams.needsToAdvertise(w, i, j);
         if (needless && w.left(FaultKind.RENEWAL, bounds) && streams.inFlightCount(w) < bounds.inFlight()) {
             GroupState next = using(w, FaultKind.RENEWAL);
             streams.show(next, i, j);
-            expansion.done(Step.of(Kind.RENEWAL, i, j, 0), next);
+            expansion.done(ModelStep.of(Kind.RENEWAL, i, j, 0), next);
         }
         if (i < j) {
             cut(expansion, i, j);
@@ -93,11 +98,11 @@ final class FaultSteps {
         if (w.cut[i][j]) {
             GroupState next = w.copy();
             next.cut(i, j, false);
-            expansion.done(Step.of(Kind.HEAL, i, j, 0), next);
+            expansion.done(ModelStep.of(Kind.HEAL, i, j, 0), next);
         } else if (w.left(FaultKind.CUT, bounds)) {
             GroupState next = using(w, FaultKind.CUT);
             next.cut(i, j, true);
-            expansion.done(Step.of(Kind.CUT, i, j, 0), next);
+            expansion.done(ModelStep.of(Kind.CUT, i, j, 0), next);
         }
     }
 

@@ -21,7 +21,7 @@ final class FuseModel implements Model {
     FuseModel(SearchBounds bounds, FuseTableRules rules) {
         this.bounds = bounds;
         this.interned = new InternedValues(bounds, rules);
-        Streams streams = new Streams(interned);
+        ModelStreams streams = new ModelStreams(interned);
         this.effects = new EffectExecutor(interned, streams);
         this.predicates = new StatePredicates(interned, streams);
         this.members = new MemberSteps(bounds, interned, predicates);
@@ -94,12 +94,12 @@ final class FuseModel implements Model {
 
     @Override
     public long obligation(int step) {
-        return Step.of(step).obligation();
+        return ModelStep.of(step).obligation();
     }
 
     @Override
     public boolean isFault(int step) {
-        return Step.of(step).isFault();
+        return ModelStep.of(step).isFault();
     }
 
     @Override
@@ -112,7 +112,7 @@ final class FuseModel implements Model {
                     !w.up[i] ? "down" : f.state().map(s -> s + "#" + f.epoch()).orElse("no group");
             states.add("m" + i + " " + state + (f.inDoubt() ? " in doubt" : "") + (w.notified[i] != 0 ? " told" : ""));
         }
-        return Step.of(step) + "   [" + states + "]";
+        return ModelStep.of(step) + "   [" + states + "]";
     }
 
     private GroupState world(char[] state) {

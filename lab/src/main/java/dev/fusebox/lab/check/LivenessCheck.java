@@ -18,7 +18,7 @@ final class LivenessCheck {
     private static final int NOT_SEEN = 0;
 
     private final Model model;
-    private final StateStore states;
+    private final VisitedStates states;
     private final int[] order;
     private final int[] low;
     private final boolean[] open;
@@ -26,7 +26,7 @@ final class LivenessCheck {
     private int seen;
     private int unsettled;
 
-    LivenessCheck(Model model, StateStore states) {
+    LivenessCheck(Model model, VisitedStates states) {
         this.model = model;
         this.states = states;
         this.order = new int[states.size()];

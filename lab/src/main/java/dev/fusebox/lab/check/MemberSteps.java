@@ -1,7 +1,7 @@
 package dev.fusebox.lab.check;
 
 import dev.fusebox.core.fuse.FuseState;
-import dev.fusebox.lab.check.Step.Kind;
+import dev.fusebox.lab.check.ModelStep.Kind;
 
 /** Generates the fault-free steps of a running member: rosters, timers, and verdicts about peers and itself. */
 final class MemberSteps {
@@ -23,12 +23,12 @@ final class MemberSteps {
         if (!f.inForce() || f.is(FuseState.BURNT)) {
             return;
         }
-        expansion.input(Step.of(Kind.WAKE, i, i, 0), new FuseTableInput.TimerFired());
+        expansion.input(ModelStep.of(Kind.WAKE, i, i, 0), new FuseTableInput.TimerFired());
         if (f.inDoubt()) {
-            expansion.input(Step.of(Kind.PATIENCE, i, i, e), new FuseTableInput.DoubtTimedOut(e));
+            expansion.input(ModelStep.of(Kind.PATIENCE, i, i, e), new FuseTableInput.DoubtTimedOut(e));
         }
         if (predicates.isolated(w, i)) {
-            expansion.cause(Step.of(Kind.ISOLATION, i, i, e), new FuseTableInput.Burn(e));
+            expansion.cause(ModelStep.of(Kind.ISOLATION, i, i, e), new FuseTableInput.Burn(e));
         }
     }
 
@@ -36,7 +36,7 @@ final class MemberSteps {
     private void rosters(StateExpansion expansion, int i, FuseTableFacts f) {
         for (int e = 1; e <= bounds.epochs(); e++) {
             if (f.epoch() < e && (e == 1 || predicates.anyNotified(expansion.world(), e - 1))) {
-                expansion.input(Step.of(Kind.ROSTER, i, i, e), new FuseTableInput.RosterReceived(e));
+                expansion.input(ModelStep.of(Kind.ROSTER, i, i, e), new FuseTableInput.RosterReceived(e));
             }
         }
     }
@@ -46,7 +46,7 @@ final class MemberSteps {
         GroupState w = expansion.world();
         FuseTableFacts f = interned.facts(w, i);
         if (predicates.findsUnreachable(w, i, j) && f.holds(f.epoch())) {
-            expansion.cause(Step.of(Kind.VERDICT, i, j, f.epoch()), new FuseTableInput.Burn(f.epoch()));
+            expansion.cause(ModelStep.of(Kind.VERDICT, i, j, f.epoch()), new FuseTableInput.Burn(f.epoch()));
         }
     }
 }

@@ -1,15 +1,15 @@
 package dev.fusebox.lab.check;
 
 import dev.fusebox.core.roster.Session;
-import dev.fusebox.lab.check.Step.Kind;
+import dev.fusebox.lab.check.ModelStep.Kind;
 
 /** Generates the fault-free steps of the network: sending advertisements, and delivering advertisements and burns. */
 final class NetworkSteps {
     private final SearchBounds bounds;
     private final InternedValues interned;
-    private final Streams streams;
+    private final ModelStreams streams;
 
-    NetworkSteps(SearchBounds bounds, InternedValues interned, Streams streams) {
+    NetworkSteps(SearchBounds bounds, InternedValues interned, ModelStreams streams) {
         this.bounds = bounds;
         this.interned = interned;
         this.streams = streams;
@@ -29,7 +29,7 @@ final class NetworkSteps {
         if (streams.needsToAdvertise(w, i, j) && streams.inFlightCount(w) < bounds.inFlight()) {
             GroupState next = w.copy();
             streams.show(next, i, j);
-            expansion.done(Step.of(Kind.SHOW, i, j, 0), next);
+            expansion.done(ModelStep.of(Kind.SHOW, i, j, 0), next);
         }
     }
 
@@ -39,7 +39,7 @@ final class NetworkSteps {
         InFlightMessage message = interned.queue(next, j, i).get(0);
         streams.removeFirst(next, j, i);
         int known = next.knownSession[i][j];
-        Step step = Step.of(Kind.DELIVERY, i, j, 0);
+        ModelStep step = ModelStep.of(Kind.DELIVERY, i, j, 0);
         if (message.life() < known >> 3 || message.counter() < (known & 7)) {
             expansion.done(step, next);
             return;
@@ -54,6 +54,7 @@ final class NetworkSteps {
         GroupState next = expansion.world().copy();
         next.burns[j][i] &= ~EpochBits.of(e);
         streams.dropOlderSessions(next, j, i);
-        expansion.input(Step.of(Kind.BURN, i, j, e), next, new FuseTableInput.BurnReceived(ModelGroup.member(j), e));
+        expansion.input(
+                ModelStep.of(Kind.BURN, i, j, e), next, new FuseTableInput.BurnReceived(ModelGroup.member(j), e));
     }
 }

@@ -1,6 +1,6 @@
 package dev.fusebox.lab.check;
 
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.EpochAdvertisement;
 import dev.fusebox.core.fuse.EpochFuse;
 import dev.fusebox.core.fuse.FuseEffect;
@@ -23,7 +23,8 @@ final class RealFuseTable implements FuseTableRules {
     private static final long NOW_NANOS = 0;
 
     /** Replaces every cause. The cause affects only reports, and a single value keeps the state space small. */
-    private static final Cause ANY_CAUSE = Cause.of(Cause.Kind.SIGNAL, List.of(), ModelGroup.ANY_MEMBER, "");
+    private static final BurnCause ANY_CAUSE =
+            BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), ModelGroup.ANY_MEMBER, "");
 
     private final List<Roster> rosters;
 

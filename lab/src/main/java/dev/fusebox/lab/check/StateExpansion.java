@@ -2,7 +2,7 @@ package dev.fusebox.lab.check;
 
 import dev.fusebox.core.fuse.FuseEffect;
 import dev.fusebox.lab.check.GroupState.FaultKind;
-import dev.fusebox.lab.check.Step.Kind;
+import dev.fusebox.lab.check.ModelStep.Kind;
 import java.util.Arrays;
 import java.util.List;
 
@@ -31,23 +31,23 @@ final class StateExpansion {
     }
 
     /** Applies an input that is no legitimate cause of a burn. */
-    void input(Step step, FuseTableInput input) {
+    void input(ModelStep step, FuseTableInput input) {
         input(step, w.copy(), input);
     }
 
     /** Applies an input that is a legitimate cause of a burn. */
-    void cause(Step step, FuseTableInput input) {
+    void cause(ModelStep step, FuseTableInput input) {
         cause(step, w.copy(), input);
     }
 
     /** Applies an input that is a legitimate cause of a burn to {@code next}, an already modified copy of the state. */
-    void cause(Step step, GroupState next, FuseTableInput input) {
+    void cause(ModelStep step, GroupState next, FuseTableInput input) {
         next.noBurnCause = false;
         input(step, next, input);
     }
 
     /** Applies an input to {@code next}, a copy of the state. Also explores a crash of the agent after each effect. */
-    void input(Step step, GroupState next, FuseTableInput input) {
+    void input(ModelStep step, GroupState next, FuseTableInput input) {
         int i = step.member();
         InternedValues.Answer answer = interned.ask(w, i, input);
         next.table[i] = answer.table();
@@ -67,7 +67,7 @@ final class StateExpansion {
     }
 
     /** Checks the invariants in {@code next}, and reports it as a successor if it differs from the current state. */
-    void done(Step step, GroupState next) {
+    void done(ModelStep step, GroupState next) {
         char[] after = next.pack();
         judge(step, next, StateInvariants.brokenIn(next, interned));
         if (!Arrays.equals(before, after)) {
@@ -75,7 +75,7 @@ final class StateExpansion {
         }
     }
 
-    private void judge(Step step, GroupState next, String rule) {
+    private void judge(ModelStep step, GroupState next, String rule) {
         if (!rule.isEmpty()) {
             steps.broken(step.code(), next.pack(), rule);
         }

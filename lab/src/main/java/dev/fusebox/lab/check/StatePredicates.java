@@ -5,9 +5,9 @@ import dev.fusebox.core.fuse.FuseState;
 /** Answers questions about the global state: which members are unreachable, notified or missed. */
 final class StatePredicates {
     private final InternedValues interned;
-    private final Streams streams;
+    private final ModelStreams streams;
 
-    StatePredicates(InternedValues interned, Streams streams) {
+    StatePredicates(InternedValues interned, ModelStreams streams) {
         this.interned = interned;
         this.streams = streams;
     }

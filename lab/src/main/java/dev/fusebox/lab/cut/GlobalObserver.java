@@ -11,7 +11,7 @@ import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.suspect.Votes;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.Collection;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ final class GlobalObserver {
     private final Map<MemberId, String> nodes = new HashMap<>();
     private long sequence;
     private long nowNanos;
-    private Deadline next = new Deadline();
+    private EarliestDeadline next = new EarliestDeadline();
 
     /** The votes about one member, and the times at which they reached each threshold. */
     private static final class Subject {
@@ -96,7 +96,7 @@ final class GlobalObserver {
     }
 
     private void judge() {
-        next = new Deadline();
+        next = new EarliestDeadline();
         Set<MemberId> convicted = subjects.entrySet().stream()
                 .filter(s -> s.getValue().convicted)
                 .map(Map.Entry::getKey)

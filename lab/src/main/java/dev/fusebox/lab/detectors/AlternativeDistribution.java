@@ -1,11 +1,11 @@
 package dev.fusebox.lab.detectors;
 
-import dev.fusebox.core.detect.Distribution;
+import dev.fusebox.core.detect.InterArrivalDistribution;
 import dev.fusebox.core.detect.NormalTail;
 import java.util.Locale;
 
 /** Distributions to try with PhiAccrual instead of the normal distribution, which the paper and real groups use. */
-enum AlternativeDistribution implements Distribution {
+enum AlternativeDistribution implements InterArrivalDistribution {
     /**
      * The logistic approximation of the normal distribution, P(Z > y) = 1 / (1 + exp(y (1.5976 + 0.070566 y^2)))
      * (Bowling, Khasawneh, Kaewkuekool, Cho: A logistic approximation to the cumulative normal distribution, JIEM 2009,
@@ -36,7 +36,7 @@ enum AlternativeDistribution implements Distribution {
     };
 
     /** Returns the distribution of that name. */
-    static Distribution of(String name) {
+    static InterArrivalDistribution of(String name) {
         return name.equals("normal") ? new NormalTail() : valueOf(name.toUpperCase(Locale.ROOT));
     }
 }

@@ -2,14 +2,14 @@ package dev.fusebox.lab.detectors;
 
 import dev.fusebox.core.detect.ChenEstimate;
 import dev.fusebox.core.detect.Detector;
-import dev.fusebox.core.detect.Detectors;
+import dev.fusebox.core.detect.DetectorFactory;
 import dev.fusebox.core.detect.HeartbeatPath;
 import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.detect.PhiAccrual;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
-import dev.fusebox.lab.detectors.Parameter.Choice;
-import dev.fusebox.lab.detectors.Parameter.Quantity;
+import dev.fusebox.lab.detectors.DetectorParameter.Choice;
+import dev.fusebox.lab.detectors.DetectorParameter.Quantity;
 import java.util.List;
 
 /** Describes every detector: its source and its command-line parameters. */
@@ -30,7 +30,7 @@ public final class DetectorCatalogue {
     }
 
     private static Quantity threshold(DetectorKind kind, double min, String unit, String meaning) {
-        double usual = Detectors.threshold(DetectionSettings.DEFAULTS.with(kind, 1_000));
+        double usual = DetectorFactory.threshold(DetectionSettings.DEFAULTS.with(kind, 1_000));
         return new Quantity("threshold", usual, min, MAX_LEVEL, unit, meaning);
     }
 

@@ -10,16 +10,16 @@ import java.util.List;
  * @param level the meaning of the suspicion level
  * @param parameters the parameters, with ranges and defaults
  */
-public record DetectorDescription(String name, String source, String level, List<Parameter> parameters) {
+public record DetectorDescription(String name, String source, String level, List<DetectorParameter> parameters) {
     public DetectorDescription {
         parameters = List.copyOf(parameters);
     }
 
     /** Returns the numeric parameter with the given key. */
-    public Parameter.Quantity quantity(String key) {
+    public DetectorParameter.Quantity quantity(String key) {
         return parameters.stream()
                 .filter(p -> p.key().equals(key))
-                .flatMap(p -> p instanceof Parameter.Quantity q
+                .flatMap(p -> p instanceof DetectorParameter.Quantity q
                         ? java.util.stream.Stream.of(q)
                         : java.util.stream.Stream.empty())
                 .findFirst()

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.fusebox.lab.detectors.Parameter.Choice;
-import dev.fusebox.lab.detectors.Parameter.Quantity;
+import dev.fusebox.lab.detectors.DetectorParameter.Choice;
+import dev.fusebox.lab.detectors.DetectorParameter.Quantity;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -46,7 +46,7 @@ public final class DetectorsCommand implements Runnable {
         return node;
     }
 
-    private static ObjectNode json(Parameter parameter) {
+    private static ObjectNode json(DetectorParameter parameter) {
         ObjectNode node = JsonNodeFactory.instance.objectNode().put("key", parameter.key());
         switch (parameter) {
             case Quantity q -> {
@@ -77,7 +77,7 @@ public final class DetectorsCommand implements Runnable {
         for (DetectorDescription detector : detectors) {
             text.append(detector.name()).append(": ").append(detector.level()).append('\n');
             text.append("  ").append(detector.source()).append('\n');
-            for (Parameter parameter : detector.parameters()) {
+            for (DetectorParameter parameter : detector.parameters()) {
                 text.append(String.format("  %-24s%-42s%s%n", parameter.key(), range(parameter), parameter.meaning()));
             }
             text.append('\n');
@@ -85,7 +85,7 @@ public final class DetectorsCommand implements Runnable {
         return text.toString();
     }
 
-    private static String range(Parameter parameter) {
+    private static String range(DetectorParameter parameter) {
         return switch (parameter) {
             case Quantity q ->
                 plain(q.defaultValue()) + " (" + plain(q.min()) + " to " + plain(q.max()) + ") " + q.unit();

@@ -1,7 +1,7 @@
 package dev.fusebox.lab.detectors;
 
-import dev.fusebox.lab.detectors.Parameter.Choice;
-import dev.fusebox.lab.detectors.Parameter.Quantity;
+import dev.fusebox.lab.detectors.DetectorParameter.Choice;
+import dev.fusebox.lab.detectors.DetectorParameter.Quantity;
 import dev.fusebox.lab.text.BadInput;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -102,6 +102,6 @@ final class ParameterValues {
     }
 
     private static List<String> keys(DetectorDescription detector) {
-        return detector.parameters().stream().map(Parameter::key).toList();
+        return detector.parameters().stream().map(DetectorParameter::key).toList();
     }
 }

@@ -1,6 +1,6 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.text.Digits;
+import dev.fusebox.lab.text.NumberFormatter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -125,11 +125,11 @@ record Chart(String title, String xLabel, String yLabel, String laneLabel, List<
         double bottom = HEIGHT - BOTTOM;
         for (double tick : x.ticks()) {
             rule(svg, "grid", x.at(tick), TOP, x.at(tick), bottom);
-            text(svg, x.at(tick), bottom + 15, "tick", "middle", Digits.six(tick));
+            text(svg, x.at(tick), bottom + 15, "tick", "middle", NumberFormatter.six(tick));
         }
         for (double tick : y.ticks()) {
             rule(svg, "grid", LEFT, y.at(tick), WIDTH - RIGHT, y.at(tick));
-            text(svg, LEFT - 6, y.at(tick) + 3.5, "tick", "end", Digits.six(tick));
+            text(svg, LEFT - 6, y.at(tick) + 3.5, "tick", "end", NumberFormatter.six(tick));
         }
         svg.append(String.format(
                 Locale.ROOT,

@@ -1,6 +1,6 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.qos.conditions.Span;
+import dev.fusebox.lab.qos.conditions.TimeSpan;
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
 import java.util.Arrays;
@@ -19,7 +19,7 @@ final class CounterHistory {
     private static final long WARM_UP_NANOS = 10_000_000_000L;
 
     private final int members;
-    private final List<Span> downOfTheFirst;
+    private final List<TimeSpan> downOfTheFirst;
     private final long[][] tickNanos;
     private final int[] rounds;
     private final long[][] counters;
@@ -29,7 +29,7 @@ final class CounterHistory {
     private final double[] mistakeNanos = new double[MAX_ROUNDS + 1];
     private double upNanos;
 
-    CounterHistory(int members, List<Span> downOfTheFirst) {
+    CounterHistory(int members, List<TimeSpan> downOfTheFirst) {
         this.members = members;
         this.downOfTheFirst = downOfTheFirst;
         this.tickNanos = new long[members][1_024];

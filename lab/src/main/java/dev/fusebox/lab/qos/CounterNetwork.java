@@ -2,7 +2,7 @@ package dev.fusebox.lab.qos;
 
 import dev.fusebox.core.detect.CounterExchange;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.lab.qos.conditions.Conditions;
+import dev.fusebox.lab.qos.conditions.ExperimentConditions;
 import dev.fusebox.lab.qos.conditions.Link;
 import dev.fusebox.lab.qos.conditions.SendSchedule;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 
 /**
  * Simulates sixteen members that run a counter-based detector, with clocks and links set by the conditions. Uses
- * virtual time and one thread: the same seed gives the same run. Under {@link Conditions#OUTAGE} one member stalls and
+ * virtual time and one thread: the same seed gives the same run. Under {@link ExperimentConditions#OUTAGE} one member stalls and
  * the others run undisturbed. A stalled member sends nothing of its own but still forwards messages, which slightly
  * favours HeartbeatPath.
  */
@@ -38,13 +38,14 @@ final class CounterNetwork {
         CounterMember of(int member, List<MemberId> ids, SplittableRandom random);
     }
 
-    CounterNetwork(MemberFactory maker, Conditions conditions, long intervalNanos, long durationNanos, long seed) {
+    CounterNetwork(
+            MemberFactory maker, ExperimentConditions conditions, long intervalNanos, long durationNanos, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<MemberId> ids = CounterMember.ids(MEMBERS);
         this.history = new CounterHistory(MEMBERS, conditions.down(durationNanos));
         for (int member = 0; member < MEMBERS; member++) {
-            boolean still = conditions == Conditions.OUTAGE && member > 0;
-            Conditions own = still ? Conditions.QUIET : conditions;
+            boolean still = conditions == ExperimentConditions.OUTAGE && member > 0;
+            ExperimentConditions own = still ? ExperimentConditions.QUIET : conditions;
             parts.add(maker.of(member, ids, random.split()));
             ticks.add(own.ticks(intervalNanos, durationNanos, random.split()));
             for (int to = 0; to < MEMBERS; to++) {

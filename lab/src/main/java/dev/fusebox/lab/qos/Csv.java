@@ -3,10 +3,10 @@ package dev.fusebox.lab.qos;
 import dev.fusebox.lab.qos.group.DetectionCount;
 import dev.fusebox.lab.qos.group.GroupCurve;
 import dev.fusebox.lab.qos.group.GroupFigure;
-import dev.fusebox.lab.qos.metrics.Curve;
-import dev.fusebox.lab.qos.metrics.Figure;
+import dev.fusebox.lab.qos.metrics.QosCurve;
+import dev.fusebox.lab.qos.metrics.QosFigure;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
-import dev.fusebox.lab.text.Digits;
+import dev.fusebox.lab.text.NumberFormatter;
 import java.util.List;
 
 /** Formats all points as CSV. Mistake recurrence and duration are empty for a point without mistakes. */
@@ -18,10 +18,10 @@ final class Csv {
     private Csv() {}
 
     /** Formats the results of single observers. */
-    static String pairs(List<Figure> figures) {
+    static String pairs(List<QosFigure> figures) {
         StringBuilder csv = new StringBuilder(HEADER).append('\n');
-        for (Figure figure : figures) {
-            for (Curve curve : figure.curves()) {
+        for (QosFigure figure : figures) {
+            for (QosCurve curve : figure.curves()) {
                 for (QosMetrics q : curve.points()) {
                     csv.append(line(QosLevel.PAIR, figure.key(), curve, q)).append('\n');
                 }
@@ -53,26 +53,26 @@ final class Csv {
         return csv.toString();
     }
 
-    private static String line(QosLevel level, String conditions, Curve curve, QosMetrics q) {
+    private static String line(QosLevel level, String conditions, QosCurve curve, QosMetrics q) {
         return String.join(
                 ",",
                 level.key(),
                 quoted(conditions),
                 curve.label(),
-                Digits.six(q.threshold()),
+                NumberFormatter.six(q.threshold()),
                 q.threshold() == curve.usual() ? "yes" : "no",
                 orEmpty(q.detectionMeanNanos() / 1e6),
                 orEmpty(q.detectionP99Nanos() / 1e6),
                 Long.toString(q.mistakes()),
-                Digits.six(q.mistakesPerHour()),
+                NumberFormatter.six(q.mistakesPerHour()),
                 orEmpty(q.recurrenceSeconds()),
                 orEmpty(q.durationMillis()),
                 Double.toString(q.queryAccuracy()),
-                Digits.six(q.hours()));
+                NumberFormatter.six(q.hours()));
     }
 
     private static String orEmpty(double value) {
-        return Double.isNaN(value) ? "" : Digits.six(value);
+        return Double.isNaN(value) ? "" : NumberFormatter.six(value);
     }
 
     private static String quoted(String text) {

@@ -2,8 +2,8 @@ package dev.fusebox.lab.qos;
 
 import dev.fusebox.core.detect.Detector;
 import dev.fusebox.lab.detectors.TraceDetector;
-import dev.fusebox.lab.qos.Arrivals.Beat;
-import dev.fusebox.lab.qos.conditions.Span;
+import dev.fusebox.lab.qos.HeartbeatArrivals.Beat;
+import dev.fusebox.lab.qos.conditions.TimeSpan;
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
 import java.util.List;
@@ -15,16 +15,16 @@ import java.util.List;
  */
 final class DetectorMeter {
     private final DetectionTimes detections = new DetectionTimes();
-    private final List<Span> down;
+    private final List<TimeSpan> down;
     private long mistakes;
     private long mistakeNanos;
     private long upNanos;
 
-    private DetectorMeter(List<Span> down) {
+    private DetectorMeter(List<TimeSpan> down) {
         this.down = down;
     }
 
-    static QosMetrics measure(Arrivals arrivals, TraceDetector choice) {
+    static QosMetrics measure(HeartbeatArrivals arrivals, TraceDetector choice) {
         return new DetectorMeter(arrivals.down()).run(arrivals.beats(), choice);
     }
 
@@ -72,7 +72,7 @@ final class DetectorMeter {
 
     private long living(long fromNanos, long toNanos) {
         long living = toNanos - fromNanos;
-        for (Span span : down) {
+        for (TimeSpan span : down) {
             living -= span.within(fromNanos, toNanos);
         }
         return living;

@@ -2,8 +2,8 @@ package dev.fusebox.lab.qos;
 
 import dev.fusebox.lab.qos.group.GroupExperiment;
 import dev.fusebox.lab.qos.group.GroupFigure;
-import dev.fusebox.lab.qos.metrics.Curve;
-import dev.fusebox.lab.qos.metrics.Figure;
+import dev.fusebox.lab.qos.metrics.QosCurve;
+import dev.fusebox.lab.qos.metrics.QosFigure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,21 +17,21 @@ record GroupReport(QosLevel level, GroupExperiment experiment, PairExperiment pa
     /** Runs the experiment, writes the files, and returns the path of the HTML page. */
     Path into(OutputFolder folder, String command) {
         List<GroupFigure> measured = experiment.figures();
-        List<Figure> figures = new ArrayList<>();
+        List<QosFigure> figures = new ArrayList<>();
         for (int i = 0; i < measured.size(); i++) {
-            Figure figure = measured.get(i).figure();
-            List<Curve> curves = new ArrayList<>(figure.curves());
+            QosFigure figure = measured.get(i).figure();
+            List<QosCurve> curves = new ArrayList<>(figure.curves());
             curves.add(pairs.oneObserver(experiment.conditions().get(i)));
-            figures.add(new Figure(figure.key(), figure.title(), curves));
+            figures.add(new QosFigure(figure.key(), figure.title(), curves));
         }
         folder.write(level.key() + ".csv", Csv.groups(level, measured));
-        for (Figure figure : figures) {
+        for (QosFigure figure : figures) {
             folder.write(
                     level.key() + "-" + figure.key() + ".svg",
                     TradeoffCharts.RATE
                             .thresholds(figure, level.labels(), figure.shortTitle())
                             .file());
         }
-        return folder.write(level.key() + ".html", GroupPage.of(level, measured, figures, command));
+        return folder.write(level.key() + ".html", GroupHtmlReport.of(level, measured, figures, command));
     }
 }

@@ -1,9 +1,9 @@
 package dev.fusebox.lab.qos;
 
 import dev.fusebox.core.time.Nanos;
-import dev.fusebox.lab.qos.conditions.Conditions;
-import dev.fusebox.lab.qos.metrics.Curve;
+import dev.fusebox.lab.qos.conditions.ExperimentConditions;
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
+import dev.fusebox.lab.qos.metrics.QosCurve;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ record NetworkSweep(String label, CounterNetwork.MemberFactory parts, List<Integ
     }
 
     /** Measures the detector at each threshold. */
-    Curve over(Conditions conditions, long intervalNanos, long durationNanos, int crashes, long seed) {
+    QosCurve over(ExperimentConditions conditions, long intervalNanos, long durationNanos, int crashes, long seed) {
         CounterHistory calm =
                 new CounterNetwork(parts, conditions, intervalNanos, durationNanos, seed).run(durationNanos);
         List<DetectionTimes> detections = crashes(conditions, intervalNanos, crashes, seed);
@@ -41,10 +41,10 @@ record NetworkSweep(String label, CounterNetwork.MemberFactory parts, List<Integ
         for (int i = 0; i < thresholds.size(); i++) {
             points.add(calm.quality(thresholds.get(i), detections.get(i)));
         }
-        return new Curve(label, usual, points);
+        return new QosCurve(label, usual, points);
     }
 
-    private List<DetectionTimes> crashes(Conditions conditions, long intervalNanos, int crashes, long seed) {
+    private List<DetectionTimes> crashes(ExperimentConditions conditions, long intervalNanos, int crashes, long seed) {
         List<DetectionTimes> times =
                 thresholds.stream().map(t -> new DetectionTimes()).toList();
         SplittableRandom random = new SplittableRandom(seed + 1);

@@ -1,9 +1,9 @@
 package dev.fusebox.lab.qos;
 
 import dev.fusebox.core.time.Nanos;
-import dev.fusebox.lab.qos.conditions.Conditions;
-import dev.fusebox.lab.qos.metrics.Curve;
-import dev.fusebox.lab.qos.metrics.Figure;
+import dev.fusebox.lab.qos.conditions.ExperimentConditions;
+import dev.fusebox.lab.qos.metrics.QosCurve;
+import dev.fusebox.lab.qos.metrics.QosFigure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -21,61 +21,66 @@ import java.util.function.Consumer;
  * @param progress called with the name of each stage before it starts
  */
 record PairExperiment(
-        List<Conditions> tried, long traceNanos, long networkNanos, int crashes, long seed, Consumer<String> progress) {
+        List<ExperimentConditions> tried,
+        long traceNanos,
+        long networkNanos,
+        int crashes,
+        long seed,
+        Consumer<String> progress) {
     private static final long INTERVAL_NANOS = Nanos.ofMillis(200);
     private static final List<Long> INTERVALS_MILLIS = List.of(50L, 100L, 200L, 500L, 1_000L, 2_000L);
     private static final double USUAL_PHI = 8;
 
     /** Measures every detector under each of the conditions. */
-    List<Figure> detectors() {
-        List<Figure> figures = new ArrayList<>();
-        for (Conditions conditions : tried) {
+    List<QosFigure> detectors() {
+        List<QosFigure> figures = new ArrayList<>();
+        for (ExperimentConditions conditions : tried) {
             progress.accept(conditions.key());
-            List<Curve> curves = new ArrayList<>(curves(generated(conditions, INTERVAL_NANOS)));
+            List<QosCurve> curves = new ArrayList<>(curves(generated(conditions, INTERVAL_NANOS)));
             for (NetworkSweep sweep : NetworkSweep.all()) {
                 progress.accept(conditions.key() + ", " + sweep.label());
                 curves.add(sweep.over(conditions, INTERVAL_NANOS, networkNanos, crashes, seed));
             }
-            figures.add(new Figure(conditions.key(), conditions.title(), curves));
+            figures.add(new QosFigure(conditions.key(), conditions.title(), curves));
         }
         return figures;
     }
 
     /** Measures every arrival-based detector on a recorded trace. */
-    Figure given(Arrivals arrivals) {
+    QosFigure given(HeartbeatArrivals arrivals) {
         progress.accept(arrivals.key());
-        return new Figure(arrivals.key(), arrivals.title(), curves(arrivals));
+        return new QosFigure(arrivals.key(), arrivals.title(), curves(arrivals));
     }
 
     /** Measures PhiAccrual at its default threshold. Each figure has one single-point curve per interval. */
-    List<Figure> intervals() {
-        List<Figure> figures = new ArrayList<>();
-        for (Conditions conditions : tried) {
+    List<QosFigure> intervals() {
+        List<QosFigure> figures = new ArrayList<>();
+        for (ExperimentConditions conditions : tried) {
             progress.accept(conditions.key() + ", intervals");
-            List<Curve> curves = INTERVALS_MILLIS.stream()
+            List<QosCurve> curves = INTERVALS_MILLIS.stream()
                     .map(millis -> {
-                        Arrivals arrivals = generated(conditions, Nanos.ofMillis(millis));
-                        Curve curve = ThresholdSweep.phi(USUAL_PHI).over(arrivals);
+                        HeartbeatArrivals arrivals = generated(conditions, Nanos.ofMillis(millis));
+                        QosCurve curve = ThresholdSweep.phi(USUAL_PHI).over(arrivals);
                         double usual = Nanos.ofMillis(millis) == INTERVAL_NANOS ? USUAL_PHI : Double.NaN;
-                        return new Curve(curve.label() + " each " + millis + " ms", usual, curve.points());
+                        return new QosCurve(curve.label() + " each " + millis + " ms", usual, curve.points());
                     })
                     .toList();
-            figures.add(new Figure(conditions.key(), conditions.key(), curves));
+            figures.add(new QosFigure(conditions.key(), conditions.key(), curves));
         }
         return figures;
     }
 
     /** Measures one PhiAccrual observer at the default interval and a few thresholds. */
-    Curve oneObserver(Conditions conditions) {
+    QosCurve oneObserver(ExperimentConditions conditions) {
         return ThresholdSweep.ofFew().over(generated(conditions, INTERVAL_NANOS));
     }
 
-    private Arrivals generated(Conditions conditions, long intervalNanos) {
+    private HeartbeatArrivals generated(ExperimentConditions conditions, long intervalNanos) {
         SplittableRandom random = new SplittableRandom(seed + conditions.ordinal());
-        return Arrivals.of(conditions, intervalNanos, traceNanos, random);
+        return HeartbeatArrivals.of(conditions, intervalNanos, traceNanos, random);
     }
 
-    private static List<Curve> curves(Arrivals arrivals) {
+    private static List<QosCurve> curves(HeartbeatArrivals arrivals) {
         return ThresholdSweep.all().stream().map(s -> s.over(arrivals)).toList();
     }
 }

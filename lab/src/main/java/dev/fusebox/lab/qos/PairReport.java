@@ -1,6 +1,6 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.qos.metrics.Figure;
+import dev.fusebox.lab.qos.metrics.QosFigure;
 import dev.fusebox.lab.replay.TraceReader;
 import dev.fusebox.lab.text.BadInput;
 import java.io.IOException;
@@ -15,28 +15,28 @@ import java.util.List;
 record PairReport(PairExperiment experiment, List<Path> traces) {
     /** Runs the experiment, writes the files, and returns the path of the HTML page. */
     Path into(OutputFolder folder, String command) {
-        List<Figure> figures = new ArrayList<>();
+        List<QosFigure> figures = new ArrayList<>();
         for (Path trace : traces) {
             figures.add(experiment.given(read(trace)));
         }
         figures.addAll(experiment.detectors());
-        List<Figure> intervals = experiment.intervals();
+        List<QosFigure> intervals = experiment.intervals();
         folder.write("qos.csv", Csv.pairs(figures));
         folder.write("intervals.csv", Csv.pairs(intervals));
-        for (Figure figure : figures) {
+        for (QosFigure figure : figures) {
             folder.write(
                     figure.key() + ".svg",
                     TradeoffCharts.RATE
                             .thresholds(figure, QosLevel.PAIR.labels(), figure.shortTitle())
                             .file());
         }
-        return folder.write("index.html", PairPage.of(figures, intervals, command));
+        return folder.write("index.html", PairHtmlReport.of(figures, intervals, command));
     }
 
-    private static Arrivals read(Path trace) {
+    private static HeartbeatArrivals read(Path trace) {
         try (Reader in = Files.newBufferedReader(trace, StandardCharsets.UTF_8)) {
             String name = String.valueOf(trace.getFileName());
-            return Arrivals.of(name, new TraceReader(in, trace.toString()));
+            return HeartbeatArrivals.of(name, new TraceReader(in, trace.toString()));
         } catch (IOException unreadable) {
             throw new BadInput(trace + ": cannot be read: " + unreadable.getMessage());
         }

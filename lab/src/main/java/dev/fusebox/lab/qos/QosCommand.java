@@ -1,7 +1,7 @@
 package dev.fusebox.lab.qos;
 
 import dev.fusebox.core.roster.DetectorKind;
-import dev.fusebox.lab.qos.conditions.Conditions;
+import dev.fusebox.lab.qos.conditions.ExperimentConditions;
 import dev.fusebox.lab.qos.group.GroupExperiment;
 import dev.fusebox.lab.qos.group.GroupLevel;
 import dev.fusebox.lab.text.BadInput;
@@ -132,8 +132,8 @@ public final class QosCommand implements Runnable {
         return names.isEmpty() ? "" : option + " " + String.join(",", names) + " ";
     }
 
-    private List<Conditions> conditions() {
-        return named("--conditions", conditions, List.of(Conditions.values()), Conditions::key);
+    private List<ExperimentConditions> conditions() {
+        return named("--conditions", conditions, List.of(ExperimentConditions.values()), ExperimentConditions::key);
     }
 
     private List<DetectorKind> detectors() {

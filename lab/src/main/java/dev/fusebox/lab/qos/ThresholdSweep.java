@@ -2,7 +2,7 @@ package dev.fusebox.lab.qos;
 
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.lab.detectors.TraceDetector;
-import dev.fusebox.lab.qos.metrics.Curve;
+import dev.fusebox.lab.qos.metrics.QosCurve;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -71,8 +71,8 @@ record ThresholdSweep(String label, String detector, Map<String, String> set, Li
     }
 
     /** Measures the detector at each threshold. */
-    Curve over(Arrivals arrivals) {
-        return new Curve(
+    QosCurve over(HeartbeatArrivals arrivals) {
+        return new QosCurve(
                 label,
                 usual,
                 thresholds.stream()

@@ -3,10 +3,10 @@ package dev.fusebox.lab.qos;
 import dev.fusebox.lab.qos.Chart.Line;
 import dev.fusebox.lab.qos.Chart.Point;
 import dev.fusebox.lab.qos.QosLevel.ChartLabels;
-import dev.fusebox.lab.qos.metrics.Curve;
-import dev.fusebox.lab.qos.metrics.Figure;
+import dev.fusebox.lab.qos.metrics.QosCurve;
+import dev.fusebox.lab.qos.metrics.QosFigure;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
-import dev.fusebox.lab.text.Digits;
+import dev.fusebox.lab.text.NumberFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,14 +32,14 @@ enum TradeoffCharts {
     }
 
     /** Returns a chart with one curve per detector and one point per threshold. */
-    Chart thresholds(Figure figure, ChartLabels labels) {
+    Chart thresholds(QosFigure figure, ChartLabels labels) {
         return thresholds(figure, labels, title);
     }
 
     /** Returns a chart with one curve per detector and one point per threshold, under the given title. */
-    Chart thresholds(Figure figure, ChartLabels labels, String otherTitle) {
+    Chart thresholds(QosFigure figure, ChartLabels labels, String otherTitle) {
         List<Line> lines = new ArrayList<>();
-        for (Curve curve : figure.curves()) {
+        for (QosCurve curve : figure.curves()) {
             lines.add(new Line(
                     curve.label(),
                     lines.size(),
@@ -52,9 +52,9 @@ enum TradeoffCharts {
     }
 
     /** Returns a chart with one curve per figure and one point per interval. */
-    Chart intervals(List<Figure> figures, ChartLabels labels) {
+    Chart intervals(List<QosFigure> figures, ChartLabels labels) {
         List<Line> lines = new ArrayList<>();
-        for (Figure figure : figures) {
+        for (QosFigure figure : figures) {
             lines.add(new Line(
                     figure.title(),
                     lines.size(),
@@ -65,13 +65,13 @@ enum TradeoffCharts {
         return new Chart(title, labels.detection(), label.apply(labels), lane, lines);
     }
 
-    private Point point(Curve curve, QosMetrics quality, ChartLabels labels) {
+    private Point point(QosCurve curve, QosMetrics quality, ChartLabels labels) {
         String tip = String.format(
                 Locale.ROOT,
                 "%s, %s %s: detects in %.0f ms (99 %% within %.0f ms), %d %s in %.1f h",
                 curve.label(),
                 labels.parameter(),
-                Digits.six(quality.threshold()),
+                NumberFormatter.six(quality.threshold()),
                 quality.detectionMeanNanos() / 1e6,
                 quality.detectionP99Nanos() / 1e6,
                 quality.mistakes(),

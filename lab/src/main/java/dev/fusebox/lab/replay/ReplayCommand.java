@@ -50,7 +50,7 @@ public final class ReplayCommand implements Runnable {
         }
         PrintWriter out = spec.commandLine().getOut();
         try {
-            new Replay(choice)
+            new TraceReplay(choice)
                     .run(new TraceReader(new InputStreamReader(System.in, StandardCharsets.UTF_8), "<stdin>"), out);
         } finally {
             out.flush();

@@ -1,11 +1,11 @@
 package dev.fusebox.lab.sim;
 
 import dev.fusebox.core.roster.RosterMember;
-import dev.fusebox.lab.sim.invariant.Accuracy;
+import dev.fusebox.lab.sim.invariant.AccuracyInvariant;
 import dev.fusebox.lab.sim.invariant.BoundedQueues;
 import dev.fusebox.lab.sim.invariant.BurnIsFinal;
-import dev.fusebox.lab.sim.invariant.Completeness;
-import dev.fusebox.lab.sim.invariant.Convergence;
+import dev.fusebox.lab.sim.invariant.CompletenessInvariant;
+import dev.fusebox.lab.sim.invariant.ConvergenceInvariant;
 import dev.fusebox.lab.sim.invariant.MonotonicCounters;
 import dev.fusebox.lab.sim.invariant.NoBurnWithoutCause;
 import dev.fusebox.lab.sim.invariant.NotificationGuarantee;
@@ -73,11 +73,11 @@ public final class ScenarioRun {
             invariants.add(caused);
         }
         invariants.add(new BurnIsFinal());
-        invariants.add(new Completeness(truth, bounds));
-        invariants.add(new Accuracy(truth, bounds, lossyPair));
+        invariants.add(new CompletenessInvariant(truth, bounds));
+        invariants.add(new AccuracyInvariant(truth, bounds, lossyPair));
         invariants.add(new MonotonicCounters());
         invariants.add(new BoundedQueues(Simulation.MAX_WAITING));
-        invariants.add(new Convergence(truth, operatorDown ? WITH_OPERATOR_DOWN_NANOS : CONVERGENCE_NANOS));
+        invariants.add(new ConvergenceInvariant(truth, operatorDown ? WITH_OPERATOR_DOWN_NANOS : CONVERGENCE_NANOS));
         List<RunListener> listeners = new ArrayList<>(more);
         listeners.addAll(List.of(faultTimes, verdictCounts, traffic));
         invariants.stream().map(RunListener.class::cast).forEach(listeners::add);

@@ -2,7 +2,7 @@ package dev.fusebox.lab.sim;
 
 import dev.fusebox.lab.sim.report.JsonReport;
 import dev.fusebox.lab.sim.report.RunReport;
-import dev.fusebox.lab.sim.report.Summary;
+import dev.fusebox.lab.sim.report.ScenarioSummary;
 import dev.fusebox.lab.sim.report.TextReport;
 import dev.fusebox.lab.sim.report.Timeline;
 import dev.fusebox.lab.sim.scenario.Scenario;
@@ -57,7 +57,7 @@ public final class SimCommand implements Callable<Integer> {
         Scenario scenario = ScenarioFile.read(file);
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        Summary summary = new Summary();
+        ScenarioSummary summary = new ScenarioSummary();
         for (long s = chosen.from(); s <= chosen.to(); s++) {
             RunReport report = timeline ? ScenarioRun.of(scenario, s, new Timeline(out)) : ScenarioRun.of(scenario, s);
             out.print(json ? JsonReport.line(report) + "\n" : TextReport.of(report));

@@ -10,29 +10,30 @@ import java.util.stream.IntStream;
 final class LinkRows {
     private LinkRows() {}
 
-    static List<Row> rows() {
+    static List<ResultTableRow> rows() {
         return List.of(
-                Row.of(
+                ResultTableRow.of(
                         "deaf",
                         "2 and 3 deaf observers of one healthy member, n = 8..128; 10 deaf of 1000",
                         "the deaf are Isolated, nobody healthy is convicted",
                         LinkRows::deaf),
-                Row.of(
+                ResultTableRow.of(
                         "partition",
                         "every shape of n = 2..10, and 1/31, 2/30, 4/28, 16/16 of 32, both directions and one-way",
                         "every member told once, p99 <= 1.2 s",
                         LinkRows::partition),
-                Row.of(
+                ResultTableRow.of(
                         "partition-heal",
                         "2/6, 4/4 of 8 and 4/28 of 32, healed after 20 s",
                         "whole again, nobody says Intact of what burnt",
                         LinkRows::heal),
-                Row.of(
+                ResultTableRow.of(
                         "one-way",
                         "ingress loss 20 s on / 20 s off; 80 % egress loss; 80 % ingress loss; on 1 of 32 (on 10 of 1000 above)",
                         "exactly those (80 %: within 6 s), no oscillation, no healthy member accused",
                         LinkRows::oneWay),
-                Row.of("bad-links", "one and two bad links at n = 16", "no verdict, links named", LinkRows::badLinks));
+                ResultTableRow.of(
+                        "bad-links", "one and two bad links at n = 16", "no verdict, links named", LinkRows::badLinks));
     }
 
     private static RowResult deaf(ScenarioRunner runner) {

@@ -12,34 +12,34 @@ import java.util.stream.IntStream;
 final class MemberBehaviourRows {
     private MemberBehaviourRows() {}
 
-    static List<Row> rows() {
+    static List<ResultTableRow> rows() {
         return List.of(
-                Row.of(
+                ResultTableRow.of(
                         "blink",
                         "C of n members stopped and running in turn for D: n = 32 (128 above), C = 1, 4, 8 (16, 32), D = 0.128, 0.5, 1.5, 8, 33 s",
                         "healthy about healthy: 0 in every cell",
                         MemberBehaviourRows::blink),
-                Row.of(
+                ResultTableRow.of(
                         "liars-accuse",
                         "one liar, and H-1 = 3 liars, accusing, n = 16",
                         "no healthy member removed",
                         MemberBehaviourRows::accuse),
-                Row.of(
+                ResultTableRow.of(
                         "liars-vouch",
                         "liars vouching for a dead member, also as helpers: 1 of 6, 1 and 3 of 16",
                         "dead member found within 2 s",
                         MemberBehaviourRows::vouch),
-                Row.of(
+                ResultTableRow.of(
                         "churn",
                         "joins and leaves every 500 ms for 5 min under 10 % loss",
                         "no burn by the churn",
                         MemberBehaviourRows::churn),
-                Row.of(
+                ResultTableRow.of(
                         "dead-joiner",
                         "a joiner that dies after its acknowledgement, before its first heartbeat",
                         "noticed within 1.5 s",
                         MemberBehaviourRows::deadJoiner),
-                Row.of(
+                ResultTableRow.of(
                         "traffic",
                         "messages, bytes and wake-ups per member and second, n = 8..1000, quiet and with one dead member",
                         "quiet: flat within 10 % from n = 16 on; after a death back to quiet + 10 % within 10 s",

@@ -14,34 +14,34 @@ final class RealWorldRows {
 
     private RealWorldRows() {}
 
-    static List<Row> rows() {
+    static List<ResultTableRow> rows() {
         return List.of(
-                Row.of(
+                ResultTableRow.of(
                         "switch-failover",
                         "no network between any two of 8 pods for 0.4, 0.5, ... 0.9 s; for 13 s",
                         "0 burns; 13 s: every member told once",
                         RealWorldRows::switchFailover),
-                Row.of(
+                ResultTableRow.of(
                         "forgive-three-seconds",
                         "suspicionTimeoutMilliseconds: 5000, and one of 8 members stands still for 3 s",
                         "0 burns",
                         RealWorldRows::forgive),
-                Row.of(
+                ResultTableRow.of(
                         "bad-node-again-and-again",
                         "one of 8 members stands still for a second every half minute, for 10 min",
                         "at most 2 burns in each run",
                         RealWorldRows::badNode),
-                Row.of(
+                ResultTableRow.of(
                         "slow-start",
                         "8 agents start over five minutes",
                         "intact within 5 s of the last start, nobody told of a failure",
                         RealWorldRows::slowStart),
-                Row.of(
+                ResultTableRow.of(
                         "busy",
                         "8 members on busy nodes for 5 min; there a host vanishes, a process is killed, a node is cut off",
                         "0 verdicts; then every survivor told once, last <= 2.5 s",
                         RealWorldRows::busy),
-                Row.of(
+                ResultTableRow.of(
                         "frozen",
                         "a frozen process whose host answers, n = 3..32",
                         "every other member told once, last <= 3 s",

@@ -58,14 +58,14 @@ public final class TableCommand implements Callable<Integer> {
         if (seeds < 1 || workers < 1 || largest < 2) {
             throw new BadInput("--seeds and --workers must be at least 1, --largest at least 2");
         }
-        List<Row> chosen = chosen();
+        List<ResultTableRow> chosen = chosen();
         PrintWriter err = spec.commandLine().getErr();
         boolean met = true;
         out.println("| scenario | bound | figure | met | command |");
         out.println("|---|---|---|---|---|");
         out.flush();
         try (ExecutorService pool = Executors.newFixedThreadPool(workers)) {
-            for (Row row : chosen) {
+            for (ResultTableRow row : chosen) {
                 ScenarioRunner runner = new ScenarioRunner(seeds, largest, pool, done -> {
                     err.println(row.name() + ": " + done);
                     err.flush();
@@ -87,12 +87,13 @@ public final class TableCommand implements Callable<Integer> {
         return met ? 0 : NOT_MET;
     }
 
-    private List<Row> chosen() {
-        List<Row> rows = rows();
+    private List<ResultTableRow> chosen() {
+        List<ResultTableRow> rows = rows();
         for (String name : names) {
             if (rows.stream().noneMatch(r -> r.name().equals(name))) {
                 throw new BadInput("there is no row \"" + name + "\", only "
-                        + String.join(", ", rows.stream().map(Row::name).toList()));
+                        + String.join(
+                                ", ", rows.stream().map(ResultTableRow::name).toList()));
             }
         }
         return names.isEmpty()
@@ -100,7 +101,7 @@ public final class TableCommand implements Callable<Integer> {
                 : rows.stream().filter(r -> names.contains(r.name())).toList();
     }
 
-    private static List<Row> rows() {
+    private static List<ResultTableRow> rows() {
         return Stream.of(
                         CrashRows.rows(),
                         LinkRows.rows(),

@@ -44,7 +44,7 @@ class BrokenFuseTablesTest {
     }
 
     private static SearchResult.Violation found(FuseTableRules wrong, SearchBounds bounds) {
-        return new Search(new FuseModel(bounds, wrong), 3_000_000, states -> {})
+        return new StateSpaceSearch(new FuseModel(bounds, wrong), 3_000_000, states -> {})
                 .run()
                 .violation()
                 .orElseThrow();

@@ -19,7 +19,7 @@ class FuseModelTest {
     void noRuleIsBrokenAndEveryoneIsTold(int members, boolean formed, int faults) {
         SearchBounds bounds = SearchBounds.of(members, formed, faults);
         FuseModel model = new FuseModel(bounds, new RealFuseTable(ModelGroup.rosters(bounds)));
-        SearchResult found = new Search(model, 1_000_000, states -> {}).run();
+        SearchResult found = new StateSpaceSearch(model, 1_000_000, states -> {}).run();
         assertThat(found.violation()).isEmpty();
         assertThat(found.complete()).isTrue();
         assertThat(found.unsettled() > 100)
@@ -87,7 +87,7 @@ class FuseModelTest {
     @Test
     void aLaterEpochBesideAnEarlierOne() {
         SearchBounds bounds = new SearchBounds(2, 2, true, 2, 1, 0, 1, 0, 0, 0, 1);
-        SearchResult found = new Search(
+        SearchResult found = new StateSpaceSearch(
                         new FuseModel(bounds, new RealFuseTable(ModelGroup.rosters(bounds))), 1_000_000, states -> {})
                 .run();
         assertThat(found.violation()).isEmpty();

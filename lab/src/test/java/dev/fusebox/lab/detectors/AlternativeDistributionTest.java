@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import dev.fusebox.core.detect.Distribution;
+import dev.fusebox.core.detect.InterArrivalDistribution;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,7 +42,7 @@ class AlternativeDistributionTest {
     @ParameterizedTest
     @ValueSource(strings = {"normal", "logistic", "exponential"})
     void noLevelFallsOrIsNoNumber(String name) {
-        Distribution distribution = AlternativeDistribution.of(name);
+        InterArrivalDistribution distribution = AlternativeDistribution.of(name);
         double before = Double.NEGATIVE_INFINITY;
         for (double spreads = -2_000; spreads < 2_000; spreads += 0.1) {
             double level = distribution.level(spreads);

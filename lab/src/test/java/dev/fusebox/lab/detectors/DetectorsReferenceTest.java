@@ -2,8 +2,8 @@ package dev.fusebox.lab.detectors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.lab.detectors.Parameter.Choice;
-import dev.fusebox.lab.detectors.Parameter.Quantity;
+import dev.fusebox.lab.detectors.DetectorParameter.Choice;
+import dev.fusebox.lab.detectors.DetectorParameter.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class DetectorsReferenceTest {
                         DynamicTest.dynamicTest(name, () -> assertThat(page).contains("| `" + name + "`")));
     }
 
-    private static void describes(String row, Parameter parameter) {
+    private static void describes(String row, DetectorParameter parameter) {
         String[] cells = row.split("\\|", -1);
         assertThat(cells[2].strip()).isEqualTo('`' + parameter.key() + '`');
         switch (parameter) {

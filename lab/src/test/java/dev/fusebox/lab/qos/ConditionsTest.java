@@ -2,7 +2,7 @@ package dev.fusebox.lab.qos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.lab.qos.conditions.Conditions;
+import dev.fusebox.lab.qos.conditions.ExperimentConditions;
 import dev.fusebox.lab.replay.TraceReader;
 import dev.fusebox.lab.text.BadInput;
 import java.io.StringReader;
@@ -17,14 +17,14 @@ class ConditionsTest {
     private static final long MS = 1_000_000L;
     private static final long HOUR = 3_600_000 * MS;
 
-    private static Arrivals hour(Conditions conditions) {
-        return Arrivals.of(conditions, 200 * MS, HOUR, new SplittableRandom(1));
+    private static HeartbeatArrivals hour(ExperimentConditions conditions) {
+        return HeartbeatArrivals.of(conditions, 200 * MS, HOUR, new SplittableRandom(1));
     }
 
     @ParameterizedTest
-    @EnumSource(Conditions.class)
-    void theSameSeedGivesTheSameArrivalsInOrder(Conditions conditions) {
-        Arrivals arrivals = hour(conditions);
+    @EnumSource(ExperimentConditions.class)
+    void theSameSeedGivesTheSameArrivalsInOrder(ExperimentConditions conditions) {
+        HeartbeatArrivals arrivals = hour(conditions);
         assertThat(hour(conditions)).isEqualTo(arrivals);
         for (int i = 1; i < arrivals.beats().size(); i++) {
             assertThat(arrivals.beats().get(i).arrivedNanos())
@@ -42,8 +42,8 @@ class ConditionsTest {
         "THROTTLED, 14000, 17500, 700, 2500",
         "OUTAGE, 17600, 17750, 60000, 60300",
     })
-    void theyAreWhatTheySay(Conditions conditions, int fewest, int most, long shortest, long longest) {
-        Arrivals arrivals = hour(conditions);
+    void theyAreWhatTheySay(ExperimentConditions conditions, int fewest, int most, long shortest, long longest) {
+        HeartbeatArrivals arrivals = hour(conditions);
         long silence = 0;
         for (int i = 1; i < arrivals.beats().size(); i++) {
             silence = Math.max(
@@ -58,15 +58,15 @@ class ConditionsTest {
     @Test
     void ofAGivenTraceTheIntervalIsTheMedian() {
         String trace = "0 beat\n100 beat\n200 level\n210 beat\n5000 beat\n5100 beat\n";
-        Arrivals arrivals = Arrivals.of("t", new TraceReader(new StringReader(trace), "t"));
+        HeartbeatArrivals arrivals = HeartbeatArrivals.of("t", new TraceReader(new StringReader(trace), "t"));
         assertThat(arrivals.intervalNanos()).isEqualTo(110 * MS);
-        assertThat(arrivals.beats()).hasSize(5).last().isEqualTo(new Arrivals.Beat(5, 5_100 * MS, 5_100 * MS));
+        assertThat(arrivals.beats()).hasSize(5).last().isEqualTo(new HeartbeatArrivals.Beat(5, 5_100 * MS, 5_100 * MS));
     }
 
     @Test
     void aTraceOfTwoBeatsIsTooShort() {
         TraceReader reader = new TraceReader(new StringReader("0 beat\n1 beat\n"), "t");
-        Assertions.assertThatThrownBy(() -> Arrivals.of("t", reader))
+        Assertions.assertThatThrownBy(() -> HeartbeatArrivals.of("t", reader))
                 .isInstanceOf(BadInput.class)
                 .hasMessage("t: expected at least 3 'beat' lines, there are 2");
     }

@@ -2,7 +2,7 @@ package dev.fusebox.lab.qos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.lab.qos.conditions.Conditions;
+import dev.fusebox.lab.qos.conditions.ExperimentConditions;
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
 import java.util.stream.IntStream;
@@ -13,7 +13,7 @@ class CounterNetworkTest {
     private static final long MINUTE = 60_000 * MS;
     private static final int ROUNDS = 300;
 
-    private static CounterNetwork network(NetworkSweep sweep, Conditions conditions) {
+    private static CounterNetwork network(NetworkSweep sweep, ExperimentConditions conditions) {
         return new CounterNetwork(sweep.parts(), conditions, 200 * MS, MINUTE, 7);
     }
 
@@ -27,11 +27,11 @@ class CounterNetworkTest {
 
     @Test
     void gossipIsOneMessagePerMemberAndRoundAndPathsAreTwentyFive() {
-        CounterNetwork gossiping = network(gossip(), Conditions.QUIET);
+        CounterNetwork gossiping = network(gossip(), ExperimentConditions.QUIET);
         gossiping.run(MINUTE);
         assertThat(gossiping.messages())
                 .isBetween(CounterNetwork.MEMBERS * (ROUNDS - 5L), CounterNetwork.MEMBERS * (ROUNDS + 5L));
-        CounterNetwork passing = network(path(), Conditions.QUIET);
+        CounterNetwork passing = network(path(), ExperimentConditions.QUIET);
         passing.run(MINUTE);
         assertThat(passing.messages())
                 .isBetween(25L * CounterNetwork.MEMBERS * (ROUNDS - 5), 25L * CounterNetwork.MEMBERS * (ROUNDS + 5));
@@ -40,7 +40,7 @@ class CounterNetworkTest {
     @Test
     void everybodyHearsOfEverybody() {
         for (NetworkSweep sweep : NetworkSweep.all()) {
-            CounterHistory history = network(sweep, Conditions.QUIET).run(MINUTE);
+            CounterHistory history = network(sweep, ExperimentConditions.QUIET).run(MINUTE);
             QosMetrics calm = history.quality(40, new DetectionTimes());
             assertThat(calm.mistakes()).isZero();
             assertThat(calm.hours() * 60)
@@ -52,7 +52,7 @@ class CounterNetworkTest {
     @Test
     void aCrashedMemberIsSuspectedByAllOthersAndNobodyElseIs() {
         for (NetworkSweep sweep : NetworkSweep.all()) {
-            CounterNetwork network = network(sweep, Conditions.LOSSY);
+            CounterNetwork network = network(sweep, ExperimentConditions.LOSSY);
             network.crash(3, MINUTE / 2);
             CounterHistory history = network.run(MINUTE);
             int threshold = (int) sweep.usual() * 2;
@@ -68,9 +68,9 @@ class CounterNetworkTest {
     @Test
     void oneSeedIsOneRun() {
         for (NetworkSweep sweep : NetworkSweep.all()) {
-            assertThat(sweep.over(Conditions.PAUSES, 200 * MS, MINUTE, 2, 3))
-                    .isEqualTo(sweep.over(Conditions.PAUSES, 200 * MS, MINUTE, 2, 3))
-                    .isNotEqualTo(sweep.over(Conditions.PAUSES, 200 * MS, MINUTE, 2, 4));
+            assertThat(sweep.over(ExperimentConditions.PAUSES, 200 * MS, MINUTE, 2, 3))
+                    .isEqualTo(sweep.over(ExperimentConditions.PAUSES, 200 * MS, MINUTE, 2, 3))
+                    .isNotEqualTo(sweep.over(ExperimentConditions.PAUSES, 200 * MS, MINUTE, 2, 4));
         }
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.fusebox.lab.detectors.TraceDetector;
-import dev.fusebox.lab.qos.Arrivals.Beat;
-import dev.fusebox.lab.qos.conditions.Span;
+import dev.fusebox.lab.qos.HeartbeatArrivals.Beat;
+import dev.fusebox.lab.qos.conditions.TimeSpan;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,12 +18,12 @@ class DetectorMeterTest {
     /** Suspicious after 500 ms of silence. */
     private static final TraceDetector DEADLINE = TraceDetector.of("deadline", Map.of("timeoutMillis", "500"));
 
-    private static QosMetrics measure(List<Span> down, long... arrivalMillis) {
+    private static QosMetrics measure(List<TimeSpan> down, long... arrivalMillis) {
         List<Beat> beats = new ArrayList<>();
         for (long at : arrivalMillis) {
             beats.add(new Beat(beats.size() + 1, at * MS, at * MS));
         }
-        return DetectorMeter.measure(new Arrivals("t", "t", 200 * MS, beats, down), DEADLINE);
+        return DetectorMeter.measure(new HeartbeatArrivals("t", "t", 200 * MS, beats, down), DEADLINE);
     }
 
     @Test
@@ -56,7 +56,7 @@ class DetectorMeterTest {
 
     @Test
     void aSuspicionDuringAnOutageIsRightAndItsTimeIsNotCounted() {
-        QosMetrics quality = measure(List.of(new Span(250 * MS, 5_000 * MS)), 0, 200, 5_100, 5_300);
+        QosMetrics quality = measure(List.of(new TimeSpan(250 * MS, 5_000 * MS)), 0, 200, 5_100, 5_300);
         assertThat(quality.mistakes()).isZero();
         assertThat(quality.upNanos()).isEqualTo((200 + 50 + 100 + 200.0) * MS);
     }
@@ -68,7 +68,8 @@ class DetectorMeterTest {
                 new Beat(3, 400 * MS, 400 * MS),
                 new Beat(2, 200 * MS, 450 * MS),
                 new Beat(4, 600 * MS, 920 * MS));
-        QosMetrics quality = DetectorMeter.measure(new Arrivals("t", "t", 200 * MS, beats, List.of()), DEADLINE);
+        QosMetrics quality =
+                DetectorMeter.measure(new HeartbeatArrivals("t", "t", 200 * MS, beats, List.of()), DEADLINE);
         assertThat(quality.mistakes()).isEqualTo(1);
         assertThat(quality.durationMillis()).isEqualTo(20);
     }

@@ -51,7 +51,7 @@ public final class AgentStates {
         final Map<GroupEpoch, GroupReport> burns = new BoundedMap<>(MAX_BURNS);
         final Map<SubjectKey, MemberReport> members = new BoundedMap<>(MAX_MEMBERS);
         final Map<SubjectKey, Evidence> votes = new BoundedMap<>(MAX_MEMBERS);
-        final Map<String, ProbeResult> probed = new BoundedMap<>(Cases.MAX_OPEN);
+        final Map<String, ProbeResult> probed = new BoundedMap<>(OpenFailureCases.MAX_OPEN);
 
         String address(PodFact pod) {
             addressAtHello = addressAtHello.or(() -> Optional.of(pod.address()));

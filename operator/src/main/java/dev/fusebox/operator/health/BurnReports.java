@@ -69,7 +69,7 @@ final class BurnReports {
                         .toList());
         String what =
                 switch (cause.getKind()) {
-                    case VERDICT -> Suspicions.name(cause.getVerdict());
+                    case VERDICT -> SuspicionAggregator.name(cause.getVerdict());
                     case SIGNAL, NOT_FORMED, EPOCH_LOST, TOMBSTONE ->
                         RuleReason.camelCase(cause.getKind().name());
                     case CAUSE_UNSPECIFIED, UNRECOGNIZED -> "Unknown";

@@ -53,8 +53,8 @@ public final class GroupController {
     private Set<String> absentAtTakeover = Set.of();
 
     private final PodFactReporter reported = new PodFactReporter();
-    private final Incidents incidents;
-    private final Cases cases;
+    private final IncidentTracker incidents;
+    private final OpenFailureCases cases;
     private final PodReplacements replacements = new PodReplacements();
     private List<HealthEvent> events = new ArrayList<>();
     private Set<String> lastReady = Set.of();
@@ -79,8 +79,8 @@ public final class GroupController {
         this.fuse = stored.life().fuse();
         this.members = new EpochMembers(epoch, spec);
         this.persisted = new PersistedEpoch(stored.life(), nowNanos);
-        this.incidents = new Incidents(epoch, stored.incidents());
-        this.cases = new Cases(stored.cases());
+        this.incidents = new IncidentTracker(epoch, stored.incidents());
+        this.cases = new OpenFailureCases(stored.cases());
         this.startNanos = nowNanos;
         this.lastChangeNanos = nowNanos;
         this.burntNanos = nowNanos - REFORM_DELAY_NANOS;
@@ -176,7 +176,7 @@ public final class GroupController {
             form(selected, candidates, nowNanos);
         }
         sendRosters(candidates, nowNanos);
-        Suspicions suspicions = new Suspicions(groupEpoch(), members.uids(), agentStates);
+        SuspicionAggregator suspicions = new SuspicionAggregator(groupEpoch(), members.uids(), agentStates);
         cases.discredit(epoch, suspicions.discredited());
         events.addAll(cases.update(epoch, suspicions.all(), recovered(), byUid, nowNanos, wall));
         if (warm && fuse == Fuse.FORMING) {
@@ -274,7 +274,7 @@ public final class GroupController {
     private Set<String> absent(List<PodFact> candidates) {
         Set<String> absent = uids(uids(candidates), uid -> !agentStates.isAttached(uid));
         if (fuse == Fuse.BURNT && !absent.isEmpty()) {
-            new Suspicions(groupEpoch(), uids(candidates), agentStates)
+            new SuspicionAggregator(groupEpoch(), uids(candidates), agentStates)
                     .all().stream()
                             .filter(Suspicion::hasVerdict)
                             .map(Suspicion::uid)
@@ -489,7 +489,7 @@ public final class GroupController {
         }
     }
 
-    private GroupState describe(List<PodFact> selected, Suspicions suspicions) {
+    private GroupState describe(List<PodFact> selected, SuspicionAggregator suspicions) {
         return new GroupState(
                 spec.key(),
                 spec.generation(),

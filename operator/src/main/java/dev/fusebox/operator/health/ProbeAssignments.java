@@ -51,8 +51,9 @@ public final class ProbeAssignments {
         List<AgentPush> due = new ArrayList<>();
         wanted.forEach((uid, subjects) -> {
             CaseWatch now = CaseWatch.newBuilder()
-                    .addAllSubjects(
-                            subjects.values().stream().limit(Cases.MAX_OPEN).toList())
+                    .addAllSubjects(subjects.values().stream()
+                            .limit(OpenFailureCases.MAX_OPEN)
+                            .toList())
                     .build();
             if (attached.test(uid) && !now.equals(sent.getOrDefault(uid, CaseWatch.getDefaultInstance()))) {
                 sent.put(uid, now);

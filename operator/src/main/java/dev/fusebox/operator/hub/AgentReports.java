@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  * that the operator has begun. Not thread-safe.
  */
 record AgentReports(
-        AgentStates agentStates, ClusterFacts facts, Groups groups, PendingOrders orders, DropListener dropped) {
+        AgentStates agentStates, ClusterFacts facts, ManagedGroups groups, PendingOrders orders, DropListener dropped) {
     /** Records one message of an agent. */
     void record(String uid, AgentMessage message, long nowNanos) {
         agentStates.onContact(uid, nowNanos);
@@ -47,7 +47,7 @@ record AgentReports(
      * because after a status is lost it is the only record of that epoch.
      */
     private void record(String uid, GroupEpoch about, BooleanSupplier report) {
-        Optional<Group> group = groups.get(about.getGroup());
+        Optional<ManagedGroup> group = groups.get(about.getGroup());
         // Without the API server no group may be known yet. A group named in the hello may still exist, and its burn
         // must not be lost.
         long known = group.map(g -> g.controller().epoch()).orElseGet(() -> agentStates.epochOf(uid, about.getGroup()));

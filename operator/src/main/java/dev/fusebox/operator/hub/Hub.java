@@ -56,11 +56,11 @@ public final class Hub implements AgentListener, AutoCloseable {
      */
     private static final long RETURN_NANOS = 35_000_000_000L;
 
-    private final Inbox inbox = new Inbox();
+    private final WorkQueue inbox = new WorkQueue();
     private final AgentStates agentStates = new AgentStates();
     private final ClusterFacts facts = new ClusterFacts();
     private final AgentPods agentPods = new AgentPods();
-    private final Groups groups = new Groups(agentStates, facts);
+    private final ManagedGroups groups = new ManagedGroups(agentStates, facts);
     private final ProbeAssignments probeAssignments = new ProbeAssignments();
     private final LongSupplier clock;
     private final Supplier<Instant> wall;
@@ -222,7 +222,7 @@ public final class Hub implements AgentListener, AutoCloseable {
     /** Emits one event about a quarantined agent for each of its groups. */
     public void quarantined(String uid) {
         inbox.submit(() -> facts.pod(uid).ifPresent(pod -> groups.all().stream()
-                .map(Group::spec)
+                .map(ManagedGroup::spec)
                 .filter(spec -> spec.selects(pod))
                 .forEach(spec -> events.accept(spec, new HealthEvent.ReporterQuarantined(pod.name(), QUARANTINED)))));
     }
@@ -237,7 +237,7 @@ public final class Hub implements AgentListener, AutoCloseable {
 
     /** Returns the debounced state of the group with that UID, so that an unrelated reconcile writes nothing early. */
     public Optional<GroupState> published(String key, String uid) {
-        return groups.get(key, uid).flatMap(Group::published);
+        return groups.get(key, uid).flatMap(ManagedGroup::published);
     }
 
     /** Returns the last published state of all groups. */
@@ -386,7 +386,7 @@ public final class Hub implements AgentListener, AutoCloseable {
                 .forEach(sender);
     }
 
-    private void evaluate(Group group) {
+    private void evaluate(ManagedGroup group) {
         long now = clock.getAsLong();
         GroupController controller = group.controller();
         controller
@@ -404,7 +404,7 @@ public final class Hub implements AgentListener, AutoCloseable {
 
     /** Judges all cases, and begins the next job. */
     private void remedy() {
-        Map<Group, Docket> dockets = new HashMap<>();
+        Map<ManagedGroup, Docket> dockets = new HashMap<>();
         groups.all().forEach(group -> group.docket().ifPresent(docket -> dockets.put(group, docket)));
         boolean due =
                 dockets.values().stream().anyMatch(docket -> !docket.toJudge().isEmpty())

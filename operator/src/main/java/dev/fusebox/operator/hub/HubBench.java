@@ -8,7 +8,7 @@ import dev.fusebox.operator.roster.GroupSpec;
 import java.util.Optional;
 
 /** The bench as seen from the thread of remediation: each question is asked on the hub's. */
-record HubBench(Inbox inbox, Bench bench) implements Bench {
+record HubBench(WorkQueue inbox, Bench bench) implements Bench {
     @Override
     public Optional<Decision> again(Proposal proposal, GroupSpec spec, Sighting seen) {
         return inbox.ask(() -> bench.again(proposal, spec, seen));

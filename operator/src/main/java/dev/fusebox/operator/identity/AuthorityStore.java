@@ -1,7 +1,7 @@
 package dev.fusebox.operator.identity;
 
 import dev.fusebox.identity.Pem;
-import dev.fusebox.identity.authority.Authorities;
+import dev.fusebox.identity.authority.CertificateAuthorities;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -62,20 +62,20 @@ final class AuthorityStore {
      *
      * @param now by this replica's clock
      */
-    Authorities at(String trustDomain, Instant now) throws GeneralSecurityException {
+    CertificateAuthorities at(String trustDomain, Instant now) throws GeneralSecurityException {
         Optional<Secret> stored = read();
         if (stored.isEmpty()) {
             Optional<String> wrong = clockDifference(now);
             if (wrong.isPresent()) {
                 throw new GeneralSecurityException("no authority is made: " + wrong.get());
             }
-            create(Authorities.first(trustDomain, now));
+            create(CertificateAuthorities.first(trustDomain, now));
             stored = read();
         }
         Secret secret = stored.orElseThrow(() -> new GeneralSecurityException("the Secret " + NAME + " was deleted"));
-        Authorities found = Authorities.ofPem(new String(
+        CertificateAuthorities found = CertificateAuthorities.ofPem(new String(
                 Base64.getDecoder().decode(secret.getData().getOrDefault(SECRET_KEY, "")), StandardCharsets.UTF_8));
-        Authorities next = found.at(now);
+        CertificateAuthorities next = found.at(now);
         if (next.equals(found)) {
             return found;
         }
@@ -113,7 +113,7 @@ final class AuthorityStore {
     }
 
     /** Publishes the authorities' certificates to the agents in a namespace. */
-    void publish(String inNamespace, Authorities authorities) {
+    void publish(String inNamespace, CertificateAuthorities authorities) {
         ConfigMap map = new ConfigMapBuilder()
                 .withNewMetadata()
                 .withName(NAME)
@@ -147,7 +147,7 @@ final class AuthorityStore {
      * Creates the Secret by server-side apply, which needs a right to this name only. If two replicas race, the second
      * gets a conflict, because their field managers differ.
      */
-    private void create(Authorities first) {
+    private void create(CertificateAuthorities first) {
         Secret secret = new SecretBuilder()
                 .withNewMetadata()
                 .withName(NAME)
@@ -164,7 +164,7 @@ final class AuthorityStore {
         }
     }
 
-    private static Map<String, String> data(Authorities authorities) {
+    private static Map<String, String> data(CertificateAuthorities authorities) {
         return Map.of(
                 SECRET_KEY, Base64.getEncoder().encodeToString(authorities.pem().getBytes(StandardCharsets.UTF_8)));
     }

@@ -2,7 +2,7 @@ package dev.fusebox.operator.identity;
 
 import dev.fusebox.identity.Credential;
 import dev.fusebox.identity.SpiffeId;
-import dev.fusebox.identity.authority.Authorities;
+import dev.fusebox.identity.authority.CertificateAuthorities;
 import dev.fusebox.operator.kubernetes.ErrorText;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -44,7 +44,7 @@ public final class CertificateIssuer implements AutoCloseable {
     private final Clock wall;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("identity").daemon().factory());
-    private volatile Optional<Authorities> authorities = Optional.empty();
+    private volatile Optional<CertificateAuthorities> authorities = Optional.empty();
     private volatile Optional<Credential> own = Optional.empty();
     private Instant refreshedAt = Instant.EPOCH;
     private String lastError = "";
@@ -106,7 +106,7 @@ public final class CertificateIssuer implements AutoCloseable {
     }
 
     private void refresh(Instant now) throws GeneralSecurityException {
-        Authorities found = store.at(trustDomain, now);
+        CertificateAuthorities found = store.at(trustDomain, now);
         boolean isNew = !authorities.equals(Optional.of(found));
         authorities = Optional.of(found);
         if (isNew

@@ -47,7 +47,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     private static final int MAX_CERTIFICATE_MILLISECONDS = 6_000;
 
     /** Above the message limit, so that an oversized message is counted instead of breaking the stream. */
-    private static final int MAX_FRAME_BYTES = 4 * AgentMethods.MAX_BYTES;
+    private static final int MAX_FRAME_BYTES = 4 * AgentGrpcMethods.MAX_BYTES;
 
     /** Interval of the pings that detect frozen or lost agents. A ping times out after half of it. */
     private static final int KEEPALIVE_SECONDS = 10;
@@ -55,9 +55,9 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     private final Map<String, AgentSession> sessions = new ConcurrentHashMap<>();
     private final AgentListener listener;
     private final DropListener dropped;
-    private final Admission admission;
+    private final AgentAttachGate admission;
     private final Consumer<String> quarantined;
-    private final Quarantine quarantine = new Quarantine();
+    private final AgentQuarantine quarantine = new AgentQuarantine();
     private final LongSupplier clock;
     private final ExecutorService executor = Executors.newFixedThreadPool(2, run -> {
         Thread thread = new Thread(run, "agents");
@@ -80,7 +80,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
             int port,
             ServerCredentials credentials,
             AgentListener listener,
-            Admission admission,
+            AgentAttachGate admission,
             DropListener dropped,
             Consumer<String> quarantined,
             List<ServerServiceDefinition> others,
@@ -123,22 +123,22 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
 
     private ServerServiceDefinition service() {
         return ServerServiceDefinition.builder(ServiceDescriptor.newBuilder(OperatorIngestGrpc.SERVICE_NAME)
-                        .addMethod(AgentMethods.ATTACH)
+                        .addMethod(AgentGrpcMethods.ATTACH)
                         .build())
-                .addMethod(AgentMethods.ATTACH, this::attach)
+                .addMethod(AgentGrpcMethods.ATTACH, this::attach)
                 .build();
     }
 
-    private ServerCall.Listener<AgentMethods.Incoming> attach(
-            ServerCall<AgentMethods.Incoming, OperatorMessage> call, Metadata headers) {
-        Caller caller = Caller.of(call);
-        return ServerCalls.<AgentMethods.Incoming, OperatorMessage>asyncBidiStreamingCall(
+    private ServerCall.Listener<AgentGrpcMethods.Incoming> attach(
+            ServerCall<AgentGrpcMethods.Incoming, OperatorMessage> call, Metadata headers) {
+        CallerIdentity caller = CallerIdentity.of(call);
+        return ServerCalls.<AgentGrpcMethods.Incoming, OperatorMessage>asyncBidiStreamingCall(
                         responses -> attach(caller, (ServerCallStreamObserver<OperatorMessage>) responses))
                 .startCall(call, headers);
     }
 
-    private StreamObserver<AgentMethods.Incoming> attach(
-            Caller caller, ServerCallStreamObserver<OperatorMessage> stream) {
+    private StreamObserver<AgentGrpcMethods.Incoming> attach(
+            CallerIdentity caller, ServerCallStreamObserver<OperatorMessage> stream) {
         AgentSendQueue sendQueue = new AgentSendQueue(stream);
         stream.setOnReadyHandler(sendQueue::drain);
         return new AgentSession(this, sendQueue, caller, clock);

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** One agent's stream. The first message must identify the agent; the others are validated, counted and passed on. */
-final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
+final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
     private final Sessions sessions;
     private final AgentSendQueue sendQueue;
     private final LongSupplier clock;
-    private final Caller caller;
+    private final CallerIdentity caller;
     private final MessageRateLimit rateLimit;
     private volatile Optional<String> uid = Optional.empty();
     private volatile boolean over;
@@ -37,7 +37,7 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
     }
 
     /** Creates a session that waits for the hello. */
-    AgentSession(Sessions sessions, AgentSendQueue sendQueue, Caller caller, LongSupplier clock) {
+    AgentSession(Sessions sessions, AgentSendQueue sendQueue, CallerIdentity caller, LongSupplier clock) {
         this.sessions = sessions;
         this.sendQueue = sendQueue;
         this.caller = caller;
@@ -69,13 +69,13 @@ final class AgentSession implements StreamObserver<AgentMethods.Incoming> {
     }
 
     @Override
-    public void onNext(AgentMethods.Incoming incoming) {
+    public void onNext(AgentGrpcMethods.Incoming incoming) {
         if (over) {
             return;
         }
         switch (incoming) {
-            case AgentMethods.Incoming.Unreadable unreadable -> drop(unreadable.why());
-            case AgentMethods.Incoming.Read read -> handle(MessageCheck.printable(read.message()));
+            case AgentGrpcMethods.Incoming.Unreadable unreadable -> drop(unreadable.why());
+            case AgentGrpcMethods.Incoming.Read read -> handle(MessageCheck.printable(read.message()));
         }
     }
 

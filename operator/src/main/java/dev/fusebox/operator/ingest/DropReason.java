@@ -30,7 +30,7 @@ public enum DropReason {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the points that count towards {@link Quarantine#LIMIT}; 0 if a correct agent can cause this drop. */
+    /** Returns the points that count towards {@link AgentQuarantine#LIMIT}; 0 if a correct agent can cause this drop. */
     double weight() {
         return switch (this) {
             case MALFORMED, OVERSIZED, UNKNOWN_GROUP, FOREIGN_GROUP, WRONG_EPOCH -> 1;

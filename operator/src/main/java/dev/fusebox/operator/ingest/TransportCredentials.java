@@ -1,8 +1,8 @@
 package dev.fusebox.operator.ingest;
 
 import dev.fusebox.identity.CertificateCheck;
+import dev.fusebox.identity.CertificateRejection;
 import dev.fusebox.identity.Credential;
-import dev.fusebox.identity.Refusal;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
@@ -24,11 +24,12 @@ public final class TransportCredentials {
 
     private final Supplier<Optional<Credential>> own;
     private final InstantSource clock;
-    private final Consumer<Refusal> refused;
+    private final Consumer<CertificateRejection> refused;
     private Optional<Credential> shown = Optional.empty();
     private Optional<SslContext> context = Optional.empty();
 
-    private TransportCredentials(Supplier<Optional<Credential>> own, InstantSource clock, Consumer<Refusal> refused) {
+    private TransportCredentials(
+            Supplier<Optional<Credential>> own, InstantSource clock, Consumer<CertificateRejection> refused) {
         this.own = own;
         this.clock = clock;
         this.refused = refused;
@@ -47,7 +48,10 @@ public final class TransportCredentials {
      * @param refused counts refused agent certificates
      */
     public static ServerCredentials tls(
-            Supplier<Optional<Credential>> own, boolean acceptsPlain, InstantSource clock, Consumer<Refusal> refused) {
+            Supplier<Optional<Credential>> own,
+            boolean acceptsPlain,
+            InstantSource clock,
+            Consumer<CertificateRejection> refused) {
         return credentials(new TransportCredentials(own, clock, refused)::context, acceptsPlain);
     }
 

@@ -44,7 +44,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     private final AtomicLong writes = new AtomicLong();
     private final BooleanSupplier leads;
     private final Hub hub;
-    private final Rights rights;
+    private final DeniedPermissions rights;
     private final StatusTrigger trigger;
     private final Clock wall;
     private volatile Optional<EventSourceContext<FailureGroup>> watched = Optional.empty();
@@ -54,7 +54,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
      *
      * @param leads whether this replica may write
      */
-    public GroupReconciler(BooleanSupplier leads, Hub hub, EventQueue events, Rights rights, Clock wall) {
+    public GroupReconciler(BooleanSupplier leads, Hub hub, EventQueue events, DeniedPermissions rights, Clock wall) {
         this.leads = leads;
         this.hub = hub;
         this.rights = rights;

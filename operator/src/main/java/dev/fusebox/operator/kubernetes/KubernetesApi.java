@@ -152,7 +152,7 @@ public final class KubernetesApi implements ClusterApi {
                 Map<String, String> mark = Map.of(NodeFact.REMEDIATED, marker + " " + action.template());
                 Answer marked = patchNode(node, resourceVersion, uid, mark, Map.of());
                 yield marked == Answer.DONE
-                        ? TemplateInstance.of(requests, namespace, action.template(), node)
+                        ? RemediationTemplateInstance.of(requests, namespace, action.template(), node)
                                 .map(instance -> instance.make(uid, marker.replaceFirst(".*/", "")))
                                 .orElse(Answer.ABSENT)
                         : marked;
@@ -180,8 +180,8 @@ public final class KubernetesApi implements ClusterApi {
         if (marks.has(NodeFact.REMEDIATED) && !takenOver) {
             annotations.put(NodeFact.REMEDIATED, null);
             String template = marks.path(NodeFact.REMEDIATED).asText().replaceFirst(".* ", "");
-            Answer removed = TemplateInstance.of(requests, namespace, template, node)
-                    .map(TemplateInstance::remove)
+            Answer removed = RemediationTemplateInstance.of(requests, namespace, template, node)
+                    .map(RemediationTemplateInstance::remove)
                     .orElse(Answer.DONE);
             if (removed != Answer.DONE) {
                 return removed;
@@ -192,8 +192,8 @@ public final class KubernetesApi implements ClusterApi {
 
     @Override
     public Read<String> remediation(String template, String node) {
-        return TemplateInstance.of(requests, namespace, template, node)
-                .map(instance -> read(instance.path(), TemplateInstance::madeBy))
+        return RemediationTemplateInstance.of(requests, namespace, template, node)
+                .map(instance -> read(instance.path(), RemediationTemplateInstance::madeBy))
                 .orElse(new Read.Absent<>());
     }
 

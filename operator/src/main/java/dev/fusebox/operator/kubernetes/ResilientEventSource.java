@@ -36,8 +36,8 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
     private static final long CHECK_MILLISECONDS = 1_000;
 
     private final SharedIndexInformer<T> informer;
-    private final List<Right> needs;
-    private final Rights rights;
+    private final List<RbacPermission> needs;
+    private final DeniedPermissions rights;
     private final Consumer<Boolean> connected;
     private final CountDownLatch answered = new CountDownLatch(1);
     private final Thread checks;
@@ -58,7 +58,7 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
             Supplier<T> blank,
             String namespace,
             String without,
-            Rights rights,
+            DeniedPermissions rights,
             Consumer<T> onChange,
             Consumer<T> onRemove,
             Consumer<Boolean> connected) {
@@ -66,7 +66,8 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
         String resource = HasMetadata.getFullResourceName(type);
         this.rights = rights;
         this.connected = connected;
-        this.needs = List.of(new Right("list", resource, namespace), new Right("watch", resource, namespace));
+        this.needs = List.of(
+                new RbacPermission("list", resource, namespace), new RbacPermission("watch", resource, namespace));
         this.informer = what.withLimit(PAGE)
                 .runnableInformer(0)
                 .removeNamespaceIndex()

@@ -54,7 +54,7 @@ final class SpecReader {
                 spec.onLeave == FailureGroupSpec.OnLeave.Burn,
                 spec.reform != FailureGroupSpec.Reform.Manual,
                 PolicyReader.policy(spec.remediation),
-                ApplicationReader.check(spec.detection.application),
+                ApplicationSpecReader.check(spec.detection.application),
                 resume(object));
     }
 

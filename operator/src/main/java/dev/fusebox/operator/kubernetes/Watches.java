@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The watches that feed the hub with pods, nodes and node Leases. */
-record Watches(KubernetesClient client, Rights rights, Hub hub) {
+record Watches(KubernetesClient client, DeniedPermissions rights, Hub hub) {
     private static final String LEASES = "kube-node-lease";
 
     /** The kubelet's default Lease duration. */

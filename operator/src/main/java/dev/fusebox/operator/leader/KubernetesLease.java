@@ -1,8 +1,8 @@
 package dev.fusebox.operator.leader;
 
+import dev.fusebox.operator.kubernetes.DeniedPermissions;
 import dev.fusebox.operator.kubernetes.ErrorText;
-import dev.fusebox.operator.kubernetes.Right;
-import dev.fusebox.operator.kubernetes.Rights;
+import dev.fusebox.operator.kubernetes.RbacPermission;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -29,10 +29,10 @@ final class KubernetesLease implements LeaseStore {
 
     private final KubernetesClient client;
     private final String namespace;
-    private final Rights rights;
+    private final DeniedPermissions rights;
     private final Clock wall;
 
-    KubernetesLease(KubernetesClient client, String namespace, Rights rights, Clock wall) {
+    KubernetesLease(KubernetesClient client, String namespace, DeniedPermissions rights, Clock wall) {
         this.client = client;
         this.namespace = namespace;
         this.rights = rights;
@@ -67,7 +67,7 @@ final class KubernetesLease implements LeaseStore {
     }
 
     private Optional<LeaseRecord> ask(String verb, Supplier<Optional<LeaseRecord>> request) throws Unavailable {
-        Right right = new Right(verb, RESOURCE, namespace);
+        RbacPermission right = new RbacPermission(verb, RESOURCE, namespace);
         try {
             Optional<LeaseRecord> answer = request.get();
             rights.granted(right);
@@ -91,7 +91,7 @@ final class KubernetesLease implements LeaseStore {
                         .build())
                 .withNewSpec()
                 .withHolderIdentity(claim.holder())
-                .withLeaseDurationSeconds((int) TimeUnit.NANOSECONDS.toSeconds(Election.DURATION_NANOS))
+                .withLeaseDurationSeconds((int) TimeUnit.NANOSECONDS.toSeconds(LeaseElection.DURATION_NANOS))
                 .withLeaseTransitions((int) claim.term())
                 .withRenewTime(now)
                 .endSpec()

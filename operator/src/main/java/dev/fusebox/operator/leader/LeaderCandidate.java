@@ -20,7 +20,7 @@ public final class LeaderCandidate implements AutoCloseable {
 
     private final LeaseStore store;
     private final String self;
-    private final Election election;
+    private final LeaseElection election;
     private final Leadership leadership;
     private final LeadershipListener listener;
     private final LongSupplier clock;
@@ -41,7 +41,7 @@ public final class LeaderCandidate implements AutoCloseable {
             LongSupplier clock) {
         this.store = store;
         this.self = self;
-        this.election = new Election(self, address);
+        this.election = new LeaseElection(self, address);
         this.leadership = leadership;
         this.listener = listener;
         this.clock = clock;
@@ -133,26 +133,26 @@ public final class LeaderCandidate implements AutoCloseable {
 
     private void conclude() {
         long now = clock.getAsLong();
-        Role before = leadership.role();
+        LeaderElectionRole before = leadership.role();
         long termBefore = leadership.term();
         if (election.leads(now)) {
             long term = election.own().map(LeaseRecord::term).orElse(0L);
-            boolean goesOn = before == Role.LEADING && term == termBefore;
+            boolean goesOn = before == LeaderElectionRole.LEADING && term == termBefore;
             leadingSinceNanos = goesOn ? leadingSinceNanos : now;
             leadership.leads(term, leadingSinceNanos, election.validUntilNanos());
-            if (before == Role.SUSPENDED && term == termBefore) {
+            if (before == LeaderElectionRole.SUSPENDED && term == termBefore) {
                 listener.resumed();
             } else if (!goesOn) {
                 listener.leading(term);
             }
         } else if (election.own().isPresent()) {
-            if (before == Role.LEADING) {
+            if (before == LeaderElectionRole.LEADING) {
                 leadership.suspended();
                 listener.suspended();
             }
         } else if (election.observed()) {
             leadership.follows(election.leaderAddress(now));
-            if (before != Role.FOLLOWING) {
+            if (before != LeaderElectionRole.FOLLOWING) {
                 listener.following();
             }
         }

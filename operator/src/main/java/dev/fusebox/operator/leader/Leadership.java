@@ -9,14 +9,19 @@ import java.util.function.LongSupplier;
  */
 public final class Leadership {
     private final LongSupplier clock;
-    private volatile State state = new State(Role.UNDECIDED, 0, 0, 0, Optional.empty());
+    private volatile State state = new State(LeaderElectionRole.UNDECIDED, 0, 0, 0, Optional.empty());
 
     /**
      * A consistent snapshot.
      *
      * @param validUntilNanos when the leadership expires unless it is renewed
      */
-    private record State(Role role, long term, long sinceNanos, long validUntilNanos, Optional<String> leaderAddress) {}
+    private record State(
+            LeaderElectionRole role,
+            long term,
+            long sinceNanos,
+            long validUntilNanos,
+            Optional<String> leaderAddress) {}
 
     /** Creates a leadership in the role UNDECIDED. */
     public Leadership(LongSupplier clock) {
@@ -26,19 +31,23 @@ public final class Leadership {
     /** Returns a permanent leadership, for a single replica without an election. */
     public static Leadership alone(LongSupplier clock) {
         Leadership alone = new Leadership(clock);
-        alone.state =
-                new State(Role.LEADING, 1, clock.getAsLong(), clock.getAsLong() + Long.MAX_VALUE / 2, Optional.empty());
+        alone.state = new State(
+                LeaderElectionRole.LEADING,
+                1,
+                clock.getAsLong(),
+                clock.getAsLong() + Long.MAX_VALUE / 2,
+                Optional.empty());
         return alone;
     }
 
     /** Returns whether this replica leads now. Call right before each write. */
     public boolean isLeader() {
         State now = state;
-        return now.role == Role.LEADING && now.validUntilNanos - clock.getAsLong() > 0;
+        return now.role == LeaderElectionRole.LEADING && now.validUntilNanos - clock.getAsLong() > 0;
     }
 
     /** Returns this replica's role. */
-    public Role role() {
+    public LeaderElectionRole role() {
         return state.role;
     }
 
@@ -58,16 +67,17 @@ public final class Leadership {
     }
 
     void leads(long term, long sinceNanos, long validUntilNanos) {
-        state = new State(Role.LEADING, term, sinceNanos, validUntilNanos, Optional.empty());
+        state = new State(LeaderElectionRole.LEADING, term, sinceNanos, validUntilNanos, Optional.empty());
     }
 
     void suspended() {
         State now = state;
-        state = new State(Role.SUSPENDED, now.term, now.sinceNanos, now.validUntilNanos, Optional.empty());
+        state = new State(
+                LeaderElectionRole.SUSPENDED, now.term, now.sinceNanos, now.validUntilNanos, Optional.empty());
     }
 
     void follows(Optional<String> leaderAddress) {
         State now = state;
-        state = new State(Role.FOLLOWING, now.term, now.sinceNanos, now.validUntilNanos, leaderAddress);
+        state = new State(LeaderElectionRole.FOLLOWING, now.term, now.sinceNanos, now.validUntilNanos, leaderAddress);
     }
 }

@@ -95,11 +95,11 @@ public final class EventComposer {
             events.add(
                     new GroupEvent(false, "GroupReformed", "intact again with " + after.members.healthy + " members"));
         }
-        began(old, after, Reason.LINKS_HEALTHY, c -> c.getStatus().equals("False"))
+        began(old, after, ConditionReason.LINKS_HEALTHY, c -> c.getStatus().equals("False"))
                 .ifPresent(c -> events.add(new GroupEvent(true, "LinkDegraded", c.getMessage())));
-        began(old, after, Reason.STORM_ACTIVE, c -> c.getStatus().equals("True"))
+        began(old, after, ConditionReason.STORM_ACTIVE, c -> c.getStatus().equals("True"))
                 .ifPresent(c -> events.add(new GroupEvent(true, "StormStarted", c.getMessage())));
-        began(old, after, Reason.STALLED, EventComposer::spent)
+        began(old, after, ConditionReason.STALLED, EventComposer::spent)
                 .ifPresent(c -> events.add(new GroupEvent(true, "BudgetExhausted", c.getMessage())));
         return events;
     }

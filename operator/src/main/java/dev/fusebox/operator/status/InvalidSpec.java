@@ -18,7 +18,7 @@ public final class InvalidSpec {
             String message, long generation, Optional<FailureGroupStatus> before, Instant now) {
         FailureGroupStatus status = before.map(StatusComposer::summary).orElseGet(FailureGroupStatus::new);
         status.observedGeneration = generation;
-        status.conditions = Conditions.ofInvalid(
+        status.conditions = ConditionComposer.ofInvalid(
                 message,
                 generation,
                 before.map(b -> b.conditions).orElse(List.of()),

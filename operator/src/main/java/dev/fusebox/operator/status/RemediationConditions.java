@@ -19,17 +19,19 @@ final class RemediationConditions {
     static ConditionDraft stalled(GroupState state) {
         return state.remediation()
                 .stall()
-                .map(stall -> ConditionDraft.yes(Reason.STALLED, Reason.of(stall.kind()), stall.message()))
-                .orElseGet(() -> ConditionDraft.no(Reason.STALLED, Reason.NOT_STALLED, "nothing waits for a person"));
+                .map(stall ->
+                        ConditionDraft.yes(ConditionReason.STALLED, ConditionReason.of(stall.kind()), stall.message()))
+                .orElseGet(() -> ConditionDraft.no(
+                        ConditionReason.STALLED, ConditionReason.NOT_STALLED, "nothing waits for a person"));
     }
 
     static ConditionDraft storm(GroupState state) {
         return state.remediation().against().contains(RuleReason.STORM_ACTIVE)
                 ? ConditionDraft.yes(
-                        Reason.STORM_ACTIVE,
-                        Reason.MANY_FAILURES,
+                        ConditionReason.STORM_ACTIVE,
+                        ConditionReason.MANY_FAILURES,
                         "many failures at once: no action begins until stormCooldownSeconds after the last")
-                : ConditionDraft.no(Reason.STORM_ACTIVE, Reason.NO_STORM, "no storm of failures");
+                : ConditionDraft.no(ConditionReason.STORM_ACTIVE, ConditionReason.NO_STORM, "no storm of failures");
     }
 
     /**
@@ -38,16 +40,17 @@ final class RemediationConditions {
     static ConditionDraft allowed(GroupState state) {
         RemediationView view = state.remediation();
         if (view.policy().mode() == Mode.OBSERVE) {
-            return not(Reason.MODE_OBSERVE, "mode Observe: pods and nodes are left alone");
+            return not(ConditionReason.MODE_OBSERVE, "mode Observe: pods and nodes are left alone");
         }
         if (!view.policy().pauseRequests().isEmpty()) {
             return not(
-                    Reason.PAUSED, "paused: " + String.join(", ", view.policy().pauseRequests()));
+                    ConditionReason.PAUSED,
+                    "paused: " + String.join(", ", view.policy().pauseRequests()));
         }
         Optional<RemediationView.Stall> stall =
                 view.stall().filter(s -> s.kind().stopsActions());
         if (stall.isPresent()) {
-            return not(Reason.of(stall.get().kind()), stall.get().message());
+            return not(ConditionReason.of(stall.get().kind()), stall.get().message());
         }
         return blocked(state)
                 .or(() -> view.against().stream().findFirst().map(reason -> not(reason.text(), reason.meaning())))
@@ -56,10 +59,10 @@ final class RemediationConditions {
 
     private static ConditionDraft willing(Mode mode) {
         return mode == Mode.DRY_RUN
-                ? not(Reason.MODE_DRY_RUN, "mode DryRun: what would be done is told and not done")
+                ? not(ConditionReason.MODE_DRY_RUN, "mode DryRun: what would be done is told and not done")
                 : ConditionDraft.yes(
-                        Reason.REMEDIATION_ALLOWED,
-                        Reason.ALLOWED,
+                        ConditionReason.REMEDIATION_ALLOWED,
+                        ConditionReason.ALLOWED,
                         "mode Enforce; the rules are asked when a member fails");
     }
 
@@ -75,10 +78,11 @@ final class RemediationConditions {
         Decision first = due.get(0);
         String name = names.getOrDefault(first.caseUid(), first.caseUid());
         return first.blockedBy()
-                .map(rule -> ConditionDraft.against(name, Reason.REMEDIATION_ALLOWED, rule.reason(), rule.message()));
+                .map(rule -> ConditionDraft.against(
+                        name, ConditionReason.REMEDIATION_ALLOWED, rule.reason(), rule.message()));
     }
 
     private static ConditionDraft not(String reason, String message) {
-        return ConditionDraft.no(Reason.REMEDIATION_ALLOWED, reason, message);
+        return ConditionDraft.no(ConditionReason.REMEDIATION_ALLOWED, reason, message);
     }
 }

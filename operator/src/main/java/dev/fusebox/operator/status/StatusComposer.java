@@ -42,14 +42,14 @@ public final class StatusComposer {
                 .map(StatusComposer::lastAction)
                 .or(() -> before.map(b -> b.lastAction))
                 .orElse(null);
-        status.conditions = Conditions.of(
+        status.conditions = ConditionComposer.of(
                 state, before.map(b -> b.conditions).orElse(List.of()), now.truncatedTo(ChronoUnit.SECONDS));
         return status;
     }
 
     /** Returns the conditions by type: 1 for True, 0 for False, -1 for Unknown. */
     public static Map<String, Integer> conditions(GroupState state) {
-        return Conditions.drafts(state).stream()
+        return ConditionComposer.drafts(state).stream()
                 .collect(Collectors.toMap(ConditionDraft::type, draft -> switch (draft.status()) {
                     case "True" -> 1;
                     case "False" -> 0;

@@ -18,7 +18,7 @@ public record StatusSummary(
                 state.selected().size(),
                 state.healthy(),
                 state.remediation().done(),
-                Conditions.drafts(state).stream()
+                ConditionComposer.drafts(state).stream()
                         .map(draft -> draft.status() + draft.reason())
                         .toList());
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.fusebox.identity.authority.Authorities;
+import dev.fusebox.identity.authority.CertificateAuthorities;
 import dev.fusebox.operator.kubernetes.TestingApi;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -34,7 +34,8 @@ class AuthorityStoreTest {
     private static final Duration DAY = Duration.ofDays(1);
 
     /** Another one is due. */
-    private final Authorities old = Authorities.first("cluster.local", NOW.minus(DAY.multipliedBy(200)));
+    private final CertificateAuthorities old =
+            CertificateAuthorities.first("cluster.local", NOW.minus(DAY.multipliedBy(200)));
 
     private final TestingApi api = new TestingApi();
     private final KubernetesClient client = api.client();
@@ -58,7 +59,7 @@ class AuthorityStoreTest {
 
     @Test
     void anotherAuthorityJoinsWhereTheClocksAgree() throws GeneralSecurityException {
-        Authorities renewed = store.at("cluster.local", NOW.plusSeconds(60));
+        CertificateAuthorities renewed = store.at("cluster.local", NOW.plusSeconds(60));
 
         assertThat(renewed.all()).hasSize(2).startsWith(old.all().get(0));
         assertThat(store.at("cluster.local", NOW)).isEqualTo(renewed);

@@ -114,7 +114,7 @@ class AgentGatewayTest {
     void aMessageOver64KibibytesIsCountedAndTheStreamGoesOn() throws InterruptedException {
         AgentMessage oversized = AgentMessage.newBuilder()
                 .setHello(FakeAgent.hello("a").getHello().toBuilder()
-                        .setPodNameBytes(ByteString.copyFrom(new byte[AgentMethods.MAX_BYTES])))
+                        .setPodNameBytes(ByteString.copyFrom(new byte[AgentGrpcMethods.MAX_BYTES])))
                 .build();
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a")).send(oversized).send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
@@ -299,7 +299,7 @@ class AgentGatewayTest {
             assertThat(listener.next()).isEqualTo("attached liar");
             calm.send(FakeAgent.hello("calm"));
             assertThat(listener.next()).isEqualTo("attached calm");
-            for (int i = 0; i < Quarantine.LIMIT; i++) {
+            for (int i = 0; i < AgentQuarantine.LIMIT; i++) {
                 liar.send(new byte[] {1, 2, 3});
                 assertThat(listener.next()).isEqualTo("dropped MALFORMED");
             }
@@ -334,7 +334,7 @@ class AgentGatewayTest {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a"));
             assertThat(listener.next()).isEqualTo("attached a");
-            for (int i = 0; i < Quarantine.LIMIT; i++) {
+            for (int i = 0; i < AgentQuarantine.LIMIT; i++) {
                 gateway.refused("a", DropReason.FOREIGN_GROUP);
             }
             assertThat(agent.hears().getRefusal().getReason()).startsWith("quarantined");
@@ -347,7 +347,7 @@ class AgentGatewayTest {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a"));
             assertThat(listener.next()).isEqualTo("attached a");
-            for (int i = 0; i < 10 * Quarantine.LIMIT; i++) {
+            for (int i = 0; i < 10 * AgentQuarantine.LIMIT; i++) {
                 gateway.refused("a", DropReason.STALE);
             }
             agent.send(FakeAgent.report(GROUP, 1, FuseState.INTACT));

@@ -3,10 +3,10 @@ package dev.fusebox.operator.ingest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.identity.CertificateCheck;
+import dev.fusebox.identity.CertificateRejection;
 import dev.fusebox.identity.Credential;
-import dev.fusebox.identity.Refusal;
 import dev.fusebox.identity.SpiffeId;
-import dev.fusebox.identity.authority.Authority;
+import dev.fusebox.identity.authority.CertificateAuthority;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.FuseState;
 import io.grpc.ChannelCredentials;
@@ -33,12 +33,12 @@ class CertifiedAgentsTest {
     private static final InstantSource CLOCK = InstantSource.system();
     private static final String DOMAIN = "cluster.local";
 
-    private final Authority authority = Authority.create(DOMAIN, CLOCK.instant(), DAY);
+    private final CertificateAuthority authority = CertificateAuthority.create(DOMAIN, CLOCK.instant(), DAY);
     private final RecordingListener listener = new RecordingListener();
-    private final BlockingQueue<Refusal> refused = new LinkedBlockingQueue<>();
+    private final BlockingQueue<CertificateRejection> refused = new LinkedBlockingQueue<>();
 
     /** Pod "old" has no token for a certificate; all others have one. */
-    private static final Admission DOOR = new Admission() {
+    private static final AgentAttachGate DOOR = new AgentAttachGate() {
         @Override
         public Optional<dev.fusebox.proto.v1.Refusal> refusal() {
             return Optional.empty();
@@ -63,13 +63,13 @@ class CertifiedAgentsTest {
                 System::nanoTime);
     }
 
-    private static Credential certificate(Authority by, SpiffeId name) {
+    private static Credential certificate(CertificateAuthority by, SpiffeId name) {
         KeyPair keys = Credential.newKeys();
         return new Credential(
                 keys.getPrivate(), by.issue(name, keys.getPublic(), CLOCK.instant(), DAY), List.of(by.certificate()));
     }
 
-    private ChannelCredentials pod(Authority by, String uid) throws SSLException {
+    private ChannelCredentials pod(CertificateAuthority by, String uid) throws SSLException {
         Credential own = certificate(by, SpiffeId.of(DOMAIN, new SpiffeId.Pod("shop", "default", uid)));
         return NettySslContextChannelCredentials.create(GrpcSslContexts.forClient()
                 .keyManager(own.key(), own.certificate())
@@ -143,7 +143,7 @@ class CertifiedAgentsTest {
     private void isSentAway(AgentGateway gateway) throws Exception {
         try (FakeAgent pretender = new FakeAgent(gateway.port(), true)) {
             pretender.send(FakeAgent.hello("a"));
-            for (int i = 0; i < Quarantine.LIMIT; i++) {
+            for (int i = 0; i < AgentQuarantine.LIMIT; i++) {
                 pretender.send(new byte[] {1, 2, 3});
             }
 
@@ -168,10 +168,10 @@ class CertifiedAgentsTest {
     @Test
     void aForeignAuthorityIsRefusedAndCounted() throws Exception {
         try (AgentGateway gateway = gateway(true);
-                FakeAgent agent =
-                        new FakeAgent(gateway.port(), true, pod(Authority.create(DOMAIN, CLOCK.instant(), DAY), "a"))) {
+                FakeAgent agent = new FakeAgent(
+                        gateway.port(), true, pod(CertificateAuthority.create(DOMAIN, CLOCK.instant(), DAY), "a"))) {
             assertThat(agent.isClosed().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-            assertThat(refused.poll(30, TimeUnit.SECONDS)).isEqualTo(Refusal.FOREIGN_AUTHORITY);
+            assertThat(refused.poll(30, TimeUnit.SECONDS)).isEqualTo(CertificateRejection.FOREIGN_AUTHORITY);
         }
     }
 }

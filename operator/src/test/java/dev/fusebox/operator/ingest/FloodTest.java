@@ -40,7 +40,7 @@ class FloodTest {
             0,
             TransportCredentials.insecure(),
             listener,
-            Admission.OPEN,
+            AgentAttachGate.OPEN,
             listener::drops,
             listener::quarantined,
             List.of(new WaitingIdentity().bindService()),

@@ -25,7 +25,7 @@ class ResilientEventSourceTest {
     private static final long HANG_SECONDS = 30;
 
     private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(1_000);
-    private final Rights rights = new Rights(missing -> lines.add("rights changed"));
+    private final DeniedPermissions rights = new DeniedPermissions(missing -> lines.add("rights changed"));
     private final AtomicBoolean connected = new AtomicBoolean();
     private TestingApi api;
     private KubernetesClient client;
@@ -122,7 +122,7 @@ class ResilientEventSourceTest {
         api.forbidden.add("list " + NODES);
         watch.start();
         assertThat(next()).isEqualTo("rights changed");
-        assertThat(rights.missing()).containsExactly(new Right("list", "nodes", ""));
+        assertThat(rights.missing()).containsExactly(new RbacPermission("list", "nodes", ""));
         assertThat(rights.missing().get(0).text()).isEqualTo("list nodes");
         assertThat(watch.getStatus()).as("nobody waits for it").isEqualTo(Status.UNKNOWN);
         assertThat(connected).isFalse();
@@ -141,7 +141,7 @@ class ResilientEventSourceTest {
         api.forbidden.add("watch " + NODES);
         watch.start();
         assertThat(next()).isEqualTo("rights changed");
-        assertThat(rights.missing()).containsExactly(new Right("watch", "nodes", ""));
+        assertThat(rights.missing()).containsExactly(new RbacPermission("watch", "nodes", ""));
         assertThat(connected).isFalse();
     }
 }

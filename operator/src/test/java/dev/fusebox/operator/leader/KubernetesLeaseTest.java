@@ -3,8 +3,8 @@ package dev.fusebox.operator.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fusebox.operator.kubernetes.Right;
-import dev.fusebox.operator.kubernetes.Rights;
+import dev.fusebox.operator.kubernetes.DeniedPermissions;
+import dev.fusebox.operator.kubernetes.RbacPermission;
 import dev.fusebox.operator.kubernetes.TestingApi;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -23,7 +23,7 @@ class KubernetesLeaseTest {
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/fusebox-system/leases";
     private static final String LEASE = LEASES + "/fusebox-operator";
 
-    private final Rights rights = new Rights(missing -> {});
+    private final DeniedPermissions rights = new DeniedPermissions(missing -> {});
     private final Clock wall = Clock.fixed(Instant.parse("2026-01-02T03:04:05Z"), ZoneOffset.UTC);
     private TestingApi api;
     private KubernetesClient client;
@@ -84,7 +84,7 @@ class KubernetesLeaseTest {
         assertThatThrownBy(() -> lease.write(claim("a", 1), Optional.empty()))
                 .isInstanceOf(LeaseStore.Unavailable.class);
         assertThat(rights.missing())
-                .containsExactly(new Right("create", "leases.coordination.k8s.io", "fusebox-system"));
+                .containsExactly(new RbacPermission("create", "leases.coordination.k8s.io", "fusebox-system"));
         assertThat(rights.missing().get(0).text())
                 .isEqualTo("create leases.coordination.k8s.io in namespace fusebox-system");
         assertThat(api.get(LEASE)).isEmpty();

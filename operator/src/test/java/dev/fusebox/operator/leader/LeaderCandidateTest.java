@@ -32,10 +32,10 @@ class LeaderCandidateTest {
 
     @Test
     void beforeAnythingIsKnownNobodyLeads() {
-        assertThat(a.leadership.role()).isEqualTo(Role.UNDECIDED);
+        assertThat(a.leadership.role()).isEqualTo(LeaderElectionRole.UNDECIDED);
         lease.away = true;
         a.candidate.round();
-        assertThat(a.leadership.role()).isEqualTo(Role.UNDECIDED);
+        assertThat(a.leadership.role()).isEqualTo(LeaderElectionRole.UNDECIDED);
         assertThat(a.leadership.isLeader()).isFalse();
     }
 
@@ -102,7 +102,7 @@ class LeaderCandidateTest {
         lease.away = true;
         live(12);
         assertThat(a.told).containsExactly("leading 1", "suspended");
-        assertThat(a.leadership.role()).isEqualTo(Role.SUSPENDED);
+        assertThat(a.leadership.role()).isEqualTo(LeaderElectionRole.SUSPENDED);
         live(600);
         assertThat(b.leadership.isLeader()).isFalse();
         lease.away = false;

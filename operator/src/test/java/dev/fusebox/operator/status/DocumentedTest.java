@@ -54,12 +54,14 @@ class DocumentedTest {
     @Test
     void everyReasonThatTheOperatorUsesIsInTheTable() throws IOException, IllegalAccessException {
         List<String> reasons = new ArrayList<>();
-        for (Field constant : Reason.class.getDeclaredFields()) {
+        for (Field constant : ConditionReason.class.getDeclaredFields()) {
             if (constant.getType() == String.class) {
                 reasons.add((String) constant.get(null));
             }
         }
-        Arrays.stream(RemediationView.Stall.Kind.values()).map(Reason::of).forEach(reasons::add);
+        Arrays.stream(RemediationView.Stall.Kind.values())
+                .map(ConditionReason::of)
+                .forEach(reasons::add);
         assertThat(reasons).hasSizeGreaterThan(30);
         assertThat(words(section("Conditions"))).containsAll(reasons);
     }

@@ -3,7 +3,7 @@ package dev.fusebox.bench;
 import dev.fusebox.identity.CertificateCheck;
 import dev.fusebox.identity.Credential;
 import dev.fusebox.identity.SpiffeId;
-import dev.fusebox.identity.authority.Authority;
+import dev.fusebox.identity.authority.CertificateAuthority;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -49,7 +49,7 @@ public class HandshakeBenchmark {
     public SslProvider provider = SslProvider.JDK;
 
     private final InstantSource clock = InstantSource.system();
-    private final Authority authority = Authority.create(DOMAIN, clock.instant(), Duration.ofDays(1));
+    private final CertificateAuthority authority = CertificateAuthority.create(DOMAIN, clock.instant(), Duration.ofDays(1));
     private final Credential operator = certified(SpiffeId.ofOperator(DOMAIN));
     private final Credential agent =
             certified(SpiffeId.of(DOMAIN, new SpiffeId.Pod("team", "default", "0b5a3c1e-9a51-4d9f-8f0e-2f6f3a3b9c11")));

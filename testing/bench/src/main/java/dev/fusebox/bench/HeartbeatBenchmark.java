@@ -1,7 +1,7 @@
 package dev.fusebox.bench;
 
 import dev.fusebox.core.detect.Detector;
-import dev.fusebox.core.detect.Detectors;
+import dev.fusebox.core.detect.DetectorFactory;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +34,7 @@ public class HeartbeatBenchmark {
     @Param({"PING", "HEARTBEAT_DEADLINE", "PHI_ACCRUAL", "CHEN_ESTIMATE", "GOSSIP_COUNTER"})
     public DetectorKind detector = DetectorKind.PHI_ACCRUAL;
 
-    private Detector watching = Detectors.of(DetectionSettings.DEFAULTS, 0);
+    private Detector watching = DetectorFactory.of(DetectionSettings.DEFAULTS, 0);
     private double threshold;
     private long sequence;
     private long now;
@@ -43,8 +43,8 @@ public class HeartbeatBenchmark {
     @Setup
     public void fill() {
         DetectionSettings settings = DetectionSettings.DEFAULTS.with(detector, 1_000);
-        watching = Detectors.of(settings, 0);
-        threshold = Detectors.threshold(settings);
+        watching = DetectorFactory.of(settings, 0);
+        threshold = DetectorFactory.threshold(settings);
         sequence = 0;
         now = 0;
         for (int i = 0; i < 1_000; i++) {

@@ -1,18 +1,18 @@
 package dev.fusebox.core.member.group;
 
 import dev.fusebox.core.detect.CounterExchange;
-import dev.fusebox.core.detect.Detectors;
+import dev.fusebox.core.detect.DetectorFactory;
 import dev.fusebox.core.detect.GossipCounter;
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.HeartbeatPath;
 import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.fuse.EpochFuse;
-import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.EffectCollector;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.OwnState;
 import dev.fusebox.core.member.peer.HeartbeatSchedule;
 import dev.fusebox.core.member.peer.Peer;
-import dev.fusebox.core.member.peer.Peers;
+import dev.fusebox.core.member.peer.PeerConnections;
 import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.message.Message.Gossip;
 import dev.fusebox.core.message.Message.PathBeat;
@@ -21,7 +21,7 @@ import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,10 +44,10 @@ public final class DetectorFeed implements CounterExchange.Group {
     private static final int REVISION_BITS = 20;
 
     private final EpochFuse fuse;
-    private final Members members;
+    private final MembershipView members;
     private final Map<MemberId, SubjectMonitor> monitors;
     private final OwnState self;
-    private final Peers peers;
+    private final PeerConnections peers;
     private final EffectCollector out;
     private final HeartbeatSchedule schedule = new HeartbeatSchedule();
 
@@ -61,10 +61,10 @@ public final class DetectorFeed implements CounterExchange.Group {
 
     DetectorFeed(
             EpochFuse fuse,
-            Members members,
+            MembershipView members,
             Map<MemberId, SubjectMonitor> monitors,
             OwnState self,
-            Peers peers,
+            PeerConnections peers,
             EffectCollector out,
             long nowNanos) {
         this.fuse = fuse;
@@ -86,14 +86,14 @@ public final class DetectorFeed implements CounterExchange.Group {
             case GOSSIP_COUNTER -> {
                 long revision = fuse.roster().revision() & ((1L << REVISION_BITS) - 1);
                 long session = self.session().counter() << REVISION_BITS | revision;
-                yield Optional.of(new GossipCounter(self.id(), session, (int) Detectors.threshold(detection())));
+                yield Optional.of(new GossipCounter(self.id(), session, (int) DetectorFactory.threshold(detection())));
             }
         };
     }
 
     /** Returns whether heartbeats are all that the detector needs. */
     private boolean idle() {
-        return Detectors.usesHeartbeats(kind);
+        return DetectorFactory.usesHeartbeats(kind);
     }
 
     /**
@@ -111,7 +111,7 @@ public final class DetectorFeed implements CounterExchange.Group {
     }
 
     /** Sends the messages that are due. Not called during revalidation, since they would signal a healthy member. */
-    void advance(long nowNanos, Deadline next) {
+    void advance(long nowNanos, EarliestDeadline next) {
         if (idle()) {
             return;
         }
@@ -167,16 +167,16 @@ public final class DetectorFeed implements CounterExchange.Group {
     /** Processes a path heartbeat or a gossip table from another member. */
     public void received(MemberId from, CounterExchange.Payload payload, long nowNanos) {
         if (exchange.isEmpty()) {
-            out.count(Counter.DROPPED_STALE);
+            out.count(MetricCounter.DROPPED_STALE);
             return;
         }
         CounterExchange.Heard result = exchange.get().receive(from, payload, this);
         for (CounterExchange.Fault fault : result.faults()) {
             out.count(
                     switch (fault) {
-                        case STALE -> Counter.DROPPED_STALE;
-                        case STRANGER -> Counter.DROPPED_STRANGER;
-                        case OUT_OF_RANGE -> Counter.DROPPED_OUT_OF_RANGE;
+                        case STALE -> MetricCounter.DROPPED_STALE;
+                        case STRANGER -> MetricCounter.DROPPED_STRANGER;
+                        case OUT_OF_RANGE -> MetricCounter.DROPPED_OUT_OF_RANGE;
                     });
         }
         result.grown().forEach(member -> monitor(member).ifPresent(monitor -> monitor.grown(nowNanos)));

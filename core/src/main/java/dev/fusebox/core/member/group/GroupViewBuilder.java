@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Builds {@link GroupView} snapshots. */
 record GroupViewBuilder(
-        EpochFuse fuse, Members members, VerdictEvaluator verdicts, Map<MemberId, SubjectMonitor> monitors) {
+        EpochFuse fuse, MembershipView members, VerdictEvaluator verdicts, Map<MemberId, SubjectMonitor> monitors) {
     GroupView at(long nowNanos) {
         List<MemberView> all = members.roster().members().stream()
                 .map(member -> view(member, nowNanos))

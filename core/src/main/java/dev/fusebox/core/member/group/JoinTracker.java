@@ -3,7 +3,7 @@ package dev.fusebox.core.member.group;
 import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.HashSet;
 import java.util.List;
@@ -27,16 +27,16 @@ final class JoinTracker {
     /** Joins are collected for this long before they are announced. */
     private static final long JOIN_BATCH_NANOS = Nanos.ofMillis(100);
 
-    private final Members members;
+    private final MembershipView members;
     private final EffectCollector out;
-    private final GroupHost host;
+    private final GroupCallbacks host;
     private final Set<MemberId> reportedMissing = new HashSet<>();
     private long revisedNanos;
     private long advertiseAtNanos;
     private long announceAtNanos = Nanos.NEVER;
 
     /** Creates the tracker for a new epoch. */
-    JoinTracker(Members members, EffectCollector out, GroupHost host, long nowNanos) {
+    JoinTracker(MembershipView members, EffectCollector out, GroupCallbacks host, long nowNanos) {
         this.members = members;
         this.out = out;
         this.host = host;
@@ -53,7 +53,7 @@ final class JoinTracker {
         announceAtNanos = Math.min(announceAtNanos, nowNanos + JOIN_BATCH_NANOS);
     }
 
-    void advance(long nowNanos, Deadline next) {
+    void advance(long nowNanos, EarliestDeadline next) {
         if (nowNanos >= announceAtNanos) {
             announceAtNanos = Nanos.NEVER;
             members.neighbours().forEach(other -> host.advertise(other, false, 0, nowNanos));
@@ -72,7 +72,7 @@ final class JoinTracker {
         publishMissing(nowNanos, next);
     }
 
-    private void publishMissing(long nowNanos, Deadline next) {
+    private void publishMissing(long nowNanos, EarliestDeadline next) {
         long graceNanos = members.roster().detection().startupGraceNanos();
         for (MemberId other : members.absent()) {
             long endsNanos = members.sinceNanos(other) + graceNanos;

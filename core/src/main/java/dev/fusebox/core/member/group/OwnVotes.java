@@ -4,7 +4,7 @@ import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.OwnState;
 import dev.fusebox.core.member.peer.Peer;
-import dev.fusebox.core.member.peer.Peers;
+import dev.fusebox.core.member.peer.PeerConnections;
 import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Evidence.Vote;
@@ -13,7 +13,7 @@ import dev.fusebox.core.message.Evidence.Withdrawal;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.suspect.Votes;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 
 /**
  * Sends this member's votes and vouches. They go to the other observers of the subject and to the operator; only the
@@ -25,11 +25,11 @@ final class OwnVotes {
 
     private final GroupEpoch groupEpoch;
     private final OwnState self;
-    private final Members members;
-    private final Peers peers;
+    private final MembershipView members;
+    private final PeerConnections peers;
     private final EffectCollector out;
 
-    OwnVotes(GroupEpoch groupEpoch, OwnState self, Members members, Peers peers, EffectCollector out) {
+    OwnVotes(GroupEpoch groupEpoch, OwnState self, MembershipView members, PeerConnections peers, EffectCollector out) {
         this.groupEpoch = groupEpoch;
         this.self = self;
         this.members = members;
@@ -50,7 +50,7 @@ final class OwnVotes {
      *
      * @param cutOff whether this member is isolated and must not vote
      */
-    void update(Suspicion about, SubjectMonitor monitor, boolean cutOff, long nowNanos, Deadline next) {
+    void update(Suspicion about, SubjectMonitor monitor, boolean cutOff, long nowNanos, EarliestDeadline next) {
         boolean silent = monitor.reachability() == SubjectMonitor.Reachability.SILENT && !cutOff;
         if (silent != votes(about)) {
             send(about, silent ? new Vote(1, monitor.levelMilli(nowNanos), self.nonce()) : new Withdrawal(), nowNanos);

@@ -1,11 +1,11 @@
 package dev.fusebox.core.member.group;
 
-import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.EffectCollector;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.OwnState;
 import dev.fusebox.core.member.peer.Peer;
-import dev.fusebox.core.member.peer.Peers;
+import dev.fusebox.core.member.peer.PeerConnections;
 import dev.fusebox.core.member.peer.ProbeHelperSelector;
 import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.message.Message.HelpRequest;
@@ -20,11 +20,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Sends the probes of one group: directly on a new connection, and indirectly through helpers. */
-record Prober(OwnState self, Members members, VerdictEvaluator verdicts, Peers peers, EffectCollector out)
+record Prober(
+        OwnState self, MembershipView members, VerdictEvaluator verdicts, PeerConnections peers, EffectCollector out)
         implements SubjectMonitor.Prober {
     @Override
     public ProbeRound newRound(MemberId subject, long nowNanos) {
-        out.count(Counter.PROBE_ROUNDS);
+        out.count(MetricCounter.PROBE_ROUNDS);
         int wanted = members.roster().detection().indirectProbes();
         Set<MemberId> suspects = verdicts.all().stream().map(s -> s.subject).collect(Collectors.toSet());
         List<MemberId> there =

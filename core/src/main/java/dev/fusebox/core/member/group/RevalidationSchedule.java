@@ -1,6 +1,6 @@
 package dev.fusebox.core.member.group;
 
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 
 /** Times the requests of a revalidation and the wait for their answers. */
@@ -20,7 +20,7 @@ final class RevalidationSchedule {
     }
 
     /** Returns whether a request is due, and if so schedules the next one. */
-    boolean due(long nowNanos, Deadline next) {
+    boolean due(long nowNanos, EarliestDeadline next) {
         boolean due = nowNanos >= askNanos;
         if (due) {
             askNanos = nowNanos + PERIOD_NANOS;

@@ -6,7 +6,7 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +62,7 @@ final class SelfIsolationDetector {
     }
 
     /** Returns the isolation verdict once it is due. The caller burns the fuse with it. */
-    Optional<Verdict> advance(DetectionSettings detection, long nowNanos, Deadline next) {
+    Optional<Verdict> advance(DetectionSettings detection, long nowNanos, EarliestDeadline next) {
         if (verdicts.verdict(self).isPresent()) {
             return Optional.empty();
         }

@@ -8,13 +8,13 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.cut.VerdictTable;
 import dev.fusebox.core.cut.VerdictTable.Ruling;
 import dev.fusebox.core.cut.VoteCount;
-import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.EffectCollector;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,7 +44,7 @@ final class VerdictEvaluator {
     private static final long HOLD_DOWN_NANOS = Nanos.ofMillis(30_000);
 
     private final GroupEpoch groupEpoch;
-    private final Members members;
+    private final MembershipView members;
     private final FlapDamping flapDamping;
     private final EffectCollector out;
     private final Map<MemberId, Suspicion> suspicions = new TreeMap<>();
@@ -61,7 +61,7 @@ final class VerdictEvaluator {
             boolean cutOff,
             long nowNanos) {}
 
-    VerdictEvaluator(GroupEpoch groupEpoch, Members members, FlapDamping flapDamping, EffectCollector out) {
+    VerdictEvaluator(GroupEpoch groupEpoch, MembershipView members, FlapDamping flapDamping, EffectCollector out) {
         this.groupEpoch = groupEpoch;
         this.members = members;
         this.flapDamping = flapDamping;
@@ -113,7 +113,7 @@ final class VerdictEvaluator {
      *
      * @return the new verdicts, with which the caller burns the fuse
      */
-    List<Verdict> judge(EvaluationContext context, Deadline next) {
+    List<Verdict> judge(EvaluationContext context, EarliestDeadline next) {
         List<Verdict> fresh = new ArrayList<>();
         if (!suspicions.isEmpty()) {
             Set<MemberId> unreachable = unreachable();
@@ -129,7 +129,7 @@ final class VerdictEvaluator {
     }
 
     private Optional<Verdict> judge(
-            Suspicion suspicion, Set<MemberId> unreachable, EvaluationContext context, Deadline next) {
+            Suspicion suspicion, Set<MemberId> unreachable, EvaluationContext context, EarliestDeadline next) {
         MemberId subject = suspicion.subject;
         long now = context.nowNanos;
         Optional<SubjectMonitor> monitor = Optional.ofNullable(context.monitors.get(subject));
@@ -186,7 +186,7 @@ final class VerdictEvaluator {
         return !peerVerdict.uncorroborated() || left < 2;
     }
 
-    private static void wakeForDwells(Suspicion suspicion, long timeout, long now, Deadline next) {
+    private static void wakeForDwells(Suspicion suspicion, long timeout, long now, EarliestDeadline next) {
         long slowly = Math.max(timeout, VerdictTable.UNSTABLE_TIMEOUT_NANOS);
         for (long since : List.of(suspicion.quorumSinceNanos, suspicion.unansweredSinceNanos)) {
             if (since != Nanos.NEVER) {
@@ -217,7 +217,7 @@ final class VerdictEvaluator {
         }
         if (verdict.kind() == VerdictKind.UNREACHABLE) {
             together.add(verdict.subject(), nowNanos);
-            out.count(Counter.SUSPICIONS_CONFIRMED);
+            out.count(MetricCounter.SUSPICIONS_CONFIRMED);
         }
         if (verdict.kind() == VerdictKind.UNREACHABLE || verdict.kind() == VerdictKind.ISOLATED) {
             flapDamping.declaredFailed(verdict.subject(), nowNanos);
@@ -236,14 +236,14 @@ final class VerdictEvaluator {
         suspicion.published = !voters.isEmpty();
         if (suspicion.published) {
             suspicion.sinceNanos = context.nowNanos;
-            out.count(Counter.SUSPICIONS_RAISED);
+            out.count(MetricCounter.SUSPICIONS_RAISED);
             int observers = members.observersOf(suspicion.subject).size();
             int level = monitor.map(w -> w.levelMilli(context.nowNanos)).orElse(0);
             out.publish(new Notice.MemberSuspected(groupEpoch, suspicion.subject, voters.size(), observers, level));
         } else {
             suspicion.sinceNanos = Nanos.NEVER;
             flapDamping.onSuspicionCleared(suspicion.subject, context.nowNanos);
-            out.count(Counter.SUSPICIONS_REFUTED);
+            out.count(MetricCounter.SUSPICIONS_REFUTED);
             out.publish(new Notice.MemberRefuted(groupEpoch, suspicion.subject));
         }
     }
@@ -267,7 +267,7 @@ final class VerdictEvaluator {
 
     /** Revokes a verdict once the subject has been alive for the hold-down time, with fewer than L votes against it. */
     private void recover(
-            Suspicion suspicion, Optional<SubjectMonitor> monitor, EvaluationContext context, Deadline next) {
+            Suspicion suspicion, Optional<SubjectMonitor> monitor, EvaluationContext context, EarliestDeadline next) {
         long now = context.nowNanos;
         boolean isolated = verdict(suspicion.subject)
                 .filter(v -> v.kind() == VerdictKind.ISOLATED)

@@ -1,12 +1,12 @@
 package dev.fusebox.core.member.peer;
 
 import dev.fusebox.core.fuse.FuseTable;
-import dev.fusebox.core.member.Counter;
 import dev.fusebox.core.member.EffectCollector;
+import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.OwnState;
 import dev.fusebox.core.message.Message.Heartbeat;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,14 +15,14 @@ import java.util.Map;
 /** Sends this member's heartbeats: to each observer at the shortest interval of the groups they share. */
 public final class HeartbeatSender {
     private final OwnState self;
-    private final Peers peers;
+    private final PeerConnections peers;
     private final FuseTable fuseTable;
     private final EffectCollector out;
     private List<HeartbeatTarget> targets = List.of();
 
     private record HeartbeatTarget(Peer observer, long intervalNanos) {}
 
-    public HeartbeatSender(OwnState self, Peers peers, FuseTable fuseTable, EffectCollector out) {
+    public HeartbeatSender(OwnState self, PeerConnections peers, FuseTable fuseTable, EffectCollector out) {
         this.self = self;
         this.peers = peers;
         this.fuseTable = fuseTable;
@@ -54,7 +54,7 @@ public final class HeartbeatSender {
      *
      * @param lagScore how starved of CPU this process is, 0 to 8
      */
-    public void advance(int lagScore, long nowNanos, Deadline next) {
+    public void advance(int lagScore, long nowNanos, EarliestDeadline next) {
         for (HeartbeatTarget target : targets) {
             Peer observer = target.observer;
             if (fuseTable.inDoubtWith(observer.id)) {
@@ -62,7 +62,7 @@ public final class HeartbeatSender {
             }
             if (observer.heartbeats.due(target.intervalNanos, self.random(), nowNanos) && observer.greeted()) {
                 long sequence = peers.nextHeartbeat(observer);
-                out.count(Counter.HEARTBEATS_SENT);
+                out.count(MetricCounter.HEARTBEATS_SENT);
                 peers.send(
                         observer.id,
                         new Heartbeat(

@@ -5,7 +5,7 @@ import dev.fusebox.core.message.Message.HelpResult;
 import dev.fusebox.core.message.Message.HelpResult.Outcome;
 import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,12 +19,12 @@ public final class IndirectProbes {
     /** Upper limit of the round length that a peer can request. */
     private static final long MAX_ROUND_MILLISECONDS = 10_000;
 
-    private final Peers peers;
+    private final PeerConnections peers;
     private final Map<Long, PendingProbe> indirectProbes = new LinkedHashMap<>();
 
     private record PendingProbe(MemberId asker, MemberId subject, long giveUpNanos, boolean accepted) {}
 
-    public IndirectProbes(Peers peers) {
+    public IndirectProbes(PeerConnections peers) {
         this.peers = peers;
     }
 
@@ -57,7 +57,7 @@ public final class IndirectProbes {
     }
 
     /** Reports the results of probes that have timed out. */
-    public void advance(long nowNanos, Deadline next) {
+    public void advance(long nowNanos, EarliestDeadline next) {
         if (indirectProbes.isEmpty()) {
             return;
         }

@@ -5,7 +5,7 @@ import dev.fusebox.core.message.Message.HelpResult;
 import dev.fusebox.core.probe.ProbeRound;
 import dev.fusebox.core.probe.ProbeRound.Outcome;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.Optional;
 
@@ -195,7 +195,7 @@ public final class SubjectMonitor {
         probeRequested = true;
     }
 
-    public void advance(long nowNanos, Deadline next) {
+    public void advance(long nowNanos, EarliestDeadline next) {
         boolean active = streamBroken || probeRequested || suspicious(nowNanos);
         if (round.isEmpty() && active && nowNanos >= nextRoundNanos) {
             round = Optional.of(prober.newRound(subject, nowNanos));

@@ -1,14 +1,14 @@
 package dev.fusebox.core.member.group;
 
 import dev.fusebox.core.cut.Verdict;
-import dev.fusebox.core.detect.Detectors;
+import dev.fusebox.core.detect.DetectorFactory;
 import dev.fusebox.core.fuse.EpochFuse;
 import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.MemberFixtures;
 import dev.fusebox.core.member.OwnState;
-import dev.fusebox.core.member.peer.Handshake;
-import dev.fusebox.core.member.peer.Peers;
+import dev.fusebox.core.member.peer.PeerConnections;
+import dev.fusebox.core.member.peer.PeerHandshake;
 import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message.Hello;
@@ -20,7 +20,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.roster.Session;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The parts of member m0's {@link Group}, without the group itself. All members have joined, each on its own node. The
+ * The parts of member m0's {@link GroupProtocol}, without the group itself. All members have joined, each on its own node. The
  * test supplies all input.
  */
 final class GroupFixture {
@@ -41,16 +41,16 @@ final class GroupFixture {
 
     final EffectCollector out = new EffectCollector();
     final OwnState self = MemberFixtures.self(SELF);
-    final Peers peers = new Peers(self, out);
+    final PeerConnections peers = new PeerConnections(self, out);
     final FuseTable fuseTable = new FuseTable(SELF);
     final Map<MemberId, SubjectMonitor> monitors = new TreeMap<>();
     final List<MemberId> asked = new ArrayList<>();
     final Set<Integer> lively = new HashSet<>();
     final FlapDamping flapDamping = new FlapDamping();
-    final Members members;
+    final MembershipView members;
     final VerdictEvaluator verdicts;
     final OwnVotes ownVotes;
-    Deadline next = new Deadline();
+    EarliestDeadline next = new EarliestDeadline();
     long now = Nanos.ofMillis(1_000);
     boolean evaluatorSilent;
     private long statements;
@@ -59,11 +59,11 @@ final class GroupFixture {
         Roster roster = roster(1, size);
         fuseTable.rosterReceived(roster, now);
         peers.retain(roster.members(), now);
-        Handshake handshake = new Handshake(SELF, peers, out);
+        PeerHandshake handshake = new PeerHandshake(SELF, peers, out);
         EpochFuse fuse = fuseTable.fuse(EPOCH).orElseThrow();
-        members = new Members(SELF, fuse, now);
+        members = new MembershipView(SELF, fuse, now);
         for (int i = 1; i < size; i++) {
-            Hello hello = new Hello(Peers.PROTOCOL_VERSION, m(i), SELF, new Session(1, 1), 0, 1);
+            Hello hello = new Hello(PeerConnections.PROTOCOL_VERSION, m(i), SELF, new Session(1, 1), 0, 1);
             handshake.hello(peers.find(m(i)).orElseThrow(), hello, now);
             members.acknowledge(m(i), 1);
         }
@@ -89,10 +89,11 @@ final class GroupFixture {
     SubjectMonitor monitor(int subject) {
         return monitors.computeIfAbsent(m(subject), s -> {
             DetectionSettings detection = DetectionSettings.DEFAULTS;
-            SubjectMonitor.Settings settings =
-                    new SubjectMonitor.Settings(detection.intervalNanos(), Detectors.threshold(detection), 0, true);
+            SubjectMonitor.Settings settings = new SubjectMonitor.Settings(
+                    detection.intervalNanos(), DetectorFactory.threshold(detection), 0, true);
             long firstDueNanos = now - detection.intervalNanos();
-            return new SubjectMonitor(new Alone(), s, Detectors.of(detection, firstDueNanos), settings, firstDueNanos);
+            return new SubjectMonitor(
+                    new Alone(), s, DetectorFactory.of(detection, firstDueNanos), settings, firstDueNanos);
         });
     }
 
@@ -107,8 +108,8 @@ final class GroupFixture {
         for (int i = rounds; i > 0; i--) {
             monitor.streamRestored();
             monitor.streamBroken(now - i * ROUND_NANOS);
-            monitor.advance(now - i * ROUND_NANOS, new Deadline());
-            monitor.advance(now - (i - 1) * ROUND_NANOS, new Deadline());
+            monitor.advance(now - i * ROUND_NANOS, new EarliestDeadline());
+            monitor.advance(now - (i - 1) * ROUND_NANOS, new EarliestDeadline());
         }
     }
 
@@ -179,7 +180,7 @@ final class GroupFixture {
 
     private List<Verdict> judge() {
         lively.forEach(this::heard);
-        next = new Deadline();
+        next = new EarliestDeadline();
         return verdicts.judge(
                 new VerdictEvaluator.EvaluationContext(
                         evaluatorSilent, SELF, Optional.empty(), Map.of(), monitors, false, now),

@@ -11,7 +11,7 @@ import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.MemberFixtures;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,17 +22,17 @@ class JoinTrackerTest {
     private final FuseTable fuseTable = new FuseTable(SELF);
     private final EffectCollector out = new EffectCollector();
     private final List<String> advertised = new ArrayList<>();
-    private final Members members;
+    private final MembershipView members;
     private final JoinTracker call;
     private long now;
 
     JoinTrackerTest() {
         fuseTable.rosterReceived(GroupFixture.roster(1, 3), 0);
-        members = new Members(SELF, fuseTable.fuse(EPOCH).orElseThrow(), 0);
+        members = new MembershipView(SELF, fuseTable.fuse(EPOCH).orElseThrow(), 0);
         call = new JoinTracker(members, out, new Listener(), 0);
     }
 
-    private final class Listener implements GroupHost {
+    private final class Listener implements GroupCallbacks {
         @Override
         public void carryOut(List<FuseEffect> effects, long nowNanos) {
             throw new AssertionError("a roll call burns nothing");
@@ -45,11 +45,11 @@ class JoinTrackerTest {
     }
 
     private void until(long milliseconds) {
-        Deadline next = new Deadline();
+        EarliestDeadline next = new EarliestDeadline();
         call.advance(now, next);
         while (next.nanos() <= Nanos.ofMillis(milliseconds)) {
             now = next.nanos();
-            next = new Deadline();
+            next = new EarliestDeadline();
             call.advance(now, next);
         }
         now = Nanos.ofMillis(milliseconds);

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.roster.DetectionSettings;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,8 @@ class SelfIsolationDetectorTest {
     }
 
     private Optional<Verdict> at(long milliseconds) {
-        return isolation.advance(DetectionSettings.DEFAULTS, start + Nanos.ofMillis(milliseconds), new Deadline());
+        return isolation.advance(
+                DetectionSettings.DEFAULTS, start + Nanos.ofMillis(milliseconds), new EarliestDeadline());
     }
 
     /** Returns whether the member is isolated at this time, after a final probe 40 ms earlier. */

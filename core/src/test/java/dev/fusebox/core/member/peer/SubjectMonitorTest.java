@@ -8,7 +8,7 @@ import dev.fusebox.core.message.Message.HelpResult;
 import dev.fusebox.core.message.Message.HelpResult.Outcome;
 import dev.fusebox.core.probe.ProbeRound;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.core.time.Deadline;
+import dev.fusebox.core.time.EarliestDeadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,12 +71,12 @@ class SubjectMonitorTest {
 
     /** Runs by its own deadlines, and lets something happen after each. */
     private void until(long milliseconds, Runnable then) {
-        Deadline next = new Deadline();
+        EarliestDeadline next = new EarliestDeadline();
         monitor.advance(now * MS, next);
         then.run();
         while (next.nanos() <= milliseconds * MS) {
             now = Math.max(now + 1, (next.nanos() + MS - 1) / MS);
-            next = new Deadline();
+            next = new EarliestDeadline();
             monitor.advance(now * MS, next);
             then.run();
         }

@@ -8,12 +8,12 @@ final class BurstyLink implements Link {
 
     private final RandomGenerator random;
     private final Link quiet;
-    private final Pauses bad;
+    private final ProcessPauses bad;
 
     BurstyLink(RandomGenerator random) {
         this.random = random;
         this.quiet = new QuietLink(random);
-        this.bad = new Pauses(random, 30_000 * MILLI, 1_500 * MILLI, 30_000 * MILLI);
+        this.bad = new ProcessPauses(random, 30_000 * MILLI, 1_500 * MILLI, 30_000 * MILLI);
     }
 
     @Override
@@ -24,7 +24,7 @@ final class BurstyLink implements Link {
     @Override
     public long delayNanos(long sentNanos) {
         return bad.covers(sentNanos)
-                ? Math.round(60 * MILLI * Conditions.exponential(random))
+                ? Math.round(60 * MILLI * ExperimentConditions.exponential(random))
                 : quiet.delayNanos(sentNanos);
     }
 }

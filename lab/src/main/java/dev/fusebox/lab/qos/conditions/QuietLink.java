@@ -14,7 +14,7 @@ record QuietLink(RandomGenerator random) implements Link {
 
     @Override
     public long delayNanos(long sentNanos) {
-        double tail = random.nextInt(RARELY) == 0 ? 8 * MILLI * Conditions.exponential(random) : 0;
-        return Math.round(0.2 * MILLI + 0.1 * MILLI * Conditions.exponential(random) + tail);
+        double tail = random.nextInt(RARELY) == 0 ? 8 * MILLI * ExperimentConditions.exponential(random) : 0;
+        return Math.round(0.2 * MILLI + 0.1 * MILLI * ExperimentConditions.exponential(random) + tail);
     }
 }

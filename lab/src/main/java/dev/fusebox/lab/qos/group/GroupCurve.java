@@ -1,6 +1,6 @@
 package dev.fusebox.lab.qos.group;
 
-import dev.fusebox.lab.qos.metrics.Curve;
+import dev.fusebox.lab.qos.metrics.QosCurve;
 import java.util.List;
 
 /**
@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param found in the order of the points
  */
-public record GroupCurve(Curve curve, List<DetectionCount> found) {
+public record GroupCurve(QosCurve curve, List<DetectionCount> found) {
     public GroupCurve {
         found = List.copyOf(found);
     }

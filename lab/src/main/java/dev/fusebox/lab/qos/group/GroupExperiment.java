@@ -2,9 +2,9 @@ package dev.fusebox.lab.qos.group;
 
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
-import dev.fusebox.lab.qos.conditions.Conditions;
-import dev.fusebox.lab.qos.metrics.Curve;
+import dev.fusebox.lab.qos.conditions.ExperimentConditions;
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
+import dev.fusebox.lab.qos.metrics.QosCurve;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  */
 public record GroupExperiment(
         GroupLevel level,
-        List<Conditions> conditions,
+        List<ExperimentConditions> conditions,
         List<DetectorKind> detectors,
         long calmNanos,
         int crashes,
@@ -42,7 +42,7 @@ public record GroupExperiment(
     /** Runs the experiment and returns one figure for each of the conditions. */
     public List<GroupFigure> figures() {
         List<GroupFigure> figures = new ArrayList<>();
-        for (Conditions each : conditions) {
+        for (ExperimentConditions each : conditions) {
             List<GroupCurve> curves = new ArrayList<>();
             for (GroupSweep sweep : GroupSweep.of(detectors)) {
                 progress.accept(each.key() + ", " + sweep.label());
@@ -53,16 +53,17 @@ public record GroupExperiment(
         return figures;
     }
 
-    private GroupCurve over(GroupSweep sweep, Conditions under) {
+    private GroupCurve over(GroupSweep sweep, ExperimentConditions under) {
         List<QosMetrics> points = new ArrayList<>();
         List<DetectionCount> found = new ArrayList<>();
         for (SweepPoint setting : sweep.settings()) {
             measure(setting, under, points, found);
         }
-        return new GroupCurve(new Curve(sweep.label(), sweep.usual(), points), found);
+        return new GroupCurve(new QosCurve(sweep.label(), sweep.usual(), points), found);
     }
 
-    private void measure(SweepPoint setting, Conditions under, List<QosMetrics> points, List<DetectionCount> found) {
+    private void measure(
+            SweepPoint setting, ExperimentConditions under, List<QosMetrics> points, List<DetectionCount> found) {
         List<LevelMeter> failures = new ArrayList<>();
         DetectionTimes times = new DetectionTimes();
         SplittableRandom random = new SplittableRandom(seed + 1);
@@ -87,7 +88,7 @@ public record GroupExperiment(
                 failureApplies.stream().filter(LevelMeter::detectedByAll).count()));
     }
 
-    private LevelMeter crash(DetectionSettings detection, Conditions under, SplittableRandom random) {
+    private LevelMeter crash(DetectionSettings detection, ExperimentConditions under, SplittableRandom random) {
         int member = random.nextInt(GroupRun.MEMBERS);
         long at = GroupRun.WARM_UP_NANOS + random.nextLong(SPREAD_NANOS);
         long end = at + LONGEST_NANOS + LONGEST_INTERVALS * detection.intervalNanos();

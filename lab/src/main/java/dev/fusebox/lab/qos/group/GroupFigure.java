@@ -1,6 +1,6 @@
 package dev.fusebox.lab.qos.group;
 
-import dev.fusebox.lab.qos.metrics.Figure;
+import dev.fusebox.lab.qos.metrics.QosFigure;
 import java.util.List;
 
 /**
@@ -15,7 +15,7 @@ public record GroupFigure(String key, String title, List<GroupCurve> curves) {
     }
 
     /** Returns the curves without the detection counts. */
-    public Figure figure() {
-        return new Figure(key, title, curves.stream().map(GroupCurve::curve).toList());
+    public QosFigure figure() {
+        return new QosFigure(key, title, curves.stream().map(GroupCurve::curve).toList());
     }
 }

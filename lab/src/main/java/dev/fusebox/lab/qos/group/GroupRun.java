@@ -2,9 +2,9 @@ package dev.fusebox.lab.qos.group;
 
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.Fate;
-import dev.fusebox.lab.qos.conditions.Conditions;
+import dev.fusebox.lab.qos.conditions.ExperimentConditions;
 import dev.fusebox.lab.qos.conditions.Link;
-import dev.fusebox.lab.qos.conditions.Span;
+import dev.fusebox.lab.qos.conditions.TimeSpan;
 import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
 import dev.fusebox.lab.sim.network.DirectionFault;
@@ -29,7 +29,7 @@ import java.util.Optional;
  * @param seed the random seed
  */
 record GroupRun(
-        Conditions conditions,
+        ExperimentConditions conditions,
         DetectionSettings detection,
         Fate fate,
         long durationNanos,
@@ -42,8 +42,9 @@ record GroupRun(
 
     private static final NetworkSettings PERFECT_NETWORK = new NetworkSettings(0, 0, 0, 0, 0, Links.DATAGRAM);
 
-    /** Returns a run without a crash. Under {@link Conditions#OUTAGE}, member 0 is stalled during the outage. */
-    static GroupRun calm(Conditions conditions, DetectionSettings detection, Fate fate, long durationNanos, long seed) {
+    /** Returns a run without a crash. Under {@link ExperimentConditions#OUTAGE}, member 0 is stalled during the outage. */
+    static GroupRun calm(
+            ExperimentConditions conditions, DetectionSettings detection, Fate fate, long durationNanos, long seed) {
         Optional<InjectedFailure> outage =
                 conditions.down(durationNanos).stream().findFirst().map(down -> new InjectedFailure(0, down));
         return new GroupRun(conditions, detection, fate, durationNanos, outage, seed);
@@ -65,7 +66,7 @@ record GroupRun(
         List<Fault> faults = new ArrayList<>();
         cause.ifPresent(c -> faults.add(fails(c)));
         for (int member = 0; member < MEMBERS; member++) {
-            for (Span span : conditions.stalls(durationNanos, stream(member))) {
+            for (TimeSpan span : conditions.stalls(durationNanos, stream(member))) {
                 faults.add(pause(faults.size(), member, span));
             }
         }
@@ -88,7 +89,7 @@ record GroupRun(
                 : pause(0, c.member(), c.down());
     }
 
-    private static Fault pause(int index, int member, Span span) {
+    private static Fault pause(int index, int member, TimeSpan span) {
         return new Fault(index, "pause", span.startNanos(), span.endNanos(), new Fault.Pause(List.of(member)));
     }
 

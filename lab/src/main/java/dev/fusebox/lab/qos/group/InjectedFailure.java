@@ -1,6 +1,6 @@
 package dev.fusebox.lab.qos.group;
 
-import dev.fusebox.lab.qos.conditions.Span;
+import dev.fusebox.lab.qos.conditions.TimeSpan;
 import dev.fusebox.lab.sim.scenario.Fault;
 
 /**
@@ -9,7 +9,7 @@ import dev.fusebox.lab.sim.scenario.Fault;
  * @param member the member that fails
  * @param down the period of the failure; a crash never ends
  */
-record InjectedFailure(int member, Span down) {
+record InjectedFailure(int member, TimeSpan down) {
     /** For this long after a failure, events are still attributed to it: the loop notices its stall, streams reopen. */
     private static final long AFTERMATH_NANOS = 3_000_000_000L;
 
@@ -17,7 +17,7 @@ record InjectedFailure(int member, Span down) {
 
     /** Returns a permanent crash, after which the host does not answer either. */
     static InjectedFailure crash(int member, long atNanos) {
-        return new InjectedFailure(member, new Span(atNanos, NEVER));
+        return new InjectedFailure(member, new TimeSpan(atNanos, NEVER));
     }
 
     boolean isCrash() {
@@ -41,6 +41,6 @@ record InjectedFailure(int member, Span down) {
 
     /** Returns how much of the period overlaps this failure and its aftermath. */
     long within(long fromNanos, long toNanos) {
-        return new Span(down.startNanos(), down.endNanos() + AFTERMATH_NANOS).within(fromNanos, toNanos);
+        return new TimeSpan(down.startNanos(), down.endNanos() + AFTERMATH_NANOS).within(fromNanos, toNanos);
     }
 }

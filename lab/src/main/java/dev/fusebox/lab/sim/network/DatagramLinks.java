@@ -34,7 +34,7 @@ public record DatagramLinks(NetworkMedium medium) implements LinkModel {
     }
 
     @Override
-    public void send(Link link, Segment segment) {
+    public void send(Link link, ProbePacket segment) {
         if (medium.nowNanos() < segment.deadlineNanos()) {
             medium.sendDatagram(link, segment.kind(), segment.number(), segment.content());
         }

@@ -86,7 +86,7 @@ public final class Link {
         unacknowledgedSinceNanos = Long.MAX_VALUE;
     }
 
-    void refresh(Impairments impairments) {
+    void refresh(NetworkFaults impairments) {
         if (knownVersion != impairments.version()) {
             knownVersion = impairments.version();
             loss = impairments.loss(from, to);

@@ -11,7 +11,7 @@ public sealed interface LinkModel permits DatagramLinks, StreamLinks {
     void retransmit(Link link, long connection);
 
     /** Sends a part of a probe, which uses its own connection. */
-    void send(Link link, Segment segment);
+    void send(Link link, ProbePacket segment);
 
     /** Returns whether a connection must be established before a probe query is sent. */
     boolean handshakes();

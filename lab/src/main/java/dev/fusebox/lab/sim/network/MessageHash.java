@@ -2,7 +2,7 @@ package dev.fusebox.lab.sim.network;
 
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.lab.sim.engine.RandomStream;
@@ -57,7 +57,7 @@ public final class MessageHash {
     }
 
     /** Returns a 64-bit hash of the cause. */
-    public static long cause(Cause cause) {
+    public static long cause(BurnCause cause) {
         long hash = cause.kind().ordinal()
                 + 31L * cause.verdict().map(Enum::ordinal).orElse(-1);
         for (var subject : cause.subjects()) {

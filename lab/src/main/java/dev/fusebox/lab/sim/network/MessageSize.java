@@ -2,10 +2,10 @@ package dev.fusebox.lab.sim.network;
 
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.GroupEpoch;
 import java.util.List;
 
@@ -126,12 +126,12 @@ public final class MessageSize {
         return size;
     }
 
-    private static int cause(Cause cause) {
+    private static int cause(BurnCause cause) {
         return 2 + 2 + ID * (cause.subjects().size() + 1) + text(cause.detail()) + (cause.uncorroborated() ? 2 : 0);
     }
 
     private static int reply(Message.ProbeReply reply) {
-        return FIXED64 + varint(reply.incarnation()) + (reply.proof().equals(Proof.NONE) ? 0 : PROOF);
+        return FIXED64 + varint(reply.incarnation()) + (reply.proof().equals(ProbeReplyProof.NONE) ? 0 : PROOF);
     }
 
     /** Returns the size including tag and length. */

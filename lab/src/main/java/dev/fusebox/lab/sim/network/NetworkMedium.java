@@ -15,7 +15,7 @@ public final class NetworkMedium {
 
     private final EventQueue<EventKind> events;
     private final NetworkSettings settings;
-    private final Impairments impairments;
+    private final NetworkFaults impairments;
     private final long seed;
     private final DirectionFault.Map directionFaults;
     private Link[][] links;
@@ -23,7 +23,7 @@ public final class NetworkMedium {
 
     /** Creates a fully connected network. */
     public NetworkMedium(
-            EventQueue<EventKind> events, NetworkSettings settings, Impairments impairments, int members, long seed) {
+            EventQueue<EventKind> events, NetworkSettings settings, NetworkFaults impairments, int members, long seed) {
         this(events, settings, impairments, members, seed, (from, to) -> DirectionFault.PLAIN);
     }
 
@@ -31,7 +31,7 @@ public final class NetworkMedium {
     public NetworkMedium(
             EventQueue<EventKind> events,
             NetworkSettings settings,
-            Impairments impairments,
+            NetworkFaults impairments,
             int members,
             long seed,
             DirectionFault.Map directionFaults) {
@@ -142,7 +142,7 @@ public final class NetworkMedium {
         events.add(events.atNanos() + afterNanos, EventKind.RETRANSMISSION, link.from, link.to, link.connection());
     }
 
-    void sendAgainLater(Link link, Segment segment, long afterNanos) {
+    void sendAgainLater(Link link, ProbePacket segment, long afterNanos) {
         events.add(
                 events.atNanos() + afterNanos, EventKind.SEGMENT_RETRY, link.from, link.to, segment.number(), segment);
     }

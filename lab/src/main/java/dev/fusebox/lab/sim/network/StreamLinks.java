@@ -76,7 +76,7 @@ public final class StreamLinks implements LinkModel {
     }
 
     @Override
-    public void send(Link link, Segment segment) {
+    public void send(Link link, ProbePacket segment) {
         if (medium.nowNanos() >= segment.deadlineNanos()) {
             return;
         }

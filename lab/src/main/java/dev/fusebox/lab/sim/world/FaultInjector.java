@@ -7,7 +7,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.lab.sim.engine.EventKind;
 import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
-import dev.fusebox.lab.sim.network.Impairments;
+import dev.fusebox.lab.sim.network.NetworkFaults;
 import dev.fusebox.lab.sim.scenario.Fault;
 import dev.fusebox.lab.sim.scenario.Scenario;
 import dev.fusebox.lab.sim.watch.GroundTruth;
@@ -30,8 +30,8 @@ final class FaultInjector {
     private static final int TURN = 2;
 
     private final World world;
-    private final Transport transport;
-    private final Impairments impairments;
+    private final SimTransport transport;
+    private final NetworkFaults impairments;
     private final SimOperator operator;
     private final OperatorStreams operatorStreams;
     private final Scenario scenario;
@@ -47,8 +47,8 @@ final class FaultInjector {
 
     FaultInjector(
             World world,
-            Transport transport,
-            Impairments impairments,
+            SimTransport transport,
+            NetworkFaults impairments,
             SimOperator operator,
             OperatorStreams operatorStreams,
             Scenario scenario,

@@ -1,7 +1,7 @@
 package dev.fusebox.lab.sim.world;
 
 import dev.fusebox.core.cut.Quorum;
-import dev.fusebox.lab.sim.network.Impairments;
+import dev.fusebox.lab.sim.network.NetworkFaults;
 import dev.fusebox.lab.sim.network.StreamLinks;
 import dev.fusebox.lab.sim.scenario.Fault;
 import dev.fusebox.lab.sim.scenario.NetworkSettings.Links;
@@ -180,7 +180,7 @@ final class FaultyMembers {
     private List<Integer> cutOff(Fault.Partition partition) {
         Map<Integer, List<Integer>> bySide = new HashMap<>();
         for (int member = 0; member < scenario.everyone(); member++) {
-            bySide.computeIfAbsent(Impairments.side(partition.sets(), member), s -> new ArrayList<>())
+            bySide.computeIfAbsent(NetworkFaults.side(partition.sets(), member), s -> new ArrayList<>())
                     .add(member);
         }
         return outside(List.copyOf(bySide.values()));

@@ -3,7 +3,7 @@ package dev.fusebox.lab.sim.world;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.message.Message.HelpResult;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.lab.sim.engine.RandomStream;
@@ -59,7 +59,7 @@ final class LyingMember {
     }
 
     private List<Message> alive(HelpResult found) {
-        Proof forged = new Proof("%016x".formatted(random.nextLong()));
+        ProbeReplyProof forged = new ProbeReplyProof("%016x".formatted(random.nextLong()));
         Message.ProbeReply reply = new Message.ProbeReply(found.nonce(), 0, forged);
         return List.of(
                 new HelpResult(found.nonce(), found.subject(), HelpResult.Outcome.ANSWERED, Optional.of(reply)),

@@ -1,8 +1,8 @@
 package dev.fusebox.lab.sim.world;
 
-import dev.fusebox.core.member.Identity;
+import dev.fusebox.core.member.MemberAuthenticator;
 import dev.fusebox.core.message.Message.ProbeReply;
-import dev.fusebox.core.message.Proof;
+import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.lab.sim.engine.RandomStream;
@@ -23,15 +23,15 @@ final class ProbeSigner {
     }
 
     /** Returns the subject's signature for the asker and the nonce. */
-    Proof prove(MemberId subject, MemberId asker, long nonce) {
+    ProbeReplyProof prove(MemberId subject, MemberId asker, long nonce) {
         long key = Objects.requireNonNull(keys.get(subject))
                 ^ RandomStream.mix(asker.value().hashCode());
-        return new Proof("%016x".formatted(RandomStream.mix(key ^ RandomStream.mix(nonce))));
+        return new ProbeReplyProof("%016x".formatted(RandomStream.mix(key ^ RandomStream.mix(nonce))));
     }
 
     /** Returns the member's identity, which verifies these signatures. */
-    Identity identity(MemberId self) {
-        return new Identity() {
+    MemberAuthenticator identity(MemberId self) {
+        return new MemberAuthenticator() {
             @Override
             public MemberId self() {
                 return self;

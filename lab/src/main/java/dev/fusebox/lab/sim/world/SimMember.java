@@ -1,8 +1,8 @@
 package dev.fusebox.lab.sim.world;
 
-import dev.fusebox.core.member.Identity;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Member;
+import dev.fusebox.core.member.MemberAuthenticator;
 import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
@@ -28,12 +28,12 @@ final class SimMember {
 
     final int index;
     final MemberId id;
-    final Identity identity;
+    final MemberAuthenticator identity;
     final RandomStream random;
     final LocalClock clock;
     final ArrayDeque<QueuedInput> waiting = new ArrayDeque<>();
-    final Map<Long, Probes.Call> calls = new LinkedHashMap<>();
-    final Map<Long, Probes.PendingProbe> asked = new HashMap<>();
+    final Map<Long, SimProbes.Call> calls = new LinkedHashMap<>();
+    final Map<Long, SimProbes.PendingProbe> asked = new HashMap<>();
 
     /** The call numbers of this member's pending probe queries, by subject. */
     final Map<Integer, Long> questions = new HashMap<>();
@@ -76,7 +76,7 @@ final class SimMember {
      */
     record QueuedInput(Input input, long connection, long sinceNanos) {}
 
-    SimMember(int index, MemberId id, Identity identity, RandomStream random, LocalClock clock) {
+    SimMember(int index, MemberId id, MemberAuthenticator identity, RandomStream random, LocalClock clock) {
         this.index = index;
         this.id = id;
         this.identity = identity;

@@ -14,11 +14,11 @@ import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
 import dev.fusebox.lab.sim.network.DatagramLinks;
 import dev.fusebox.lab.sim.network.DirectionFault;
-import dev.fusebox.lab.sim.network.Impairments;
 import dev.fusebox.lab.sim.network.LinkModel;
 import dev.fusebox.lab.sim.network.MessageHash;
+import dev.fusebox.lab.sim.network.NetworkFaults;
 import dev.fusebox.lab.sim.network.NetworkMedium;
-import dev.fusebox.lab.sim.network.Segment;
+import dev.fusebox.lab.sim.network.ProbePacket;
 import dev.fusebox.lab.sim.network.StreamLinks;
 import dev.fusebox.lab.sim.scenario.NetworkSettings.Links;
 import dev.fusebox.lab.sim.scenario.Scenario;
@@ -56,7 +56,7 @@ public final class Simulation {
     private final TimeBounds bounds;
     private final World world;
     private final NetworkMedium medium;
-    private final Transport transport;
+    private final SimTransport transport;
     private final OperatorStreams operatorStreams;
     private final SimOperator operator;
     private final FaultInjector faults;
@@ -91,12 +91,12 @@ public final class Simulation {
         this.listeners = new ArrayList<>(listeners);
         this.listeners.add(new NoticeHash());
         this.world = new World(scenario, seed, events, truth, this.listeners);
-        Impairments impairments = new Impairments(scenario.network().loss());
+        NetworkFaults impairments = new NetworkFaults(scenario.network().loss());
         this.medium =
                 new NetworkMedium(events, scenario.network(), impairments, scenario.everyone(), seed, directionFaults);
         boolean streams = scenario.network().links() == Links.STREAM;
         LinkModel links = streams ? new StreamLinks(medium) : new DatagramLinks(medium);
-        this.transport = new Transport(
+        this.transport = new SimTransport(
                 world, medium, links, streams ? STREAM_CONNECT_RETRY_NANOS : DATAGRAM_CONNECT_RETRY_NANOS);
         this.operatorStreams = new OperatorStreams(world, GROUP, seed);
         this.operator = new SimOperator(world, operatorStreams, scenario, GROUP);
@@ -186,7 +186,7 @@ public final class Simulation {
             case PROBE_ANSWER -> transport.probes.answered(target(), other(), number, (ProbeReply) events.content());
             case PROBE_REFUSED -> transport.probes.refused(target(), other(), number);
             case PROBE_RETRY -> transport.probes.retry(target(), other(), number);
-            case SEGMENT_RETRY -> transport.resendSegment(target(), other(), (Segment) events.content());
+            case SEGMENT_RETRY -> transport.resendSegment(target(), other(), (ProbePacket) events.content());
             case FAULT -> faults.step(events.target(), number);
             case START -> {
                 truth.disturbed(events.atNanos());

@@ -35,7 +35,7 @@ final class World {
     final ProbeSigner signer = new ProbeSigner();
     private final List<RunListener> listeners;
     private final List<RunListener.OfMessages> messageListeners;
-    private Optional<Transport> transport = Optional.empty();
+    private Optional<SimTransport> transport = Optional.empty();
     private Optional<OperatorStreams> operatorStreams = Optional.empty();
 
     World(Scenario scenario, long seed, EventQueue<EventKind> events, GroundTruth truth, List<RunListener> listeners) {
@@ -59,7 +59,7 @@ final class World {
     }
 
     /** Sets the collaborators that cannot be constructor arguments, because they depend on this object. */
-    void connect(Transport with, OperatorStreams operatorStreams) {
+    void connect(SimTransport with, OperatorStreams operatorStreams) {
         transport = Optional.of(with);
         this.operatorStreams = Optional.of(operatorStreams);
     }
@@ -189,7 +189,7 @@ final class World {
     }
 
     private void perform(SimMember member, Member machine, Effect effect) {
-        Transport network = transport.orElseThrow();
+        SimTransport network = transport.orElseThrow();
         switch (effect) {
             case Effect.Send send -> {
                 SimMember to = byId(send.to());

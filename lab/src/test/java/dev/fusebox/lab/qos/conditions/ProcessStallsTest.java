@@ -14,7 +14,7 @@ class ProcessStallsTest {
     private static final long MS = 1_000_000L;
     private static final long HOUR = 3_600_000 * MS;
 
-    private static List<Span> hour(Conditions conditions) {
+    private static List<TimeSpan> hour(ExperimentConditions conditions) {
         return conditions.stalls(HOUR, new SplittableRandom(3));
     }
 
@@ -29,8 +29,8 @@ class ProcessStallsTest {
         "OUTAGE, 0, 0, 0, 0, 0",
     })
     void theyStandStillAsTheConditionsSay(
-            Conditions conditions, int fewest, int most, long shortest, long longest, long atMost) {
-        List<Span> spans = hour(conditions);
+            ExperimentConditions conditions, int fewest, int most, long shortest, long longest, long atMost) {
+        List<TimeSpan> spans = hour(conditions);
         assertThat(spans).hasSizeBetween(fewest, most);
         assertThat(spans.stream().mapToLong(s -> s.endNanos() - s.startNanos()).sum() / MS)
                 .isBetween(shortest, longest);
@@ -39,9 +39,9 @@ class ProcessStallsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Conditions.class)
-    void spansComeOneAfterTheOther(Conditions conditions) {
-        List<Span> spans = hour(conditions);
+    @EnumSource(ExperimentConditions.class)
+    void spansComeOneAfterTheOther(ExperimentConditions conditions) {
+        List<TimeSpan> spans = hour(conditions);
         for (int i = 1; i < spans.size(); i++) {
             assertThat(spans.get(i).startNanos()).isGreaterThan(spans.get(i - 1).endNanos());
         }
@@ -49,7 +49,7 @@ class ProcessStallsTest {
 
     @Test
     void aThrottledProcessRunsForTwoThirdsOfTheTime() {
-        long still = hour(Conditions.THROTTLED).stream()
+        long still = hour(ExperimentConditions.THROTTLED).stream()
                 .mapToLong(s -> s.endNanos() - s.startNanos())
                 .sum();
         assertThat((double) still / HOUR).isBetween(0.28, 0.35);

@@ -2,7 +2,7 @@ package dev.fusebox.lab.qos.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.lab.qos.conditions.Span;
+import dev.fusebox.lab.qos.conditions.TimeSpan;
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,7 @@ class FuseMeterTest {
     @Test
     void anOutageMayBurnItAndThenItMayNotAgain() {
         FuseMeter meter = new FuseMeter(
-                Optional.of(new InjectedFailure(7, new Span(NoticeFeeder.at(100), NoticeFeeder.at(160)))));
+                Optional.of(new InjectedFailure(7, new TimeSpan(NoticeFeeder.at(100), NoticeFeeder.at(160)))));
         NoticeFeeder outage =
                 new NoticeFeeder(meter).intact(1, 1, ALL).failureApplies(100, 7).burnt(101, 1, BUT_THE_LAST);
         outage.intact(103, 2, BUT_THE_LAST).burnt(161, 1, 7).intact(163, 2, 7);

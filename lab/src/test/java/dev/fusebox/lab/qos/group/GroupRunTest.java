@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
-import dev.fusebox.lab.qos.conditions.Conditions;
+import dev.fusebox.lab.qos.conditions.ExperimentConditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class GroupRunTest {
     private static final DetectionSettings DEFAULTS = DetectionSettings.DEFAULTS;
 
-    private static GroupRun crash(Conditions conditions, Fate fate) {
+    private static GroupRun crash(ExperimentConditions conditions, Fate fate) {
         return new GroupRun(
                 conditions,
                 DEFAULTS,
@@ -28,8 +28,8 @@ class GroupRunTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Conditions.class)
-    void aCrashIsFoundAtBothLevelsUnderAllConditions(Conditions conditions) {
+    @EnumSource(ExperimentConditions.class)
+    void aCrashIsFoundAtBothLevelsUnderAllConditions(ExperimentConditions conditions) {
         for (GroupLevel level : GroupLevel.values()) {
             GroupRun groupRun = crash(conditions, level.fate());
             LevelMeter meter = level.meter(groupRun.cause());
@@ -41,7 +41,8 @@ class GroupRunTest {
     @Test
     void aQuietGroupErrsAtNeitherLevel() {
         for (GroupLevel level : GroupLevel.values()) {
-            GroupRun groupRun = GroupRun.calm(Conditions.QUIET, DEFAULTS, level.fate(), NoticeFeeder.at(120), 1);
+            GroupRun groupRun =
+                    GroupRun.calm(ExperimentConditions.QUIET, DEFAULTS, level.fate(), NoticeFeeder.at(120), 1);
             LevelMeter meter = level.meter(groupRun.cause());
             groupRun.run(meter);
             assertThat(meter.mistakes()).isZero();
@@ -52,7 +53,8 @@ class GroupRunTest {
     @Test
     void theOutageIsFoundAndIsNoMistake() {
         for (GroupLevel level : GroupLevel.values()) {
-            GroupRun groupRun = GroupRun.calm(Conditions.OUTAGE, DEFAULTS, level.fate(), NoticeFeeder.at(240), 1);
+            GroupRun groupRun =
+                    GroupRun.calm(ExperimentConditions.OUTAGE, DEFAULTS, level.fate(), NoticeFeeder.at(240), 1);
             LevelMeter meter = level.meter(groupRun.cause());
             groupRun.run(meter);
             assertThat(meter.detectedByAll()).as(level.name()).isTrue();
@@ -68,7 +70,7 @@ class GroupRunTest {
     private static List<GroupFigure> gossip(long seed) {
         return new GroupExperiment(
                         GroupLevel.FUSE,
-                        List.of(Conditions.LOSSY),
+                        List.of(ExperimentConditions.LOSSY),
                         List.of(DetectorKind.GOSSIP_COUNTER),
                         NoticeFeeder.at(20),
                         1,

@@ -2,7 +2,7 @@ package dev.fusebox.lab.qos.group;
 
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.fuse.Cause.Kind;
+import dev.fusebox.core.fuse.BurnCause.Kind;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -49,7 +49,7 @@ record NoticeFeeder(LevelMeter meter) {
 
     /** Reports the epoch as burnt at each of the members. */
     NoticeFeeder burnt(double seconds, int epoch, int... members) {
-        dev.fusebox.core.fuse.Cause cause = dev.fusebox.core.fuse.Cause.of(Kind.SIGNAL, List.of(), m(0), "");
+        dev.fusebox.core.fuse.BurnCause cause = dev.fusebox.core.fuse.BurnCause.of(Kind.SIGNAL, List.of(), m(0), "");
         for (int member : members) {
             say(seconds, member, new Notice.FuseBurnt(epoch(epoch), cause, 0));
         }

@@ -3,7 +3,7 @@ package dev.fusebox.lab.qos.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.lab.qos.conditions.Span;
+import dev.fusebox.lab.qos.conditions.TimeSpan;
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,7 @@ class VerdictMeterTest {
     @Test
     void anOutageIsNoMistakeNorItsAftermathNorWhatTheOneThatSleptSays() {
         VerdictMeter meter = new VerdictMeter(
-                Optional.of(new InjectedFailure(0, new Span(NoticeFeeder.at(100), NoticeFeeder.at(160)))));
+                Optional.of(new InjectedFailure(0, new TimeSpan(NoticeFeeder.at(100), NoticeFeeder.at(160)))));
         NoticeFeeder outage =
                 new NoticeFeeder(meter).failed(101, 1, 0).failed(162, 5, 0).failed(161, 0, 3);
         assertThat(meter.mistakes()).isZero();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Notice;
@@ -242,7 +242,7 @@ class InvariantsTest {
 
     @Test
     void accuracy_breaks_when_the_healthy_convict_the_healthy() {
-        Accuracy invariant = new Accuracy(truth, bounds, false);
+        AccuracyInvariant invariant = new AccuracyInvariant(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         truth.beginFault(5, 9 * SECOND);
         invariant.onNotice(10 * SECOND, 0, FIRST, failed(1, 5));
@@ -254,7 +254,7 @@ class InvariantsTest {
 
     @Test
     void accuracy_excuses_verdicts_that_a_faulty_quorum_of_observers_may_have_caused() {
-        Accuracy invariant = new Accuracy(truth, bounds, false);
+        AccuracyInvariant invariant = new AccuracyInvariant(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         // K' = 5 observers, H = 4.
         List.of(1, 3, 4).forEach(m -> truth.beginFault(m, 9 * SECOND));
@@ -262,7 +262,7 @@ class InvariantsTest {
         broken(invariant, "m0, healthy");
 
         truth.beginFault(5, 9 * SECOND);
-        Accuracy excused = new Accuracy(truth, bounds, false);
+        AccuracyInvariant excused = new AccuracyInvariant(truth, bounds, false);
         excused.rosterMade(0, roster(1));
         excused.onNotice(10 * SECOND, 0, FIRST, failed(1, 2));
         kept(excused);
@@ -270,7 +270,7 @@ class InvariantsTest {
 
     @Test
     void accuracy_remembers_a_trouble_for_the_bound_and_no_longer() {
-        Accuracy invariant = new Accuracy(truth, bounds, false);
+        AccuracyInvariant invariant = new AccuracyInvariant(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         truth.beginFault(2, 9 * SECOND);
         truth.endFault(2, 10 * SECOND);
@@ -282,7 +282,7 @@ class InvariantsTest {
 
     @Test
     void accuracy_lets_members_of_a_burnt_epoch_miss_those_that_moved_on() {
-        Accuracy invariant = new Accuracy(truth, bounds, false);
+        AccuracyInvariant invariant = new AccuracyInvariant(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         invariant.onNotice(9 * SECOND, 2, FIRST, new Notice.RosterAcknowledged(epoch(2), 1));
         invariant.onNotice(10 * SECOND, 0, FIRST, failed(1, 2));
@@ -291,7 +291,7 @@ class InvariantsTest {
 
     @Test
     void accuracy_lets_members_miss_one_that_forgot_the_epoch_with_its_disk() {
-        Accuracy invariant = new Accuracy(truth, bounds, false);
+        AccuracyInvariant invariant = new AccuracyInvariant(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         invariant.started(0, 2, FIRST);
         invariant.started(9 * SECOND, 2, new Session(1, 77));
@@ -307,14 +307,14 @@ class InvariantsTest {
         // K' = 5 observers, H = 4.
         List.of(1, 3, 4).forEach(m -> truth.beginFault(m, 9 * SECOND));
         truth.linkBad(5, 4);
-        Accuracy other = new Accuracy(truth, bounds, false);
+        AccuracyInvariant other = new AccuracyInvariant(truth, bounds, false);
         other.rosterMade(0, roster(1));
         other.onNotice(10 * SECOND, 0, FIRST, failed(1, 2));
         broken(other, "m0, healthy");
 
         truth.linkBad(5, 2);
         truth.linkGood(2, 5, 9 * SECOND);
-        Accuracy invariant = new Accuracy(truth, bounds, false);
+        AccuracyInvariant invariant = new AccuracyInvariant(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         invariant.onNotice(9 * SECOND + b, 0, FIRST, failed(1, 2));
         kept(invariant);
@@ -322,7 +322,7 @@ class InvariantsTest {
 
     @Test
     void completeness_breaks_when_a_live_member_does_not_convict_the_dead() {
-        Completeness invariant = crashOfFive();
+        CompletenessInvariant invariant = crashOfFive();
         for (int i = 1; i < 5; i++) {
             invariant.onNotice(11 * SECOND, i, FIRST, failed(1, 5));
         }
@@ -332,14 +332,14 @@ class InvariantsTest {
 
     @Test
     void completeness_holds_when_all_convict_or_go_on_to_the_next_epoch() {
-        Completeness all = crashOfFive();
+        CompletenessInvariant all = crashOfFive();
         for (int i = 0; i < 5; i++) {
             all.onNotice(11 * SECOND, i, FIRST, failed(1, 5));
         }
         all.onEnd(60 * SECOND);
         kept(all);
 
-        Completeness goneOn = crashOfFive();
+        CompletenessInvariant goneOn = crashOfFive();
         for (int i = 0; i < 5; i++) {
             goneOn.onNotice(11 * SECOND, i, FIRST, burnt(1));
         }
@@ -350,7 +350,7 @@ class InvariantsTest {
 
     @Test
     void completeness_demands_nothing_while_other_faults_are_about() {
-        Completeness invariant = crashOfFive();
+        CompletenessInvariant invariant = crashOfFive();
         invariant.faultBegan(10 * SECOND + b - 1, fault(new Fault.Pause(List.of(0))));
         invariant.onEnd(60 * SECOND);
         kept(invariant);
@@ -396,7 +396,7 @@ class InvariantsTest {
 
     @Test
     void convergence_demands_an_intact_group_of_all_live_members_after_calm() {
-        Convergence invariant = new Convergence(truth, 30 * SECOND);
+        ConvergenceInvariant invariant = new ConvergenceInvariant(truth, 30 * SECOND);
         truth.became(5, Process.DEAD, SECOND);
         truth.disturbed(10 * SECOND);
         invariant.rosterMade(12 * SECOND, roster(2));
@@ -410,7 +410,7 @@ class InvariantsTest {
 
     @Test
     void convergence_demands_nothing_without_calm() {
-        Convergence invariant = new Convergence(truth, 30 * SECOND);
+        ConvergenceInvariant invariant = new ConvergenceInvariant(truth, 30 * SECOND);
         truth.broken(10 * SECOND);
         invariant.onEnd(50 * SECOND);
         truth.healed(30 * SECOND);
@@ -430,8 +430,8 @@ class InvariantsTest {
         return promise;
     }
 
-    private Completeness crashOfFive() {
-        Completeness invariant = new Completeness(truth, bounds);
+    private CompletenessInvariant crashOfFive() {
+        CompletenessInvariant invariant = new CompletenessInvariant(truth, bounds);
         invariant.rosterMade(0, roster(1));
         for (int i = 0; i < MEMBERS; i++) {
             invariant.onNotice(SECOND, i, FIRST, new Notice.FuseIntact(epoch(1), 1));
@@ -472,7 +472,7 @@ class InvariantsTest {
     }
 
     private static Notice burnt(long epoch) {
-        return new Notice.FuseBurnt(epoch(epoch), Cause.of(Cause.Kind.SIGNAL, List.of(), id(0), "test"), 0);
+        return new Notice.FuseBurnt(epoch(epoch), BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), id(0), "test"), 0);
     }
 
     private static Notice failed(long epoch, int subject) {
@@ -489,6 +489,6 @@ class InvariantsTest {
     }
 
     private static Message.Payload burn() {
-        return new Message.Burn(epoch(1), Cause.of(Cause.Kind.SIGNAL, List.of(), id(0), "test"));
+        return new Message.Burn(epoch(1), BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), id(0), "test"));
     }
 }

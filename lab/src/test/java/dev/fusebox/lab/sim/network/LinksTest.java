@@ -16,7 +16,7 @@ class LinksTest {
     private static final long MILLISECOND = 1_000_000L;
 
     private final EventQueue<EventKind> events = new EventQueue<>(EventKind.class);
-    private final Impairments impairments = new Impairments(0);
+    private final NetworkFaults impairments = new NetworkFaults(0);
 
     private record Arrival(long millis, long number) {}
 

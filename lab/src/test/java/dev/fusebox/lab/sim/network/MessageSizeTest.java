@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.GroupEpoch;
@@ -87,8 +87,13 @@ class MessageSizeTest {
 
     @Test
     void a_burn() {
-        Cause cause = new Cause(
-                Cause.Kind.VERDICT, Optional.of(VerdictKind.UNREACHABLE), List.of(M1, M2), M1, "4 of 5 votes", false);
+        BurnCause cause = new BurnCause(
+                BurnCause.Kind.VERDICT,
+                Optional.of(VerdictKind.UNREACHABLE),
+                List.of(M1, M2),
+                M1,
+                "4 of 5 votes",
+                false);
 
         assertThat(MessageSize.of(new Message.Reliable(1, 1, new Message.Burn(EPOCH, cause))))
                 .isEqualTo(FRAMING

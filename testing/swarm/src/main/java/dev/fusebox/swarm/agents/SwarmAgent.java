@@ -2,8 +2,8 @@ package dev.fusebox.swarm.agents;
 
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.operator.AgentInfo;
+import dev.fusebox.agent.operator.OperatorCommandListener;
 import dev.fusebox.agent.operator.OperatorLink;
-import dev.fusebox.agent.operator.PodCommands;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
@@ -11,7 +11,7 @@ import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.agent.wire.RosterCodec;
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
-import dev.fusebox.core.fuse.Cause;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
@@ -42,7 +42,7 @@ import java.util.random.RandomGenerator;
  * One agent: the real {@link OperatorLink} with a fake member that observes no peers and reports what its
  * {@link SwarmGroup} dictates. Confined to its event loop's thread.
  */
-final class SwarmAgent implements AgentInfo, PodCommands {
+final class SwarmAgent implements AgentInfo, OperatorCommandListener {
     private static final int OBSERVERS = 5;
     private static final int LEVEL_MILLI = 8_000;
     private static final int MAX_TOMBSTONES = 64;
@@ -59,7 +59,7 @@ final class SwarmAgent implements AgentInfo, PodCommands {
     private final List<Evidence> ownStatements = new ArrayList<>();
     private Optional<Roster> roster = Optional.empty();
     private FuseState fuse = FuseState.FORMING;
-    private Optional<Cause> cause = Optional.empty();
+    private Optional<BurnCause> cause = Optional.empty();
     private List<CaseSubject> watched = List.of();
     private long probedSinceNanos;
     private long evidenceSequence;
@@ -142,8 +142,13 @@ final class SwarmAgent implements AgentInfo, PodCommands {
     void burn(MemberId subject, MemberId origin, long detectionNanos) {
         roster.filter(r -> fuse == FuseState.INTACT).ifPresent(r -> {
             VerdictKind kind = subject.equals(id) ? VerdictKind.ISOLATED : VerdictKind.UNREACHABLE;
-            Cause why = new Cause(
-                    Cause.Kind.VERDICT, Optional.of(kind), List.of(subject), origin, "as the swarm was told to", false);
+            BurnCause why = new BurnCause(
+                    BurnCause.Kind.VERDICT,
+                    Optional.of(kind),
+                    List.of(subject),
+                    origin,
+                    "as the swarm was told to",
+                    false);
             fuse = FuseState.BURNT;
             cause = Optional.of(why);
             tombstones.addLast(r.groupEpoch());

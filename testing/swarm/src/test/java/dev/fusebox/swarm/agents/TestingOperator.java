@@ -5,7 +5,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.review.Review;
 import dev.fusebox.operator.hub.Hub;
-import dev.fusebox.operator.ingest.Admission;
+import dev.fusebox.operator.ingest.AgentAttachGate;
 import dev.fusebox.operator.ingest.AgentGateway;
 import dev.fusebox.operator.ingest.TransportCredentials;
 import dev.fusebox.operator.roster.ConditionStatus;
@@ -60,7 +60,7 @@ final class TestingOperator implements AutoCloseable {
                 0,
                 TransportCredentials.insecure(),
                 hub,
-                Admission.OPEN,
+                AgentAttachGate.OPEN,
                 (uid, reason) -> refused.add(reason.text()),
                 hub::quarantined,
                 List.of(),

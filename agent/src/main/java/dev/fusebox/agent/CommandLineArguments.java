@@ -1,0 +1,136 @@
+package dev.fusebox.agent;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.DefaultParser;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+import org.apache.commons.cli.ParseException;
+import org.apache.commons.cli.help.HelpFormatter;
+import org.apache.commons.cli.help.TextHelpAppendable;
+
+/** The parsed command line. Rejects unknown and repeated options; {@link AgentOptionsParser} interprets the values. */
+final class CommandLineArguments {
+    private static final int HELP_WIDTH = 100;
+    private static final String SEE_HELP = " (see --help)";
+
+    private static final Options OPTIONS = new Options()
+            .addOption(withValue("operator", "HOST:PORT", "Get rosters from the operator."))
+            .addOption(withValue("roster", "FILE", "Read the roster from a JSON file, and follow its changes."))
+            .addOption(withValue("self", "ID", "With --roster: which member this is."))
+            .addOption(flag(
+                    "insecure",
+                    "Plain text, and everybody is believed, for ever. Without it, TLS with all that have a certificate"
+                            + " as well."))
+            .addOption(withValue(
+                    "identity-dir",
+                    "DIR",
+                    "With --operator: the pod's token and the authorities. Default: /var/run/secrets/fusebox.dev."))
+            .addOption(withValue(
+                    "tls", "DIR", "With --roster: this member's certificate, in tls.key, tls.crt and ca.crt."))
+            .addOption(flag("events", "Print a line \"EV <nanoTime> <event> <member>\" for each notice."))
+            .addOption(flag(
+                    "restart-in-place",
+                    "The pod has a restart rule that restarts all its containers when this agent exits with"
+                            + " 88. Without, it never does."))
+            .addOption(flag(
+                    "local-prestop",
+                    "The pod's preStop hook runs \"fusebox-run --prestop\". /prestop on the health port, which any pod can"
+                            + " reach, changes nothing then."))
+            .addOption(flag(
+                    "require-client-header",
+                    "Refuse requests to the local API that have effects and lack the header Fusebox-Client."))
+            .addOption(withValue(
+                    "state-dir",
+                    "DIR",
+                    "Private folder for state. Default: /var/lib/fusebox in Kubernetes, else none is kept."))
+            .addOption(withValue(
+                    "files-dir",
+                    "DIR",
+                    "Folder that shows the group as files. Default: /var/run/fusebox in Kubernetes, else none."))
+            .addOption(withValue(
+                    "peer-port",
+                    "PORT",
+                    "For other agents. Default: that of the own address in the roster file, or 7946."))
+            .addOption(withValue("local-port", "PORT", "For the application, on 127.0.0.1. Default: 7117."))
+            .addOption(withValue("health-port", "PORT", "Health and metrics. Default: 7118."))
+            .addOption(new Option("h", "help", false, "Show this help message and exit."))
+            .addOption(new Option("V", "version", false, "Print version information and exit."));
+
+    private static final String PURPOSE =
+            "Watches the members of a group together with the agents beside them, and tells the application at once"
+                    + " when one fails.";
+
+    private static final String EXAMPLES = """
+
+        Outside Kubernetes:  fusebox-agent --roster FILE --self ID --insecure --events
+        In Kubernetes:       fusebox-agent --operator HOST:PORT
+                             reads FUSEBOX_POD_UID, _POD_NAME, _NAMESPACE, _NODE and _POD_IP (downward API)
+        """;
+
+    private final CommandLine line;
+
+    CommandLineArguments(String... arguments) throws UsageException {
+        try {
+            line = DefaultParser.builder()
+                    .setAllowPartialMatching(false)
+                    .setStripLeadingAndTrailingQuotes(false)
+                    .get()
+                    .parse(OPTIONS, arguments);
+        } catch (ParseException wrong) {
+            throw new UsageException(wrong.getMessage() + SEE_HELP);
+        }
+        if (!line.getArgList().isEmpty()) {
+            throw new UsageException("Unmatched argument: " + line.getArgList().get(0) + SEE_HELP);
+        }
+        Set<String> seen = new HashSet<>();
+        for (Option option : line.getOptions()) {
+            if (!seen.add(option.getLongOpt())) {
+                throw new UsageException("--" + option.getLongOpt() + " should be given only once" + SEE_HELP);
+            }
+        }
+    }
+
+    /** Prints the help or the version if requested. Returns whether it printed anything. */
+    boolean printHelpOrVersion(PrintStream out) throws IOException {
+        if (has("help")) {
+            TextHelpAppendable text = new TextHelpAppendable(out);
+            text.setMaxWidth(HELP_WIDTH);
+            HelpFormatter help = HelpFormatter.builder()
+                    .setHelpAppendable(text)
+                    .setShowSince(false)
+                    .get();
+            help.setSyntaxPrefix("Usage:");
+            help.printHelp("fusebox-agent [OPTION]...", PURPOSE, OPTIONS, "", false);
+            out.print(EXAMPLES);
+            return true;
+        }
+        if (has("version")) {
+            out.println("fusebox-agent " + Version.current());
+            return true;
+        }
+        return false;
+    }
+
+    boolean has(String option) {
+        return line.hasOption(option);
+    }
+
+    Optional<String> value(String option) {
+        return Optional.ofNullable(line.getOptionValue(option));
+    }
+
+    private static Option flag(String name, String description) {
+        return new Option(null, name, false, description);
+    }
+
+    private static Option withValue(String name, String value, String description) {
+        Option option = new Option(null, name, true, description);
+        option.setArgName(value);
+        return option;
+    }
+}

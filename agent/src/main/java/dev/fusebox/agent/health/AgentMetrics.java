@@ -1,0 +1,130 @@
+package dev.fusebox.agent.health;
+
+import static dev.fusebox.agent.health.MetricsText.label;
+
+import dev.fusebox.agent.count.AgentCounters;
+import dev.fusebox.agent.count.DropReason;
+import dev.fusebox.agent.local.GroupJson;
+import dev.fusebox.agent.restart.RestartOutcome;
+import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.member.GroupView;
+import dev.fusebox.core.member.GroupView.MemberState;
+import dev.fusebox.core.member.MetricCounter;
+import java.util.List;
+import java.util.Locale;
+
+/** This agent's metrics. Few series: two per group and state, none per member. */
+public final class AgentMetrics {
+    private static final String DROPPED_PREFIX = "DROPPED_";
+
+    private final String version;
+    private final AgentCounters counts;
+    private final DetectionLatency latency;
+
+    public AgentMetrics(String version, AgentCounters counts, DetectionLatency latency) {
+        this.version = version;
+        this.counts = counts;
+        this.latency = latency;
+    }
+
+    /** Renders the current metrics. On the loop's thread. */
+    String page(HealthApi.Agent agent) {
+        MetricsText text = new MetricsText();
+        text.head("fusebox_build_info", "gauge", "Which version runs.");
+        text.sample("fusebox_build_info", label("component", "agent") + "," + label("version", version), 1);
+        counter(text, "heartbeats_sent", "Heartbeats sent.", MetricCounter.HEARTBEATS_SENT);
+        counter(text, "heartbeats_received", "Heartbeats received.", MetricCounter.HEARTBEATS_RECEIVED);
+        text.head("fusebox_suspicions_total", "counter", "Suspicions by what became of them.");
+        suspicions(text, "raised", MetricCounter.SUSPICIONS_RAISED);
+        suspicions(text, "refuted", MetricCounter.SUSPICIONS_REFUTED);
+        suspicions(text, "confirmed", MetricCounter.SUSPICIONS_CONFIRMED);
+        counter(text, "own_stalls", "Times that this agent itself stood still.", MetricCounter.OWN_STALLS);
+        counter(text, "probe_rounds", "Probe rounds begun.", MetricCounter.PROBE_ROUNDS);
+        counter(
+                text,
+                "retransmissions",
+                "Messages sent again for want of an acknowledgement.",
+                MetricCounter.RETRANSMISSIONS);
+        counter(text, "streams_renewed", "Streams dropped because they were silent.", MetricCounter.STREAMS_RENEWED);
+        drops(text);
+        text.single("fusebox_local_health_score", "gauge", "Local health, 0 (well) to 8.", agent.localHealth());
+        text.single(
+                "fusebox_operator_attached",
+                "gauge",
+                "Whether the operator is connected.",
+                agent.operatorAttached() ? 1 : 0);
+        agent.certificateLeft()
+                .ifPresent(left -> text.single(
+                        "fusebox_certificate_expiry_seconds",
+                        "gauge",
+                        "Seconds until this agent's certificate ends. It is renewed when half of its day is over.",
+                        left.toSeconds()));
+        text.single(
+                "fusebox_application_progress_total",
+                "counter",
+                "Times that the application said it makes progress.",
+                agent.progress());
+        restarts(text, agent);
+        String checks = "fusebox_application_checks_total";
+        text.head(checks, "counter", "Looks at the application, from the first that found it well.");
+        text.sample(checks, label("outcome", "well"), agent.checksSucceeded());
+        text.sample(checks, label("outcome", "miss"), agent.checksMissed());
+        groups(text, agent.views());
+        latency.writeTo(text);
+        return text.toString();
+    }
+
+    private void counter(MetricsText text, String name, String help, MetricCounter counter) {
+        text.single("fusebox_" + name + "_total", "counter", help, counts.of(counter));
+    }
+
+    private void suspicions(MetricsText text, String outcome, MetricCounter counter) {
+        text.sample("fusebox_suspicions_total", label("outcome", outcome), counts.of(counter));
+    }
+
+    private void drops(MetricsText text) {
+        String name = "fusebox_dropped_total";
+        text.head(name, "counter", "What was dropped, by reason.");
+        for (MetricCounter counter : MetricCounter.values()) {
+            if (counter.name().startsWith(DROPPED_PREFIX)) {
+                text.sample(name, reason(counter.name().substring(DROPPED_PREFIX.length())), counts.of(counter));
+            }
+        }
+        for (DropReason drop : DropReason.values()) {
+            text.sample(name, reason(drop.name()), counts.of(drop));
+        }
+    }
+
+    private static void restarts(MetricsText text, HealthApi.Agent agent) {
+        String name = "fusebox_restarts_total";
+        text.head(name, "counter", "Reasons to restart this pod's containers, by what became of them.");
+        for (RestartOutcome outcome : RestartOutcome.values()) {
+            text.sample(name, label("outcome", outcome.name().toLowerCase(Locale.ROOT)), agent.restarts(outcome));
+        }
+    }
+
+    private static String reason(String name) {
+        return label("reason", name.toLowerCase(Locale.ROOT));
+    }
+
+    private static void groups(MetricsText text, List<GroupView> views) {
+        text.head("fusebox_group_fuse", "gauge", "1 for the state that the fuse is in.");
+        for (GroupView view : views) {
+            for (FuseState state : FuseState.values()) {
+                text.sample("fusebox_group_fuse", labels(view, GroupJson.apiName(state)), view.fuse() == state ? 1 : 0);
+            }
+        }
+        text.head("fusebox_group_members", "gauge", "Members by state, as this agent sees them.");
+        for (GroupView view : views) {
+            for (MemberState state : MemberState.values()) {
+                long members =
+                        view.members().stream().filter(m -> m.state() == state).count();
+                text.sample("fusebox_group_members", labels(view, GroupJson.apiName(state)), members);
+            }
+        }
+    }
+
+    private static String labels(GroupView view, String state) {
+        return label("group", view.groupEpoch().group()) + "," + label("state", state);
+    }
+}

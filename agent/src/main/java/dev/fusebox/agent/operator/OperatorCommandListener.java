@@ -1,0 +1,37 @@
+package dev.fusebox.agent.operator;
+
+import dev.fusebox.agent.pod.CaseSubject;
+import dev.fusebox.agent.pod.PodRules;
+import dev.fusebox.agent.pod.RestartOrder;
+import java.util.List;
+
+/** Receives the operator's commands that are meant for the pod rather than the member. On the loop's thread. */
+public interface OperatorCommandListener {
+    /** Applies the pod rules of a group's newest roster. */
+    void rules(PodRules rules);
+
+    /** Handles the removal of a group. */
+    void removed(String group);
+
+    void order(RestartOrder order);
+
+    /** Replaces the list of case subjects to probe. */
+    void watch(List<CaseSubject> subjects);
+
+    /** Returns an instance that ignores all commands. */
+    static OperatorCommandListener noOp() {
+        return new OperatorCommandListener() {
+            @Override
+            public void rules(PodRules rules) {}
+
+            @Override
+            public void removed(String group) {}
+
+            @Override
+            public void order(RestartOrder order) {}
+
+            @Override
+            public void watch(List<CaseSubject> subjects) {}
+        };
+    }
+}

@@ -1,0 +1,67 @@
+package dev.fusebox.agent.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.agent.http.Request;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RequestOriginCheckTest {
+    private static final Map<String, String> NONE = Map.of();
+
+    private static boolean refuses(String method, String path, Map<String, String> headers, boolean headerNeeded) {
+        Request request = new Request(method, List.of(path.split("/")), Map.of(), headers, "");
+        return RequestOriginCheck.refusal(request, headerNeeded).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"origin", "referer", "sec-fetch-site", "sec-fetch-mode", "sec-websocket-key", "sec-ch-ua"})
+    void theMarksOfABrowserAreRefusedAlways(String header) {
+        assertThat(refuses("GET", "v1/groups", Map.of(header, "x"), false)).isTrue();
+        assertThat(refuses("GET", "v1/groups", Map.of(header, "x", "fusebox-client", "x"), true))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1:7117", "127.0.0.1", "127.1.2.3:80", "localhost:7117", "LOCALHOST", "[::1]:7117"})
+    void aHostThatIsThisMachineIsTaken(String host) {
+        assertThat(refuses("GET", "v1/lifeline", Map.of("host", host), false)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "evil.example:7117",
+                "127.0.0.1.evil.example",
+                "localhost.evil.example",
+                "0.0.0.0:7117",
+                "10.0.0.1:7117",
+                "127.0.0.1,evil.example",
+                "127.0.0.1:x",
+                "",
+            })
+    void anotherHostIsRefused(String host) {
+        assertThat(refuses("GET", "v1/groups", Map.of("host", host), false)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET,  v1/lifeline, true",
+        "POST, v1/leave, true",
+        "POST, v1/terminating, true",
+        "POST, v1/progress, true",
+        "POST, v1/groups/g/signal, true",
+        "GET,  v1/groups, false",
+        "GET,  v1/groups/g, false",
+        "GET,  v1/groups/g/await, false",
+        "GET,  v1/events, false",
+    })
+    void whatHasEffectsNeedsTheClientsHeaderWhereItIsRequired(String method, String path, boolean effects) {
+        assertThat(refuses(method, path, NONE, true)).isEqualTo(effects);
+        assertThat(refuses(method, path, Map.of("fusebox-client", ""), true)).isFalse();
+        assertThat(refuses(method, path, NONE, false)).isFalse();
+    }
+}

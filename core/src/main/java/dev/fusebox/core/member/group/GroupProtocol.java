@@ -1,0 +1,496 @@
+package dev.fusebox.core.member.group;
+
+import dev.fusebox.core.cut.Verdict;
+import dev.fusebox.core.cut.VerdictKind;
+import dev.fusebox.core.detect.DetectorFactory;
+import dev.fusebox.core.fuse.AdvertisedEpoch;
+import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.fuse.EpochFuse;
+import dev.fusebox.core.fuse.FuseEffect;
+import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.fuse.FuseTable;
+import dev.fusebox.core.link.Backoff;
+import dev.fusebox.core.member.EffectCollector;
+import dev.fusebox.core.member.GroupView;
+import dev.fusebox.core.member.MetricCounter;
+import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.member.OwnState;
+import dev.fusebox.core.member.peer.PeerConnections;
+import dev.fusebox.core.member.peer.SubjectMonitor;
+import dev.fusebox.core.message.Evidence;
+import dev.fusebox.core.message.Message.Burn;
+import dev.fusebox.core.message.Message.HelpResult;
+import dev.fusebox.core.message.Message.Payload;
+import dev.fusebox.core.message.Message.ProbeReply;
+import dev.fusebox.core.roster.DetectionSettings;
+import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.RosterMember;
+import dev.fusebox.core.time.EarliestDeadline;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * One member's protocol for one epoch of one group: monitors subjects, collects votes, reaches verdicts and burns the
+ * fuse. Each epoch gets a new object, so no state carries over. Not thread-safe.
+ */
+public final class GroupProtocol {
+    private final GroupCallbacks host;
+    private final OwnState self;
+    private final PeerConnections peers;
+    private final EffectCollector out;
+    private final FuseTable fuseTable;
+    private final EpochFuse fuse;
+    private final MembershipView members;
+    private final JoinTracker joinTracker;
+    private final VerdictEvaluator verdicts;
+    private final OwnVotes ownVotes;
+    private final Prober prober;
+    private final SelfIsolationDetector isolation;
+    private final DetectorFeed feed;
+    private final RevalidationSchedule revalidation = new RevalidationSchedule();
+    private final Map<MemberId, SubjectMonitor> monitors = new TreeMap<>();
+    private final Map<MemberId, String> reported = new HashMap<>();
+
+    /** Members that need a verdict regardless of votes: they left, failed locally, or were reported by the operator. */
+    private final Set<MemberId> toJudge = new HashSet<>();
+
+    private long watchedChanges = -1;
+
+    GroupProtocol(
+            GroupCallbacks host,
+            OwnState self,
+            PeerConnections peers,
+            EffectCollector out,
+            FuseTable fuseTable,
+            EpochFuse fuse,
+            FlapDamping flapDamping,
+            long nowNanos) {
+        this.host = host;
+        this.self = self;
+        this.peers = peers;
+        this.out = out;
+        this.fuseTable = fuseTable;
+        this.fuse = fuse;
+        this.members = new MembershipView(self.id(), fuse, nowNanos);
+        this.verdicts = new VerdictEvaluator(fuse.groupEpoch(), members, flapDamping, out);
+        this.ownVotes = new OwnVotes(fuse.groupEpoch(), self, members, peers, out);
+        this.prober = new Prober(self, members, verdicts, peers, out);
+        this.joinTracker = new JoinTracker(members, out, host, nowNanos);
+        this.isolation =
+                new SelfIsolationDetector(self.id(), monitors, verdicts, flapDamping, this::finalProbe, nowNanos);
+        this.feed = new DetectorFeed(fuse, members, monitors, self, peers, out, nowNanos);
+    }
+
+    // ---- queries ----
+
+    public GroupEpoch groupEpoch() {
+        return fuse.groupEpoch();
+    }
+
+    /** Returns the fuse of this epoch. */
+    public EpochFuse fuse() {
+        return fuse;
+    }
+
+    /** Returns the members and their watch graph. */
+    public MembershipView members() {
+        return members;
+    }
+
+    /**
+     * Returns the subjects that should send a message every interval. Omits those known to be unresponsive, so that
+     * their streams are not dropped.
+     */
+    Set<MemberId> expected() {
+        Set<MemberId> expected = new HashSet<>();
+        monitors.forEach((subject, monitor) -> {
+            if (monitor.reachability() != SubjectMonitor.Reachability.UNRESPONSIVE) {
+                expected.add(subject);
+            }
+        });
+        return expected;
+    }
+
+    long intervalNanos() {
+        return detection().intervalNanos();
+    }
+
+    private DetectionSettings detection() {
+        return fuse.roster().detection();
+    }
+
+    public GroupView view(long nowNanos) {
+        return new GroupViewBuilder(fuse, members, verdicts, monitors).at(nowNanos);
+    }
+
+    /**
+     * Returns this member's active votes, and its vouches for subjects that other observers vote against: all that a
+     * newly connected receiver needs.
+     */
+    public List<Evidence> ownStatements() {
+        return verdicts.all().stream()
+                .filter(s -> !s.votes.voters().isEmpty())
+                .flatMap(s -> s.votes.of(self.id()).stream())
+                .filter(e -> !(e.statement() instanceof Evidence.Withdrawal))
+                .toList();
+    }
+
+    /** Returns the time since this member first suspected one of the cause's subjects; 0 if it did not. */
+    long detectionNanos(BurnCause cause, long nowNanos) {
+        return cause.subjects().stream()
+                .flatMap(subject -> verdicts.find(subject).stream())
+                .mapToLong(s -> Suspicion.elapsedNanos(s.sinceNanos, nowNanos))
+                .max()
+                .orElse(0);
+    }
+
+    // ---- roster and joins ----
+
+    void revised(long nowNanos) {
+        members.revised(nowNanos);
+        joinTracker.revised(nowNanos);
+        verdicts.revised();
+        if (feed.revised()) {
+            monitors.keySet().forEach(subject -> unwatched(subject, nowNanos));
+            monitors.clear();
+        }
+    }
+
+    /** Records the acknowledgements in a peer's valid advertisement of this epoch. */
+    void onAdvertised(MemberId peer, AdvertisedEpoch advertised, long nowNanos) {
+        List<MemberId> first = new ArrayList<>(members.acknowledgeAll(advertised));
+        if (members.acknowledge(peer, advertised.revision())) {
+            first.add(peer);
+        }
+        onJoined(first, nowNanos);
+    }
+
+    private void onJoined(List<MemberId> first, long nowNanos) {
+        if (!first.isEmpty()) {
+            isolation.onContact(nowNanos);
+            joinTracker.onJoin(nowNanos);
+            first.forEach(memberId -> {
+                fuseTable.acknowledged(groupEpoch(), memberId);
+                out.publish(new Notice.MemberJoined(groupEpoch(), memberId));
+            });
+        }
+    }
+
+    /** Publishes that the fuse is intact. */
+    void intact(long revision) {
+        out.publish(new Notice.FuseIntact(groupEpoch(), revision));
+    }
+
+    /** Records that the member left as planned. */
+    public void left(MemberId memberId) {
+        if (fuseTable.left(groupEpoch(), memberId)) {
+            members.leftOrReturned();
+            toJudge.add(memberId);
+        }
+    }
+
+    /** Cancels a leave, because the member is back or its exit was not planned. */
+    public void notLeft(MemberId memberId) {
+        if (fuseTable.returned(groupEpoch(), memberId)) {
+            members.leftOrReturned();
+            verdicts.forget(memberId);
+        }
+    }
+
+    /** Records that the peer advertises a later epoch of this group. */
+    void movedOn(MemberId memberId) {
+        members.moveOn(memberId);
+    }
+
+    /** Records a fact from the operator that only Kubernetes knows. */
+    public void reported(MemberId memberId, String fact) {
+        if (members.contains(memberId)) {
+            reported.putIfAbsent(memberId, fact);
+            toJudge.add(memberId);
+        }
+    }
+
+    // ---- input from members ----
+
+    /** Records contact with the member. */
+    void onContact(MemberId from, long nowNanos) {
+        if (members.hasJoined(from) && !members.hasLeft(from)) {
+            isolation.onContact(nowNanos);
+        }
+    }
+
+    /** Returns the monitor of the subject, if this member observes it. */
+    public Optional<SubjectMonitor> monitor(MemberId subject) {
+        return Optional.ofNullable(monitors.get(subject));
+    }
+
+    /** Records that the subject's host accepted the connection of a probe. */
+    public void accepted(MemberId subject, long nonce, long nowNanos) {
+        onContact(subject, nowNanos);
+        monitor(subject).ifPresent(w -> w.accepted(nonce, nowNanos));
+    }
+
+    /** Processes a helper's result. A forwarded reply counts only if the subject produced it for this probe. */
+    public void onHelpResult(MemberId helper, HelpResult result) {
+        monitor(result.subject())
+                .filter(w -> w.wasHelpRequested(helper, result.nonce()))
+                .ifPresent(monitor -> {
+                    Optional<RosterMember> subject = fuse.roster().member(result.subject());
+                    Predicate<ProbeReply> given = reply -> reply.nonce() == result.nonce()
+                            && subject.filter(member -> self.identity().isAnswerOf(member, reply))
+                                    .isPresent();
+                    if (result.reply().stream().allMatch(given)) {
+                        monitor.onHelpResult(result);
+                    } else {
+                        out.count(MetricCounter.DROPPED_UNPROVEN);
+                    }
+                });
+    }
+
+    /** Returns the feed for detectors that do not use plain heartbeats. */
+    public DetectorFeed feed() {
+        return feed;
+    }
+
+    /** Handles a peer's new session: discards the peer's statements and sends it this member's statements again. */
+    void sessionChanged(MemberId memberId, long nowNanos) {
+        notLeft(memberId);
+        verdicts.all().forEach(s -> s.votes.forget(memberId));
+        ownStatements().stream()
+                .filter(own -> members.observersOf(own.subject()).contains(memberId))
+                .forEach(own -> peers.sendReliably(memberId, own, nowNanos));
+    }
+
+    /** Processes an observer's statement. The caller has checked its origin. */
+    public void onEvidence(Evidence statement, MemberId from, long nowNanos) {
+        MemberId subject = statement.subject();
+        if (!members.contains(statement.observer()) || !members.contains(subject)) {
+            out.count(MetricCounter.DROPPED_STRANGER);
+        } else if (statement.statement() instanceof Evidence.Acknowledgement acknowledgement) {
+            // Agents of the first release acknowledge with a separate statement.
+            if (members.acknowledge(subject, acknowledgement.revision())) {
+                onJoined(List.of(subject), nowNanos);
+            }
+        } else if (statement.flooded() && statement.statement() instanceof Evidence.Vouch) {
+            onObjection(subject, from, nowNanos);
+        } else if (!statement.aboutLoss()
+                && monitors.containsKey(subject)
+                && !verdicts.of(subject).votes.record(statement, nowNanos)) {
+            out.count(MetricCounter.DROPPED_STALE);
+        }
+    }
+
+    // ---- spreading verdicts ----
+
+    /**
+     * Processes the verdict in a peer's burn, if it names unreachable members. An observer of such a member decides for
+     * itself, and objects if it has just heard from the member. Other members adopt the verdict unless an observer
+     * objects. Senders that are unreachable or outside this group are ignored.
+     *
+     * @param passedOn whether the verdict burnt the fuse and is therefore already being forwarded
+     */
+    void onPeerVerdict(BurnCause cause, MemberId from, boolean passedOn, long nowNanos) {
+        boolean verdict = cause.verdict().equals(Optional.of(VerdictKind.UNREACHABLE));
+        if (!verdict || !members.contains(from) || verdicts.isUnreachable(from)) {
+            return;
+        }
+        boolean isNew = false;
+        for (MemberId subject : cause.subjects()) {
+            Optional<SubjectMonitor> monitor = monitor(subject);
+            if (subject.equals(self.id()) || !members.contains(subject)) {
+                continue;
+            }
+            if (monitor.isEmpty()) {
+                isNew |= verdicts.onVerdict(
+                        new Verdict(subject, VerdictKind.UNREACHABLE, cause.uncorroborated(), cause.detail()),
+                        nowNanos);
+            } else {
+                monitor.filter(w -> w.isFresh(nowNanos) && verdicts.mayObject(subject, nowNanos))
+                        .ifPresent(w -> spread(ownVotes.objection(subject), self.id(), nowNanos));
+            }
+        }
+        if (isNew && !passedOn && !members.isMesh()) {
+            spread(new Burn(groupEpoch(), cause), from, nowNanos);
+        }
+    }
+
+    /** Processes an objection: an observer states that the subject is alive, which overrides verdicts from peers. */
+    private void onObjection(MemberId subject, MemberId from, long nowNanos) {
+        if (monitor(subject).isEmpty() && verdicts.onObjection(subject, nowNanos) && !members.isMesh()) {
+            spread(ownVotes.objection(subject), from, nowNanos);
+        }
+    }
+
+    /** Broadcasts the payload. In a large group each member forwards it once to its neighbours. */
+    private void spread(Payload payload, MemberId from, long nowNanos) {
+        burnPeers().stream().filter(to -> !to.equals(from)).forEach(to -> peers.sendReliably(to, payload, nowNanos));
+    }
+
+    /** Returns the peers that this member forwards a burn to. */
+    Collection<MemberId> burnPeers() {
+        return members.isMesh() ? members.others() : members.neighbours();
+    }
+
+    private void burn(Verdict verdict, long nowNanos) {
+        if (verdict.kind() == VerdictKind.LEFT && !fuse.roster().burnOnLeave()) {
+            return;
+        }
+        BurnCause cause = new BurnCause(
+                BurnCause.Kind.VERDICT,
+                Optional.of(verdict.kind()),
+                List.of(verdict.subject()),
+                self.id(),
+                verdict.detail(),
+                verdict.uncorroborated());
+        List<FuseEffect> effects = fuseTable.burn(groupEpoch(), cause, nowNanos);
+        host.carryOut(effects, nowNanos);
+        if (effects.isEmpty() && verdict.kind() == VerdictKind.UNREACHABLE) {
+            spread(new Burn(groupEpoch(), cause), self.id(), nowNanos);
+        }
+    }
+
+    // ---- time ----
+
+    /** Reports a stall to the monitors. Loop time does not show the stall, and a subject may have died during it. */
+    public void onStall(long stallNanos, long nowNanos) {
+        monitors.values().forEach(monitor -> monitor.onStall(stallNanos, nowNanos));
+    }
+
+    /**
+     * Handles a restart, in which this member may have missed a burn. Allows extra time for peers that dial this member
+     * only after their back-off.
+     */
+    void restarted(long nowNanos) {
+        onLongStall(nowNanos);
+        isolation.onContact(nowNanos + Backoff.CAP_NANOS);
+    }
+
+    /** Handles a stall so long that this member may have missed a burn. */
+    void onLongStall(long nowNanos) {
+        isolation.onLongStall(nowNanos);
+        revalidation.start(nowNanos);
+    }
+
+    void advance(long nowNanos, EarliestDeadline next) {
+        if (!fuse.isBurnt()) {
+            joinTracker.advance(nowNanos, next);
+        }
+        if (fuse.state() == FuseState.FORMING) {
+            host.carryOut(fuseTable.form(groupEpoch()), nowNanos);
+        }
+        if (fuse.inDoubt()) {
+            revalidate(nowNanos, next);
+        }
+        updateMonitors(nowNanos);
+        boolean cutOff = isolation.cutOff(detection(), nowNanos);
+        boolean sure = !fuse.inDoubt() && !self.leaving();
+        monitors.forEach((subject, monitor) -> {
+            monitor.advance(nowNanos, next);
+            if (sure
+                    && (monitor.reachability() != SubjectMonitor.Reachability.REACHABLE
+                            || verdicts.find(subject).isPresent())) {
+                ownVotes.update(verdicts.of(subject), monitor, cutOff, nowNanos, next);
+            }
+        });
+        judge(!sure || fuse.state() == FuseState.FORMING, cutOff, nowNanos, next);
+        // Also during revalidation: if no peer answers, only the isolation verdict can notify this member.
+        if (!self.leaving()
+                && fuse.state() == FuseState.INTACT
+                && !members.others().isEmpty()) {
+            isolation.advance(detection(), nowNanos, next).ifPresent(verdict -> {
+                verdicts.record(verdict, 0, nowNanos);
+                burn(verdict, nowNanos);
+            });
+        }
+        if (!fuse.inDoubt()) {
+            feed.advance(nowNanos, next);
+        }
+    }
+
+    private void judge(boolean evaluatorSilent, boolean cutOff, long nowNanos, EarliestDeadline next) {
+        if (self.failure().isPresent()) {
+            toJudge.add(self.id());
+        }
+        toJudge.removeIf(
+                member -> !members.contains(member) || verdicts.verdict(member).isPresent());
+        toJudge.forEach(verdicts::of);
+        List<Verdict> fresh = verdicts.judge(
+                new VerdictEvaluator.EvaluationContext(
+                        evaluatorSilent, self.id(), self.failure(), reported, monitors, cutOff, nowNanos),
+                next);
+        fresh.forEach(verdict -> burn(verdict, nowNanos));
+        verdicts.drainRecovered().stream()
+                .filter(monitors::containsKey)
+                .forEach(subject -> spread(ownVotes.objection(subject), self.id(), nowNanos));
+        if (detection().burnOnLinkFailure() && !fuse.isBurnt()) {
+            verdicts.all().stream()
+                    .filter(s -> !s.blindObservers.isEmpty())
+                    .findFirst()
+                    .ifPresent(s -> burn(
+                            new Verdict(s.subject, VerdictKind.LINK_DEGRADED, true, "onLinkFailure: Burn"), nowNanos));
+        }
+    }
+
+    private void revalidate(long nowNanos, EarliestDeadline next) {
+        if (revalidation.due(nowNanos, next)) {
+            members.contacts()
+                    .forEach(other -> host.advertise(other, true, fuse.doubt().nonce(), nowNanos));
+        }
+        List<MemberId> askable = members.contacts().stream()
+                .filter(other -> !verdicts.isUnreachable(other) && !members.hasLeft(other))
+                .toList();
+        fuseTable.settle(groupEpoch(), askable, revalidation.timedOut(nowNanos));
+    }
+
+    /**
+     * Updates the monitors to match the watch graph. Until another member has joined, silence does not count towards
+     * isolation during the startup grace period.
+     */
+    private void updateMonitors(long nowNanos) {
+        if (members.changes() == watchedChanges) {
+            return;
+        }
+        watchedChanges = members.changes();
+        if (!fuse.inDoubt() && members.others().stream().noneMatch(members::hasJoined)) {
+            isolation.onContact(nowNanos + detection().startupGraceNanos());
+        }
+        Set<MemberId> subjects = members.subjects();
+        monitors.keySet().stream().filter(s -> !subjects.contains(s)).toList().forEach(subject -> {
+            monitors.remove(subject);
+            unwatched(subject, nowNanos);
+        });
+        DetectionSettings detection = detection();
+        SubjectMonitor.Settings settings = new SubjectMonitor.Settings(
+                detection.intervalNanos(),
+                DetectorFactory.threshold(detection),
+                detection.unresponsiveTimeoutNanos(),
+                DetectorFactory.usesHeartbeats(detection.detector()));
+        for (MemberId subject : subjects) {
+            monitors.computeIfAbsent(
+                    subject,
+                    s -> new SubjectMonitor(prober, s, DetectorFactory.of(detection, nowNanos), settings, nowNanos));
+        }
+    }
+
+    /** Withdraws this member's vote against a subject that it no longer observes. */
+    private void unwatched(MemberId subject, long nowNanos) {
+        verdicts.find(subject).ifPresent(s -> ownVotes.withdraw(s, nowNanos));
+    }
+
+    private void finalProbe(long nowNanos) {
+        monitors.forEach((subject, monitor) -> {
+            if (nowNanos - monitor.lastAliveNanos() > intervalNanos()) {
+                prober.connectProbe(subject, self.nonce(), intervalNanos(), nowNanos);
+            }
+        });
+    }
+}

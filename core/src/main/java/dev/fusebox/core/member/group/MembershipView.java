@@ -1,0 +1,305 @@
+package dev.fusebox.core.member.group;
+
+import dev.fusebox.core.fuse.AdvertisedEpoch;
+import dev.fusebox.core.fuse.EpochFuse;
+import dev.fusebox.core.overlay.WatchGraph;
+import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.roster.RosterMember;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * One member's view of an epoch's membership: the roster, the joins and the watch graph. Joins are bit sets indexed by
+ * member number, because in a group of 1000 each member tracks all others. Not thread-safe.
+ */
+public final class MembershipView {
+    /** Up to this size a group is a full mesh. In larger groups a member connects only to nearby members. */
+    static final int MESH_SIZE = 64;
+
+    private final MemberId self;
+    private final EpochFuse fuse;
+    private final Set<MemberId> movedOn = new HashSet<>();
+
+    /** Members that acknowledged any revision; {@code upToDate} holds those that acknowledged the current one. */
+    private BitSet joined = new BitSet();
+
+    private BitSet upToDate = new BitSet();
+
+    /** When each member was first seen in the roster. */
+    private long[] sinceNanos;
+
+    private Roster roster;
+
+    /** The watch graph if all members of the roster took part. */
+    private WatchGraph fullGraph;
+
+    private Optional<Topology> topology = Optional.empty();
+    private long changes;
+
+    /** The relations derived from the members that take part. */
+    private record Topology(
+            WatchGraph graph,
+            List<MemberId> others,
+            Set<MemberId> observers,
+            Set<MemberId> subjects,
+            List<MemberId> contacts) {}
+
+    MembershipView(MemberId self, EpochFuse fuse, long nowNanos) {
+        this.self = self;
+        this.fuse = fuse;
+        this.roster = fuse.roster();
+        this.fullGraph = graphOf(roster);
+        this.sinceNanos = new long[roster.size()];
+        Arrays.fill(sinceNanos, nowNanos);
+        acknowledge(self, roster.revision());
+    }
+
+    /** Applies a later revision of the same epoch. */
+    void revised(long nowNanos) {
+        Roster newer = fuse.roster();
+        BitSet joinedBefore = joined;
+        long[] sinceBefore = sinceNanos;
+        joined = new BitSet(newer.size());
+        upToDate = new BitSet(newer.size());
+        sinceNanos = new long[newer.size()];
+        for (int number = 0; number < newer.size(); number++) {
+            int before = roster.numberOf(newer.byNumber(number).id());
+            sinceNanos[number] = before == Roster.NOT_FOUND ? nowNanos : sinceBefore[before];
+            joined.set(number, before != Roster.NOT_FOUND && joinedBefore.get(before));
+        }
+        roster = newer;
+        fullGraph = graphOf(newer);
+        movedOn.removeIf(member -> !newer.contains(member));
+        acknowledge(self, roster.revision());
+        changed();
+    }
+
+    Roster roster() {
+        return roster;
+    }
+
+    /** Returns a change counter. The topology is unchanged while the counter is. */
+    long changes() {
+        return changes;
+    }
+
+    public boolean contains(MemberId member) {
+        return roster.contains(member);
+    }
+
+    boolean hasLeft(MemberId member) {
+        return fuse.hasLeft(member);
+    }
+
+    // ---- joins ----
+
+    /**
+     * Records that the member acknowledged a revision of the roster.
+     *
+     * @return whether this is the member's first acknowledgement
+     */
+    boolean acknowledge(MemberId member, long revision) {
+        int number = roster.numberOf(member);
+        if (number == Roster.NOT_FOUND) {
+            return false;
+        }
+        if (revision >= roster.revision()) {
+            upToDate.set(number);
+        }
+        boolean first = !joined.get(number);
+        joined.set(number);
+        if (first) {
+            changed();
+        }
+        return first;
+    }
+
+    /**
+     * Merges the acknowledgements that a peer knows of. Ignores them if they refer to another revision.
+     *
+     * @return the members that acknowledged for the first time
+     */
+    List<MemberId> acknowledgeAll(AdvertisedEpoch advertised) {
+        if (advertised.revision() != roster.revision()
+                || advertised.acknowledged().isEmpty()) {
+            return List.of();
+        }
+        BitSet added = BitSet.valueOf(
+                advertised.acknowledged().stream().mapToLong(Long::longValue).toArray());
+        added.andNot(upToDate);
+        return added.stream()
+                .filter(number -> number < roster.size())
+                .mapToObj(number -> roster.byNumber(number).id())
+                .filter(member -> acknowledge(member, advertised.revision()))
+                .toList();
+    }
+
+    /**
+     * Returns the members that acknowledged the current revision and have not left, encoded as in
+     * {@link AdvertisedEpoch#acknowledged()}.
+     */
+    List<Long> acknowledged() {
+        BitSet present = (BitSet) upToDate.clone();
+        for (int number = 0; fuse.anyMemberLeft() && number < roster.size(); number++) {
+            if (fuse.hasLeft(roster.byNumber(number).id())) {
+                present.clear(number);
+            }
+        }
+        return Arrays.stream(present.toLongArray()).boxed().toList();
+    }
+
+    boolean hasJoined(MemberId member) {
+        int number = roster.numberOf(member);
+        return number != Roster.NOT_FOUND && joined.get(number);
+    }
+
+    /** Returns when the member was first seen in the roster. */
+    long sinceNanos(MemberId member) {
+        return sinceNanos[roster.numberOf(member)];
+    }
+
+    /** Returns the members that have acknowledged no revision, sorted. */
+    List<MemberId> absent() {
+        return missingIn(joined);
+    }
+
+    /** Returns the members that have not acknowledged the current revision, including the absent ones, sorted. */
+    List<MemberId> behind() {
+        return missingIn(upToDate);
+    }
+
+    private List<MemberId> missingIn(BitSet present) {
+        if (present.cardinality() == roster.size()) {
+            return List.of();
+        }
+        List<MemberId> missing = new ArrayList<>();
+        for (int number = present.nextClearBit(0); number < roster.size(); number = present.nextClearBit(number + 1)) {
+            MemberId member = roster.byNumber(number).id();
+            if (!fuse.hasLeft(member)) {
+                missing.add(member);
+            }
+        }
+        return missing;
+    }
+
+    /** Invalidates the topology after a member left or returned. */
+    void leftOrReturned() {
+        changed();
+    }
+
+    /** Removes a member from the watch graph because it already takes part in a later epoch. */
+    void moveOn(MemberId member) {
+        if (contains(member) && movedOn.add(member)) {
+            changed();
+        }
+    }
+
+    // ---- topology ----
+
+    /** Returns all other members that have not left, whether or not they have joined. */
+    List<MemberId> others() {
+        return topology().others;
+    }
+
+    /** Returns the observers of the subject. */
+    Set<MemberId> observersOf(MemberId subject) {
+        return subject.equals(self) ? topology().observers : topology().graph.observersOf(subject);
+    }
+
+    /** Returns this member's subjects. Members that have not joined are not watched. */
+    Set<MemberId> subjects() {
+        return topology().subjects;
+    }
+
+    /** Returns this member's observers and subjects, sorted. Broadcasts are forwarded through them. */
+    Set<MemberId> neighbours() {
+        Set<MemberId> near = new TreeSet<>(topology().observers);
+        near.addAll(topology().subjects);
+        return near;
+    }
+
+    /** Returns whether the group is a full mesh, so that nothing needs forwarding. */
+    boolean isMesh() {
+        return roster.size() <= MESH_SIZE;
+    }
+
+    /**
+     * Returns the members that this member keeps a stream with. In a small group these are all members, even those that
+     * left, since they may return. In a large group they are the neighbours and the other observers of this member's
+     * subjects; their number does not depend on the group size.
+     */
+    List<MemberId> contacts() {
+        return topology().contacts;
+    }
+
+    Map<MemberId, String> nodes() {
+        return roster.nodes();
+    }
+
+    private void changed() {
+        changes++;
+        topology = Optional.empty();
+    }
+
+    private Topology topology() {
+        if (topology.isEmpty()) {
+            topology = Optional.of(computeTopology());
+        }
+        return topology.get();
+    }
+
+    private static WatchGraph graphOf(Roster roster) {
+        return new WatchGraph(
+                roster.groupEpoch(), roster.members(), roster.detection().observersPerMember());
+    }
+
+    private Topology computeTopology() {
+        WatchGraph graph =
+                fullGraph.among(id -> roster.member(id).filter(this::takesPart).isPresent());
+        List<MemberId> allPeers = roster.members().stream()
+                .map(RosterMember::id)
+                .filter(m -> !m.equals(self))
+                .toList();
+        List<MemberId> others = allPeers.stream().filter(m -> !fuse.hasLeft(m)).toList();
+        Set<MemberId> watched = graph.subjectsOf(self);
+        Set<MemberId> subjects = new TreeSet<>(watched);
+        subjects.removeIf(member -> !hasJoined(member));
+        Set<MemberId> observers = graph.observersOf(self);
+        return new Topology(
+                graph, others, observers, subjects, isMesh() ? allPeers : nearby(graph, observers, watched));
+    }
+
+    /**
+     * Returns whether the member is in the watch graph. Founders are in it from the start, so that the graph is stable
+     * while they join; later members enter when they acknowledge.
+     */
+    private boolean takesPart(RosterMember member) {
+        boolean gone = fuse.hasLeft(member.id()) || movedOn.contains(member.id());
+        return (member.isFounder() || hasJoined(member.id())) && !gone;
+    }
+
+    /**
+     * Returns the contacts in a large group. A new member enters the graph only when it is heard, and can only be heard
+     * over a stream. So while a member has not joined, or has left and may return, neighbours in the full graph connect
+     * too.
+     */
+    private List<MemberId> nearby(WatchGraph graph, Set<MemberId> observers, Set<MemberId> watched) {
+        Set<MemberId> near = new TreeSet<>(observers);
+        near.addAll(watched);
+        watched.forEach(subject -> near.addAll(graph.observersOf(subject)));
+        if (joined.cardinality() < roster.size() || fuse.anyMemberLeft()) {
+            near.addAll(fullGraph.observersOf(self));
+            near.addAll(fullGraph.subjectsOf(self));
+        }
+        near.remove(self);
+        return List.copyOf(near);
+    }
+}

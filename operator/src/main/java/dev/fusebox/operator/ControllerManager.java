@@ -1,0 +1,84 @@
+package dev.fusebox.operator;
+
+import dev.fusebox.operator.kubernetes.ErrorText;
+import dev.fusebox.operator.kubernetes.GroupReconciler;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.RuntimeInfo;
+import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the watches and the reconciler. Starts once the API server is reachable, and survives later outages. */
+final class ControllerManager implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerManager.class);
+    private static final long GROUP_PAGE_SIZE = 100;
+    private static final long FIRST_WAIT_MILLISECONDS = 250;
+    private static final long LONGEST_WAIT_MILLISECONDS = 5_000;
+
+    /** How long startup waits for the first list. The watches keep trying afterwards. */
+    private static final Duration FIRST_LIST_TIMEOUT = Duration.ofSeconds(10);
+
+    private final KubernetesClient client;
+    private final Operator operator;
+    private volatile boolean synced;
+
+    /** Sets up the watches without starting them. An empty {@code namespaces} means all namespaces. */
+    ControllerManager(KubernetesClient client, Set<String> namespaces, GroupReconciler reconciler) {
+        this.client = client;
+        this.operator = new Operator(o -> o.withKubernetesClient(client)
+                .withCloseClientOnStop(false)
+                .withStopOnInformerErrorDuringStartup(false)
+                .withCacheSyncTimeout(FIRST_LIST_TIMEOUT)
+                .withUseSSAToPatchPrimaryResource(true));
+        operator.register(reconciler, config -> {
+            config.withRetry(new GenericRetry()
+                    .setInitialInterval(Duration.ofMillis(200))
+                    .setMaxInterval(LONGEST_WAIT_MILLISECONDS)
+                    .withoutMaxAttempts());
+            config.withInformerListLimit(GROUP_PAGE_SIZE);
+            if (!namespaces.isEmpty()) {
+                config.settingNamespaces(namespaces);
+            }
+        });
+    }
+
+    /** Waits for the API server with back-off, then starts the watches. Returns when they run, or when interrupted. */
+    void start() throws InterruptedException {
+        long bound = FIRST_WAIT_MILLISECONDS;
+        while (!reachable()) {
+            TimeUnit.MILLISECONDS.sleep(1 + ThreadLocalRandom.current().nextLong(bound));
+            bound = Math.min(LONGEST_WAIT_MILLISECONDS, 2 * bound);
+        }
+        operator.start();
+    }
+
+    /** Returns whether all caches have synced once. Stays true during a later outage of the API server. */
+    boolean synced() {
+        if (!synced) {
+            RuntimeInfo now = operator.getRuntimeInfo();
+            synced = now.isStarted() && now.allEventSourcesAreHealthy();
+        }
+        return synced;
+    }
+
+    @Override
+    public void close() {
+        operator.stop();
+    }
+
+    private boolean reachable() {
+        try {
+            client.getKubernetesVersion();
+            return true;
+        } catch (KubernetesClientException absent) {
+            LOG.warn("the API server does not answer yet: {}", ErrorText.line(absent));
+            return false;
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package dev.fusebox.operator;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.fusebox.identity.CertificateRejection;
+import dev.fusebox.operator.health.Fuse;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.HealthEvent;
+import dev.fusebox.operator.health.Suspicion;
+import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.ingest.DropReason;
+import dev.fusebox.operator.leader.Leadership;
+import dev.fusebox.operator.status.StatusComposer;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.core.metrics.Info;
+import io.prometheus.metrics.exporter.httpserver.HTTPServer;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Metrics and probes of the operator's process. */
+final class OperatorMetrics implements AutoCloseable {
+    /** The liveness probe fails if the hub's loop has not completed an iteration for this long. */
+    private static final long STUCK_NANOS = 10_000_000_000L;
+
+    private final PrometheusRegistry registry = new PrometheusRegistry();
+    private final Counter dropped = Counter.builder()
+            .name("fusebox_ingest_dropped_total")
+            .help("Messages of agents that were not taken, by reason.")
+            .labelNames("reason")
+            .register(registry);
+    private final Counter refused = Counter.builder()
+            .name("fusebox_certificates_refused_total")
+            .help("Certificates of agents that were not accepted, by reason.")
+            .labelNames("reason")
+            .register(registry);
+    private final Counter actions = Counter.builder()
+            .name("fusebox_actions_total")
+            .help("Actions that were carried out, by what was done and how it ended.")
+            .labelNames("action", "result")
+            .register(registry);
+    private final Counter blocked = Counter.builder()
+            .name("fusebox_actions_blocked_total")
+            .help("Actions that settings and evidence called for and a rule stood against, by its reason.")
+            .labelNames("reason")
+            .register(registry);
+    private final HTTPServer metrics;
+    private final HttpServer probes;
+
+    /**
+     * Starts serving metrics and probes.
+     *
+     * @param scrapers authorizes requests for metrics; if empty, all requests are allowed
+     */
+    OperatorMetrics(
+            int metricsPort,
+            Optional<MetricsAuthorizer> scrapers,
+            int probesPort,
+            String version,
+            BooleanSupplier ready,
+            LongSupplier lagNanos)
+            throws IOException {
+        Info.builder()
+                .name("fusebox_build_info")
+                .help("Version of this operator.")
+                .labelNames("version")
+                .register(registry)
+                .addLabelValues(version);
+        HTTPServer.Builder served = HTTPServer.builder().port(metricsPort).registry(registry);
+        scrapers.ifPresent(served::authenticator);
+        metrics = served.buildAndStart();
+        probes = HttpServer.create(new InetSocketAddress(probesPort), 16);
+        probes.setExecutor(Executors.newSingleThreadExecutor(run -> {
+            Thread thread = new Thread(run, "probes");
+            thread.setDaemon(true);
+            return thread;
+        }));
+        probes.createContext("/healthz", x -> answer(x, lagNanos.getAsLong() < STUCK_NANOS, "the loop is stuck"));
+        probes.createContext("/readyz", x -> answer(x, ready.getAsBoolean(), "caches are not synced"));
+        probes.start();
+    }
+
+    void dropped(String uid, DropReason reason) {
+        dropped.labelValues(reason.text()).inc();
+    }
+
+    void refused(CertificateRejection reason) {
+        refused.labelValues(reason.text()).inc();
+    }
+
+    /** Counts actions that were taken or blocked. */
+    void count(HealthEvent event) {
+        if (event instanceof HealthEvent.ActionTaken taken) {
+            actions.labelValues(taken.action().name(), taken.result()).inc();
+        } else if (event instanceof HealthEvent.ActionSkipped skipped) {
+            blocked.labelValues(skipped.reason()).inc();
+        }
+    }
+
+    void watch(Hub hub, LongSupplier statusWrites, Leadership leadership) {
+        gauge(
+                "fusebox_leader",
+                "1 while this replica leads.",
+                List.of(),
+                gauge -> gauge.call(leadership.isLeader() ? 1 : 0));
+        gauge(
+                "fusebox_leader_term",
+                "The number under which this replica leads or led last.",
+                List.of(),
+                gauge -> gauge.call(leadership.term()));
+        gauge(
+                "fusebox_agents_attached",
+                "Agents connected to this operator.",
+                List.of(),
+                gauge -> gauge.call(hub.attachedAgents()));
+        CounterWithCallback.builder()
+                .name("fusebox_status_writes_total")
+                .help("Statuses written to the API server.")
+                .callback(counter -> counter.call(statusWrites.getAsLong()))
+                .register(registry);
+        gauge("fusebox_group_members", "Members of all groups by state.", List.of("state"), g -> members(g, hub.all()));
+        gauge("fusebox_group_fuse", "Groups by the state of their fuse.", List.of("state"), g -> fuses(g, hub.all()));
+        gauge(
+                "fusebox_failuregroup_members",
+                "Members of one group: selected pods, and those of them that watch each other.",
+                List.of("namespace", "group", "state"),
+                gauge -> hub.all().forEach(group -> {
+                    gauge.call(group.selected().size(), namespace(group), name(group), "selected");
+                    gauge.call(group.healthy(), namespace(group), name(group), "healthy");
+                }));
+        gauge(
+                "fusebox_failuregroup_epoch",
+                "The group's epoch: each change is a burn that it came back from.",
+                List.of("namespace", "group"),
+                gauge -> hub.all().forEach(group -> gauge.call(group.epoch(), namespace(group), name(group))));
+        gauge(
+                "fusebox_failuregroup_condition",
+                "The group's conditions: 1 True, 0 False, -1 Unknown.",
+                List.of("namespace", "group", "condition"),
+                gauge -> hub.all().forEach(group -> StatusComposer.conditions(group)
+                        .forEach((type, value) -> gauge.call(value, namespace(group), name(group), type))));
+        gauge(
+                "fusebox_breaker_state",
+                "The cluster's breaker: 0 closed, 1 half open, 2 open.",
+                List.of(),
+                gauge -> gauge.call(
+                        switch (hub.restraints().clusterBreaker()) {
+                            case CLOSED -> 0;
+                            case HALF_OPEN -> 1;
+                            case OPEN -> 2;
+                        }));
+        gauge(
+                "fusebox_nodes_held",
+                "Nodes that carry this operator's mark: cordoned, tainted or given to a remediator.",
+                List.of(),
+                gauge -> gauge.call(hub.heldNodes()));
+        gauge(
+                "fusebox_loop_lag_seconds",
+                "How long ago the loop last turned.",
+                List.of(),
+                gauge -> gauge.call(hub.lagNanos() * 1e-9));
+    }
+
+    private void gauge(String name, String help, List<String> labels, Consumer<GaugeWithCallback.Callback> callback) {
+        GaugeWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames(labels.toArray(String[]::new))
+                .callback(callback)
+                .register(registry);
+    }
+
+    @Override
+    public void close() {
+        metrics.stop();
+        probes.stop(0);
+    }
+
+    private static String namespace(GroupState group) {
+        return group.key().substring(0, group.key().indexOf('/'));
+    }
+
+    private static String name(GroupState group) {
+        return group.key().substring(group.key().indexOf('/') + 1);
+    }
+
+    private static void members(GaugeWithCallback.Callback gauge, List<GroupState> groups) {
+        long failed = groups.stream()
+                .mapToLong(g ->
+                        g.suspicions().stream().filter(Suspicion::hasVerdict).count())
+                .sum();
+        gauge.call(groups.stream().mapToLong(g -> g.selected().size()).sum(), "selected");
+        gauge.call(groups.stream().mapToLong(GroupState::reporting).sum(), "reporting");
+        gauge.call(failed, "failed");
+        gauge.call(groups.stream().mapToLong(g -> g.suspicions().size()).sum() - failed, "suspected");
+    }
+
+    private static void fuses(GaugeWithCallback.Callback gauge, List<GroupState> groups) {
+        for (Fuse fuse : Fuse.values()) {
+            gauge.call(
+                    groups.stream().filter(g -> g.fuse() == fuse).count(),
+                    fuse.name().toLowerCase(Locale.ROOT));
+        }
+    }
+
+    private static void answer(HttpExchange exchange, boolean good, String otherwise) throws IOException {
+        byte[] body = (good ? "ok\n" : otherwise + "\n").getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(good ? 200 : 503, body.length);
+        exchange.getResponseBody().write(body);
+        exchange.close();
+    }
+}

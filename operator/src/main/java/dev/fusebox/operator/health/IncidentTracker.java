@@ -1,0 +1,66 @@
+package dev.fusebox.operator.health;
+
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.GroupReport;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Tracks the newest incident of one group; earlier ones are kept only in its status. Not thread-safe. */
+final class IncidentTracker {
+    private final long storedEpoch;
+    private Optional<Incident> newest;
+
+    /** Restores the newest incident from a stored status. */
+    IncidentTracker(long storedEpoch, List<Incident> stored) {
+        this.storedEpoch = storedEpoch;
+        this.newest = stored.stream().findFirst();
+    }
+
+    List<Incident> all() {
+        return newest.stream().toList();
+    }
+
+    Optional<Incident> of(long epoch) {
+        return newest.filter(i -> i.epoch() == epoch);
+    }
+
+    /**
+     * Adds burn reports that arrive late: a member that was cut off reports when it is back, possibly in a later epoch.
+     * Also records a burn of the previous epoch that the previous leader could not persist during an outage.
+     */
+    void addLateReports(
+            String group,
+            long epoch,
+            Collection<String> reporters,
+            AgentStates agentStates,
+            Collection<PodFact> pods,
+            Instant wall) {
+        long last = epoch - 1;
+        if (last >= Math.max(1, storedEpoch) && of(last).isEmpty()) {
+            List<GroupReport> burns = BurnReports.of(group, last, reporters, agentStates);
+            if (!burns.isEmpty()) {
+                add(last, burns, pods, wall);
+            }
+        }
+        newest = newest.map(i -> BurnReports.update(i, BurnReports.of(group, i.epoch(), reporters, agentStates)));
+    }
+
+    /** Returns whether all subjects of the burn completed successfully. Completion closes a lifeline too. */
+    boolean causedByCompletion(long epoch, Map<String, PodFact> pods) {
+        List<String> subjects = of(epoch).map(Incident::subjects).orElse(List.of());
+        return !subjects.isEmpty()
+                && subjects.stream().allMatch(uid -> Optional.ofNullable(pods.get(uid))
+                        .filter(pod -> pod.finished() && pod.failure().isEmpty())
+                        .isPresent());
+    }
+
+    /** Records a new incident from the burn reports of an epoch. */
+    void add(long epoch, List<GroupReport> burns, Collection<PodFact> pods, Instant wall) {
+        Map<String, String> names = pods.stream().collect(Collectors.toMap(PodFact::uid, PodFact::name));
+        newest = Optional.of(BurnReports.incident(epoch, burns, names, wall));
+    }
+}

@@ -1,0 +1,149 @@
+package dev.fusebox.operator.health;
+
+import dev.fusebox.operator.health.judgement.Vote;
+import dev.fusebox.operator.roster.PodFact;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The open cases of one group. A verdict opens one case; it is closed when the member is back (Recovered), its pod is
+ * gone or ending (Gone), or after 10 min. Not thread-safe; time is an argument.
+ */
+final class OpenFailureCases {
+    static final long LONGEST_NANOS = 600_000_000_000L;
+    static final int MAX_OPEN = 32;
+
+    /** The limit on the observers of one member, and on the voters listed in a status. */
+    static final int MAX_VOTERS = 16;
+
+    private final Map<String, Case> open = new TreeMap<>();
+    private final Set<String> settled = new HashSet<>();
+    private Set<String> suspected = Set.of();
+    private long epoch;
+
+    OpenFailureCases(Collection<Case> stored) {
+        stored.stream().limit(MAX_OPEN).forEach(c -> open.put(c.uid(), c));
+    }
+
+    List<Case> open() {
+        return List.copyOf(open.values());
+    }
+
+    boolean isOpen(String uid) {
+        return open.containsKey(uid);
+    }
+
+    /**
+     * Removes cases that rest on reports of members that turned out to be cut off. The two sides of a partition report
+     * each other as failed, and the reports of the smaller side may arrive first.
+     */
+    void discredit(long currentEpoch, Set<String> subjects) {
+        open.values().removeIf(c -> c.epoch() == currentEpoch && subjects.contains(c.uid()));
+    }
+
+    /**
+     * Opens and closes cases, and returns the resulting events.
+     *
+     * @param suspicions those of the current epoch; older evidence does not count
+     * @param back members that take part in the current epoch, if it is intact
+     */
+    List<HealthEvent> update(
+            long currentEpoch,
+            List<Suspicion> suspicions,
+            Set<String> back,
+            Map<String, PodFact> pods,
+            long nowNanos,
+            Instant now) {
+        if (currentEpoch != epoch) {
+            epoch = currentEpoch;
+            settled.clear();
+        }
+        List<HealthEvent> events = new ArrayList<>();
+        Set<String> failed = new HashSet<>();
+        Set<String> nowSuspected = new HashSet<>();
+        for (Suspicion suspicion : suspicions) {
+            PodFact pod = pods.get(suspicion.uid());
+            if (pod == null || !pod.live()) {
+                continue;
+            }
+            if (suspicion.hasVerdict()) {
+                failed.add(suspicion.uid());
+                open(suspicion, pod, suspicions, pods, nowNanos, now).ifPresent(events::add);
+            } else if (nowSuspected.add(suspicion.uid()) && !suspected.contains(suspicion.uid())) {
+                events.add(new HealthEvent.Suspected(pod.name()));
+            }
+        }
+        suspected = nowSuspected;
+        for (Case existing : open()) {
+            PodFact pod = pods.get(existing.uid());
+            boolean gone = pod == null || !pod.live();
+            boolean returned = back.contains(existing.uid()) && !failed.contains(existing.uid());
+            if (gone || returned || nowNanos - existing.openedNanos() >= LONGEST_NANOS) {
+                open.remove(existing.uid());
+                settled.add(existing.uid());
+            }
+            if (returned && !gone) {
+                events.add(new HealthEvent.Recovered(existing));
+                settled.remove(existing.uid());
+            }
+        }
+        return events;
+    }
+
+    private Optional<HealthEvent> open(
+            Suspicion suspicion,
+            PodFact pod,
+            List<Suspicion> suspicions,
+            Map<String, PodFact> pods,
+            long nowNanos,
+            Instant now) {
+        Case existing = open.get(suspicion.uid());
+        List<Vote> voters = voters(suspicion, pods, suspicions);
+        if (existing != null && existing.epoch() == epoch) {
+            // Reports of one verdict come one after the other; the case is frozen when its epoch ends.
+            boolean uncorroborated = existing.uncorroborated() && suspicion.uncorroborated();
+            open.put(suspicion.uid(), existing.with(uncorroborated, voters));
+        }
+        if (existing != null || settled.contains(suspicion.uid()) || open.size() >= MAX_OPEN) {
+            return Optional.empty();
+        }
+        Case opened = new Case(
+                suspicion.uid(),
+                pod.name(),
+                pod.node(),
+                suspicion.verdict(),
+                suspicion.votes(),
+                suspicion.observers(),
+                suspicion.levelMilli(),
+                epoch,
+                nowNanos,
+                now,
+                suspicion.uncorroborated(),
+                voters);
+        open.put(suspicion.uid(), opened);
+        return Optional.of(new HealthEvent.Failed(opened));
+    }
+
+    private static List<Vote> voters(Suspicion suspicion, Map<String, PodFact> pods, List<Suspicion> suspicions) {
+        Set<String> accused = suspicions.stream().map(Suspicion::uid).collect(Collectors.toSet());
+        return suspicion.standing().stream()
+                .flatMap(evidence -> Optional.ofNullable(pods.get(evidence.getObserver())).stream()
+                        .map(observer -> new Vote(
+                                observer.uid(),
+                                observer.node(),
+                                observer.zone(),
+                                evidence.getVote().getWeight(),
+                                accused.contains(observer.uid()),
+                                false)))
+                .limit(MAX_VOTERS)
+                .toList();
+    }
+}

@@ -1,0 +1,133 @@
+package dev.fusebox.operator.hub;
+
+import dev.fusebox.operator.health.AgentStates;
+import dev.fusebox.operator.health.Case;
+import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.GroupController;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.review.CaseFile;
+import dev.fusebox.operator.health.review.Docket;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * All state of one FailureGroup object. Dropping the instance forgets the group; a new object of the same name gets a
+ * new instance. Not thread-safe, except for {@link #published}.
+ */
+final class ManagedGroup {
+    private final GroupController controller;
+    private final CaseFile file = new CaseFile();
+    private final StatusDebounce debounce = new StatusDebounce();
+    /** UIDs of the pods that the group selects or once selected, kept until the pods are deleted. */
+    private final Set<String> pods = new LinkedHashSet<>();
+
+    private boolean judged;
+    private boolean atRest;
+
+    /** Restores a group from its status. The subjects of its open cases are tracked along with the selected pods. */
+    ManagedGroup(
+            GroupSpec spec,
+            RestoredStatus stored,
+            Collection<PodFact> inNamespace,
+            AgentStates agentStates,
+            long nowNanos) {
+        controller = new GroupController(spec, stored, agentStates, nowNanos);
+        stored.cases().stream().map(Case::uid).forEach(pods::add);
+        inNamespace.forEach(this::concerns);
+    }
+
+    GroupController controller() {
+        return controller;
+    }
+
+    GroupSpec spec() {
+        return controller.spec();
+    }
+
+    /** Applies a changed spec and tracks the pods that it selects. */
+    void updateSpec(GroupSpec spec, Collection<PodFact> inNamespace) {
+        controller.spec(spec);
+        inNamespace.forEach(this::concerns);
+    }
+
+    /** Tracks the pod if the group selects it. Returns whether the pod is tracked. */
+    boolean concerns(PodFact pod) {
+        if (spec().selects(pod)) {
+            pods.add(pod.uid());
+        }
+        return pods.contains(pod.uid());
+    }
+
+    boolean concerns(String podUid) {
+        return pods.contains(podUid);
+    }
+
+    /** Records that the pod's agent has a new stream. Returns whether the pod is tracked. */
+    boolean reattached(String podUid) {
+        boolean concerned = concerns(podUid);
+        if (concerned) {
+            controller.reattached(podUid);
+        }
+        return concerned;
+    }
+
+    /** Forgets a deleted pod. Returns whether it was tracked. */
+    boolean podGone(String uid) {
+        return pods.remove(uid);
+    }
+
+    /** Returns the current state of the tracked pods. */
+    List<PodFact> pods(ClusterFacts facts) {
+        return pods.stream().flatMap(uid -> facts.pod(uid).stream()).toList();
+    }
+
+    Optional<GroupState> state() {
+        return controller.state();
+    }
+
+    /** Returns the input for the repair rules; empty before the first evaluation. */
+    Optional<Docket> docket() {
+        return state().map(state -> new Docket(spec(), state, file));
+    }
+
+    /** Returns the state to write to the status. */
+    Optional<GroupState> published() {
+        return debounce.published();
+    }
+
+    /** Passes the result of an evaluation to the debounce. Returns whether the status must be written now. */
+    boolean publishIfDue(GroupState state, long nowNanos) {
+        StatusDebounce.Outcome outcome = debounce.update(state, nowNanos);
+        atRest = outcome != StatusDebounce.Outcome.DEFERRED && state.atRest();
+        return outcome == StatusDebounce.Outcome.PUBLISHED;
+    }
+
+    /** Stores the result of the repair rules. Returns whether it is the first result or a changed one. */
+    boolean judged(RemediationView view) {
+        boolean first = !judged;
+        judged = true;
+        return controller.remediation(view) || first;
+    }
+
+    /** Returns whether the repair rules have run. A status written earlier would contradict the previous leader's. */
+    boolean isJudged() {
+        return judged;
+    }
+
+    /** Schedules another evaluation for the next tick, because the state cannot be published yet. */
+    void postpone() {
+        atRest = false;
+    }
+
+    /** Returns whether time alone cannot change the group. */
+    boolean atRest() {
+        return atRest;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.fusebox.operator.hub;
+
+import dev.fusebox.operator.health.AgentPush;
+import dev.fusebox.operator.health.AgentStates;
+import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.Fuse;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.roster.GroupSpec;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/**
+ * The registry of all FailureGroups, and the set of those that need an evaluation (dirty). Not thread-safe, except for
+ * {@link #get} and {@link #all}.
+ */
+final class ManagedGroups {
+    private static final int MAX_FLOORS = 10_000;
+
+    /** By {@code namespace/name}, as agents name them. */
+    private final Map<String, ManagedGroup> groups = new ConcurrentHashMap<>();
+
+    private final Set<ManagedGroup> dirty = new LinkedHashSet<>();
+    /** The last epochs of deleted groups. Agents remember these numbers as burnt, so they must not be reused. */
+    private final Map<String, Long> floors = new LinkedHashMap<>();
+
+    private final AgentStates agentStates;
+    private final ClusterFacts facts;
+
+    ManagedGroups(AgentStates agentStates, ClusterFacts facts) {
+        this.agentStates = agentStates;
+        this.facts = facts;
+    }
+
+    Optional<ManagedGroup> get(String key) {
+        return Optional.ofNullable(groups.get(key));
+    }
+
+    /** Returns the group only if its UID matches too. */
+    Optional<ManagedGroup> get(String key, String uid) {
+        return get(key).filter(group -> group.spec().uid().equals(uid));
+    }
+
+    Collection<ManagedGroup> all() {
+        return groups.values();
+    }
+
+    /** Adds or updates a group. Returns the dismissals for members of a deleted group of the same name. */
+    List<AgentPush> put(GroupSpec spec, RestoredStatus stored, long nowNanos) {
+        List<AgentPush> dismissals = get(spec.key(), spec.uid()).isPresent() ? List.of() : remove(spec.key());
+        ManagedGroup group = groups.computeIfAbsent(spec.key(), key -> {
+            long floor = floors.getOrDefault(key, 0L);
+            RestoredStatus from = floor > stored.life().epoch()
+                    ? RestoredStatus.of(new GroupState.EpochState(floor, Fuse.NONE))
+                    : stored;
+            return new ManagedGroup(spec, from, facts.podsIn(spec.namespace()), agentStates, nowNanos);
+        });
+        if (!group.spec().equals(spec)) {
+            group.updateSpec(spec, facts.podsIn(spec.namespace()));
+        }
+        dirty.add(group);
+        return dismissals;
+    }
+
+    /** Removes the group and returns the dismissals to send. */
+    List<AgentPush> remove(String key) {
+        ManagedGroup group = groups.remove(key);
+        if (group == null) {
+            return List.of();
+        }
+        dirty.remove(group);
+        floors.put(key, Math.max(group.controller().epoch(), agentStates.forgetGroup(key)));
+        if (floors.size() > MAX_FLOORS) {
+            floors.remove(floors.keySet().iterator().next());
+        }
+        return group.controller().removed();
+    }
+
+    /** Forgets all groups without dismissing their members, because another leader may take over. */
+    void clear() {
+        groups.clear();
+        dirty.clear();
+    }
+
+    /** Marks the matching groups for evaluation. */
+    void markDirty(Predicate<ManagedGroup> which) {
+        groups.values().stream().filter(which).forEach(dirty::add);
+    }
+
+    void markDirty(ManagedGroup group) {
+        dirty.add(group);
+    }
+
+    /** Returns and clears the groups marked for evaluation. */
+    List<ManagedGroup> drainDirty() {
+        List<ManagedGroup> taken = List.copyOf(dirty);
+        dirty.clear();
+        return taken;
+    }
+}

@@ -1,0 +1,62 @@
+package dev.fusebox.operator.hub;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+/**
+ * The hub's work queue. Work from agents is bounded. Work from Kubernetes is proportional to the number of objects, and
+ * is never dropped. Thread-safe, with a single consumer.
+ */
+final class WorkQueue {
+    /** Maximum number of queued messages from agents. */
+    static final int FROM_AGENTS = 65_536;
+
+    private static final int ASK_SECONDS = 2;
+    private static final int BATCH = 1_000;
+
+    private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
+    private final AtomicInteger fromAgents = new AtomicInteger();
+
+    void submit(Runnable work) {
+        waiting.add(work);
+    }
+
+    /** Queues work from an agent. Returns false if the limit is reached. */
+    boolean submitFromAgent(Runnable work) {
+        if (fromAgents.incrementAndGet() > FROM_AGENTS) {
+            fromAgents.decrementAndGet();
+            return false;
+        }
+        submit(() -> {
+            fromAgents.decrementAndGet();
+            work.run();
+        });
+        return true;
+    }
+
+    /** Runs a query on the loop's thread and waits briefly for the result. Returns empty on timeout. */
+    <T> Optional<T> ask(Supplier<Optional<T>> question) {
+        CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
+        submit(() -> answer.complete(question.get()));
+        return answer.completeOnTimeout(Optional.empty(), ASK_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    /** Removes and returns a bounded batch of work, waiting up to {@code nanos} for the first item. */
+    List<Runnable> take(long nanos) throws InterruptedException {
+        List<Runnable> batch = new ArrayList<>();
+        Runnable first = waiting.poll(nanos, TimeUnit.NANOSECONDS);
+        if (first != null) {
+            batch.add(first);
+            waiting.drainTo(batch, BATCH);
+        }
+        return batch;
+    }
+}

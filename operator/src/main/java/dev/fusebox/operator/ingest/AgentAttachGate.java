@@ -1,0 +1,22 @@
+package dev.fusebox.operator.ingest;
+
+import dev.fusebox.proto.v1.Refusal;
+import java.util.Optional;
+
+/** Decides whether agents may attach now. Called on transport threads; must not block. */
+public interface AgentAttachGate {
+    /** Accepts every agent. */
+    AgentAttachGate OPEN = Optional::empty;
+
+    /** Returns the refusal to send to an agent; empty if it may attach. */
+    Optional<Refusal> refusal();
+
+    /**
+     * Returns whether the agent of the pod with this UID may attach without a certificate. Called once per stream.
+     * False if the agent can get a certificate, or if the pod is not known yet; the agent then retries after a few
+     * seconds.
+     */
+    default boolean acceptsPlainText(String uid) {
+        return true;
+    }
+}

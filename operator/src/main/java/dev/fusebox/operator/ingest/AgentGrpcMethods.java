@@ -1,0 +1,55 @@
+package dev.fusebox.operator.ingest;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.OperatorIngestGrpc;
+import dev.fusebox.proto.v1.OperatorMessage;
+import io.grpc.MethodDescriptor;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+
+/**
+ * The gRPC attach method, with a parser that never throws: an unreadable message is counted and does not break the
+ * stream.
+ */
+final class AgentGrpcMethods {
+    /** The longest message of an agent, in bytes. */
+    static final int MAX_BYTES = 64 * 1024;
+
+    /** One item received on the stream. */
+    sealed interface Incoming {
+        /** A parsed message. */
+        record Read(AgentMessage message) implements Incoming {}
+
+        /** An oversized or malformed message. */
+        record Unreadable(DropReason why) implements Incoming {}
+    }
+
+    static final MethodDescriptor<Incoming, OperatorMessage> ATTACH = OperatorIngestGrpc.getAttachMethod().toBuilder(
+                    new Reader(), OperatorIngestGrpc.getAttachMethod().getResponseMarshaller())
+            .build();
+
+    private AgentGrpcMethods() {}
+
+    private static final class Reader implements MethodDescriptor.Marshaller<Incoming> {
+        @Override
+        public InputStream stream(Incoming value) {
+            throw new UnsupportedOperationException("the operator only reads these");
+        }
+
+        @Override
+        public Incoming parse(InputStream stream) {
+            try {
+                byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
+                return bytes.length > MAX_BYTES
+                        ? new Incoming.Unreadable(DropReason.OVERSIZED)
+                        : new Incoming.Read(AgentMessage.parseFrom(bytes));
+            } catch (InvalidProtocolBufferException malformed) {
+                return new Incoming.Unreadable(DropReason.MALFORMED);
+            } catch (IOException impossible) {
+                throw new UncheckedIOException("reading a buffer in memory", impossible);
+            }
+        }
+    }
+}

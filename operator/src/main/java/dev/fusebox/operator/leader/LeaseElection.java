@@ -1,0 +1,117 @@
+package dev.fusebox.operator.leader;
+
+import java.util.Optional;
+
+/**
+ * Decides from the observed Lease whether to claim it, and how long this replica's claim is valid. Does no I/O. Time is
+ * an argument, in monotonic nanoseconds of this process; the timestamps in a Lease come from another host and are
+ * ignored.
+ *
+ * <p>A claim is valid for {@link #VALID_NANOS} from the start of the request that wrote it. A rival takes over no
+ * earlier than {@link #DURATION_NANOS} after it saw that write. So there are never two leaders, as long as clock rates
+ * differ by less than the ratio of the two. Not thread-safe.
+ */
+final class LeaseElection {
+    /** How long a rival must see the Lease unchanged before it takes over. */
+    static final long DURATION_NANOS = 15_000_000_000L;
+
+    /** How long a claim is valid after its write began. */
+    static final long VALID_NANOS = 10_000_000_000L;
+
+    /** Agents are not redirected to a holder that has not renewed for this long. A live one renews every 2 s. */
+    static final long ALIVE_NANOS = 5_000_000_000L;
+
+    private final String self;
+    private final String address;
+    private Optional<LeaseRecord> seen = Optional.empty();
+    private long changedNanos;
+    private Optional<LeaseRecord> own = Optional.empty();
+    private long validUntilNanos;
+    private boolean observed;
+    private long highestTerm;
+
+    /**
+     * Creates an election that has not seen the Lease yet.
+     *
+     * @param self an identity that is unique among concurrent processes
+     * @param address host:port at which this replica accepts agents
+     */
+    LeaseElection(String self, String address) {
+        this.self = self;
+        this.address = address;
+    }
+
+    /** Records the Lease as just read. */
+    void observe(Optional<LeaseRecord> claim, long nowNanos) {
+        boolean same = claim.map(LeaseRecord::version).equals(seen.map(LeaseRecord::version));
+        if (!same || seen.isEmpty()) {
+            changedNanos = nowNanos;
+        }
+        seen = claim;
+        observed = true;
+        highestTerm = Math.max(highestTerm, claim.map(LeaseRecord::term).orElse(0L));
+        // A replaced claim is over, even if the Lease is free now. A newer version of this replica's claim comes from a
+        // write with a lost response, and does not extend the validity.
+        own = own.flatMap(mine -> claim.filter(c -> c.holder().equals(self) && c.term() == mine.term()));
+    }
+
+    /** Returns the claim to write now; empty if another replica may hold the Lease. */
+    Optional<LeaseRecord> claim(long nowNanos) {
+        if (own.isPresent()) {
+            return own;
+        }
+        boolean free = seen.isEmpty()
+                || seen.get().released()
+                || seen.get().holder().equals(self)
+                || nowNanos - changedNanos >= DURATION_NANOS;
+        return free ? Optional.of(new LeaseRecord(self, address, highestTerm + 1, "")) : Optional.empty();
+    }
+
+    /** Returns whether the Lease was ever read. */
+    boolean observed() {
+        return observed;
+    }
+
+    /** Returns the version that a write must replace. */
+    Optional<String> versionToReplace() {
+        return seen.map(LeaseRecord::version);
+    }
+
+    /**
+     * Records that this replica's claim was written.
+     *
+     * @param begunNanos when the request started
+     */
+    void wrote(LeaseRecord written, long begunNanos, long nowNanos) {
+        observe(Optional.of(written), nowNanos);
+        own = Optional.of(written);
+        validUntilNanos = begunNanos + VALID_NANOS;
+    }
+
+    /** Returns this replica's claim, even if it has expired. */
+    Optional<LeaseRecord> own() {
+        return own;
+    }
+
+    /** Returns whether this replica's claim is valid. */
+    boolean leads(long nowNanos) {
+        return own.isPresent() && validUntilNanos - nowNanos > 0;
+    }
+
+    long validUntilNanos() {
+        return validUntilNanos;
+    }
+
+    /** Returns the record that releases the Lease. */
+    LeaseRecord release(LeaseRecord mine) {
+        return new LeaseRecord("", "", mine.term(), "");
+    }
+
+    /** Returns the address of another replica that holds the Lease and renewed it recently. */
+    Optional<String> leaderAddress(long nowNanos) {
+        return seen.filter(c -> !c.released() && !c.holder().equals(self))
+                .filter(c -> nowNanos - changedNanos < ALIVE_NANOS)
+                .map(LeaseRecord::address)
+                .filter(a -> !a.isEmpty());
+    }
+}

@@ -1,0 +1,235 @@
+package dev.fusebox.operator.status;
+
+import dev.fusebox.api.v1alpha1.FailureGroupSpec;
+import dev.fusebox.operator.health.Case;
+import dev.fusebox.operator.health.Fuse;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.MissingMember;
+import dev.fusebox.operator.health.NameList;
+import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.roster.PodFact;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Computes the eight conditions of a group. Every status has all of them. */
+final class ConditionComposer {
+    private static final int DEFAULT_MIN_MEMBERS = new FailureGroupSpec().minMembers;
+
+    private ConditionComposer() {}
+
+    static List<Condition> of(GroupState state, List<Condition> before, Instant now) {
+        return conditions(drafts(state), state.generation(), before, now);
+    }
+
+    /** Returns all eight conditions, without transition times. */
+    static List<ConditionDraft> drafts(GroupState state) {
+        return List.of(
+                ready(state),
+                reconciling(state),
+                RemediationConditions.stalled(state),
+                injected(state),
+                fuse(state),
+                links(state),
+                RemediationConditions.allowed(state),
+                RemediationConditions.storm(state));
+    }
+
+    static List<Condition> ofInvalid(String message, long generation, List<Condition> before, Instant now) {
+        return conditions(
+                List.of(
+                        ConditionDraft.no(ConditionReason.READY, ConditionReason.INVALID_SPEC, message),
+                        ConditionDraft.no(ConditionReason.RECONCILING, ConditionReason.INVALID_SPEC, message),
+                        ConditionDraft.yes(ConditionReason.STALLED, ConditionReason.INVALID_SPEC, message),
+                        ConditionDraft.unknown(ConditionReason.MEMBERS_INJECTED, ConditionReason.INVALID_SPEC, message),
+                        ConditionDraft.unknown(ConditionReason.FUSE_INTACT, ConditionReason.INVALID_SPEC, message),
+                        ConditionDraft.unknown(ConditionReason.LINKS_HEALTHY, ConditionReason.INVALID_SPEC, message),
+                        ConditionDraft.no(ConditionReason.REMEDIATION_ALLOWED, ConditionReason.INVALID_SPEC, message),
+                        ConditionDraft.no(
+                                ConditionReason.STORM_ACTIVE, ConditionReason.NO_STORM, "no storm of failures")),
+                generation,
+                before,
+                now);
+    }
+
+    private static List<Condition> conditions(
+            List<ConditionDraft> drafts, long generation, List<Condition> before, Instant now) {
+        Map<String, Condition> existing =
+                before.stream().collect(Collectors.toMap(Condition::getType, Function.identity()));
+        return drafts.stream()
+                .map(draft -> condition(draft, existing, generation, now))
+                .toList();
+    }
+
+    private static Condition condition(
+            ConditionDraft draft, Map<String, Condition> existing, long generation, Instant now) {
+        Optional<Condition> same = Optional.ofNullable(existing.get(draft.type()))
+                .filter(c -> draft.status().equals(c.getStatus()));
+        return new ConditionBuilder()
+                .withType(draft.type())
+                .withStatus(draft.status())
+                .withReason(draft.reason())
+                .withMessage(
+                        same.filter(draft::repeats).map(Condition::getMessage).orElse(draft.message()))
+                .withObservedGeneration(generation)
+                .withLastTransitionTime(
+                        same.map(Condition::getLastTransitionTime).orElseGet(now::toString))
+                .build();
+    }
+
+    private static ConditionDraft ready(GroupState state) {
+        if (state.selected().isEmpty()) {
+            return ConditionDraft.no(
+                    ConditionReason.READY,
+                    ConditionReason.NO_PODS_SELECTED,
+                    "no pod of this namespace matches the selector");
+        }
+        return switch (state.fuse()) {
+            case INTACT -> intact(state);
+            case FORMING ->
+                ConditionDraft.no(ConditionReason.READY, ConditionReason.FORMING, "waits for " + waiting(state));
+            case BURNT ->
+                ConditionDraft.no(
+                        ConditionReason.READY,
+                        ConditionReason.BURNT,
+                        "epoch " + state.epoch() + " is burnt; waits for " + waiting(state));
+            case NONE ->
+                ConditionDraft.no(
+                        ConditionReason.READY, ConditionReason.TOO_FEW_MEMBERS, "waits for " + waiting(state));
+        };
+    }
+
+    /**
+     * Returns Ready for an intact group. A minMembers above the default declares that this many members are enough.
+     * With the default, all selected pods are needed: a job of six needs six.
+     */
+    private static ConditionDraft intact(GroupState state) {
+        int there = state.healthy();
+        int all = Math.max(state.selected().size(), state.minMembers());
+        int needed = state.minMembers() > DEFAULT_MIN_MEMBERS ? state.minMembers() : all;
+        String message = there >= all
+                ? there + " members watch each other"
+                : there + " of " + all + " members watch each other" + absent(state);
+        return there >= needed
+                ? ConditionDraft.yes(ConditionReason.READY, ConditionReason.GROUP_INTACT, message)
+                : ConditionDraft.no(ConditionReason.READY, ConditionReason.MEMBERS_MISSING, message);
+    }
+
+    /** Returns the names of the pods that are not healthy members, grouped by reason. */
+    private static String absent(GroupState state) {
+        Set<String> healthy = state.healthyMembers();
+        Map<String, String> failed =
+                state.cases().stream().collect(Collectors.toMap(Case::uid, c -> c.verdict() + " on " + c.node()));
+        Map<String, List<String>> names = state.selected().stream()
+                .filter(pod -> !healthy.contains(pod.uid()))
+                .collect(Collectors.groupingBy(
+                        pod -> failed.getOrDefault(pod.uid(), pod.injected() ? "not there yet" : "without an agent"),
+                        TreeMap::new,
+                        Collectors.mapping(PodFact::name, Collectors.toList())));
+        int uncreated = state.minMembers() - state.selected().size();
+        return names.entrySet().stream()
+                        .map(why -> "; " + why.getKey() + ": " + NameList.of(why.getValue()))
+                        .collect(Collectors.joining())
+                + (uncreated > 0 ? "; pods still to come: " + uncreated : "");
+    }
+
+    private static ConditionDraft reconciling(GroupState state) {
+        Optional<RemediationView.Stall> stall = state.remediation().stall();
+        if (stall.isPresent()) {
+            return ConditionDraft.no(
+                    ConditionReason.RECONCILING, ConditionReason.of(stall.get().kind()), "see Stalled");
+        }
+        ConditionDraft ready = ready(state);
+        if (state.fuse() == Fuse.INTACT && ready.status().equals("False")) {
+            return ConditionDraft.yes(ConditionReason.RECONCILING, ready.reason(), ready.message());
+        }
+        return state.fuse() == Fuse.INTACT || state.selected().isEmpty()
+                ? ConditionDraft.no(ConditionReason.RECONCILING, ConditionReason.SETTLED, "nothing is under way")
+                : ConditionDraft.yes(
+                        ConditionReason.RECONCILING, ConditionReason.FORMING, "waits for " + waiting(state));
+    }
+
+    private static ConditionDraft injected(GroupState state) {
+        if (!state.withoutAgent().isEmpty()) {
+            return ConditionDraft.no(
+                    ConditionReason.MEMBERS_INJECTED,
+                    ConditionReason.AGENT_MISSING,
+                    "no container named fusebox-agent in " + NameList.of(state.withoutAgent()));
+        }
+        if (!state.missing().isEmpty()) {
+            return ConditionDraft.no(
+                    ConditionReason.MEMBERS_INJECTED,
+                    ConditionReason.MEMBERS_MISSING,
+                    MissingMember.text(state.missing(), state.selected()));
+        }
+        return state.selected().isEmpty()
+                ? ConditionDraft.unknown(
+                        ConditionReason.MEMBERS_INJECTED, ConditionReason.NO_PODS_SELECTED, "no pod to look at")
+                : ConditionDraft.yes(
+                        ConditionReason.MEMBERS_INJECTED,
+                        ConditionReason.ALL_INJECTED,
+                        "every pod has an agent" + withoutCertificate(state));
+    }
+
+    /** Names the pods that lack a certificate during a migration to TLS. Empty if all pods or none have one. */
+    private static String withoutCertificate(GroupState state) {
+        List<String> plain = state.selected().stream()
+                .filter(pod -> !pod.peerTls())
+                .map(PodFact::name)
+                .toList();
+        return plain.isEmpty() || plain.size() == state.selected().size()
+                ? ""
+                : "; without a certificate: " + NameList.of(plain);
+    }
+
+    private static ConditionDraft fuse(GroupState state) {
+        return switch (state.fuse()) {
+            case INTACT ->
+                ConditionDraft.yes(
+                        ConditionReason.FUSE_INTACT, ConditionReason.INTACT, "epoch " + state.epoch() + " is intact");
+            case BURNT ->
+                ConditionDraft.no(
+                        ConditionReason.FUSE_INTACT,
+                        ConditionReason.BURNT,
+                        state.incidents().isEmpty()
+                                ? "epoch " + state.epoch() + " is burnt"
+                                : state.incidents().get(0).cause());
+            case FORMING ->
+                ConditionDraft.no(
+                        ConditionReason.FUSE_INTACT, ConditionReason.FORMING, "epoch " + state.epoch() + " is forming");
+            case NONE ->
+                ConditionDraft.unknown(ConditionReason.FUSE_INTACT, ConditionReason.NO_EPOCH, "no epoch is under way");
+        };
+    }
+
+    private static ConditionDraft links(GroupState state) {
+        if (state.fuse() == Fuse.NONE) {
+            return ConditionDraft.unknown(
+                    ConditionReason.LINKS_HEALTHY, ConditionReason.NO_EPOCH, "no epoch is under way");
+        }
+        if (state.blindLinks().isEmpty()) {
+            return ConditionDraft.yes(
+                    ConditionReason.LINKS_HEALTHY, ConditionReason.ALL_LINKS, "all observers see their subjects");
+        }
+        Map<String, String> byUid = state.selected().stream().collect(Collectors.toMap(PodFact::uid, PodFact::name));
+        List<String> links = state.blindLinks().entrySet().stream()
+                .map(e -> NameList.of(e.getValue().stream()
+                                .map(uid -> byUid.getOrDefault(uid, uid))
+                                .toList())
+                        + " cannot see " + byUid.getOrDefault(e.getKey(), e.getKey()))
+                .sorted()
+                .toList();
+        return ConditionDraft.no(ConditionReason.LINKS_HEALTHY, ConditionReason.LINKS_DEGRADED, NameList.of(links));
+    }
+
+    private static String waiting(GroupState state) {
+        return state.waitingFor().isEmpty() ? "members" : state.waitingFor();
+    }
+}

@@ -1,0 +1,355 @@
+package dev.fusebox.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.review.Review;
+import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.kubernetes.DeniedPermissions;
+import dev.fusebox.operator.kubernetes.EventQueue;
+import dev.fusebox.operator.kubernetes.GroupReconciler;
+import dev.fusebox.operator.kubernetes.TestingApi;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.proto.v1.AgentHello;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Everything between an API server, on the loopback, and the hub, as it runs. */
+class ControllerManagerTest {
+    private static final String GROUP = "/apis/fusebox.dev/v1alpha1/namespaces/shop/failuregroups/cart";
+    private static final String STATUS = "patch " + GROUP + "/status";
+    private static final long HANG_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** For each roster that an agent was sent: its epoch, and the one that was on the API server then. */
+    private final Queue<long[]> rosters = new ConcurrentLinkedQueue<>();
+
+    private final AtomicInteger reconcilesBegun = new AtomicInteger();
+
+    private volatile Optional<GroupReconciler> reconciler = Optional.empty();
+    private volatile boolean leads = true;
+    private TestingApi api;
+    private KubernetesClient client;
+    private EventQueue events;
+    private Hub hub;
+    private GroupReconciler groups;
+    private ControllerManager cluster;
+
+    @BeforeEach
+    void listen() throws IOException {
+        api = new TestingApi();
+        client = api.client();
+        events = new EventQueue(client, () -> leads, "test", Clock.systemUTC());
+        hub = new Hub(
+                // A fast clock, so that the tests do not wait for agents to attach.
+                () -> 10 * System.nanoTime(),
+                () -> Instant.EPOCH,
+                push -> rosters.add(
+                        new long[] {push.message().getRoster().getGroupEpoch().getEpoch(), storedEpoch()}),
+                key -> reconciler.ifPresent(r -> r.enqueue(key)),
+                (group, event) -> {},
+                (uid, reason) -> {},
+                () -> new Review.Post(true, 0, 0));
+        groups = new GroupReconciler(this::leads, hub, events, new DeniedPermissions(missing -> {}), Clock.systemUTC());
+        reconciler = Optional.of(groups);
+        cluster = new ControllerManager(client, Set.of("shop"), groups);
+    }
+
+    /** Also counts reconciles, which begin with this call. The cleanup and the watch call it too, and do not count. */
+    private boolean leads() {
+        StackWalker.StackFrame caller = StackWalker.getInstance()
+                .walk(frames -> frames.skip(1).findFirst().orElseThrow());
+        if (caller.getMethodName().equals("reconcile")) {
+            reconcilesBegun.incrementAndGet();
+        }
+        return leads;
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+        hub.close();
+        events.close();
+        client.close();
+        api.close();
+    }
+
+    private void lead() throws InterruptedException {
+        cluster.start();
+        beginTerm();
+    }
+
+    private void beginTerm() {
+        leads = true;
+        hub.lead();
+        groups.termBegins();
+    }
+
+    private void group(String metadata) throws IOException {
+        group(metadata, "25%");
+    }
+
+    private void group(String metadata, String maxUnhealthy) throws IOException {
+        api.put(GROUP, """
+                apiVersion: fusebox.dev/v1alpha1
+                kind: FailureGroup
+                metadata: {name: cart, namespace: shop, uid: u1, %s}
+                spec: {selector: {matchLabels: {app: cart}}, remediation: {mode: Enforce, maxUnhealthy: %s}}
+                """.formatted(metadata, maxUnhealthy));
+    }
+
+    private void burnt(String uid, String metadata, String status) throws IOException {
+        api.put(GROUP, """
+                apiVersion: fusebox.dev/v1alpha1
+                kind: FailureGroup
+                metadata: {name: cart, namespace: shop, uid: %s, generation: 1, %s}
+                spec: {selector: {matchLabels: {app: cart}}, reform: Manual}
+                status: {%s}
+                """.formatted(uid, metadata, status));
+    }
+
+    private void burnt(int epoch) throws IOException {
+        burnt("u1", "", "epoch: " + epoch + ", fuse: Burnt");
+    }
+
+    /** Adds two pods to the group. */
+    private void addPods() throws IOException {
+        for (String uid : new String[] {"p1", "p2"}) {
+            api.put("/api/v1/namespaces/shop/pods/" + uid, """
+                    apiVersion: v1
+                    kind: Pod
+                    metadata: {name: %1$s, namespace: shop, uid: %1$s, labels: {app: cart}}
+                    spec: {nodeName: n1, containers: [{name: fusebox-agent}]}
+                    status: {phase: Running, podIP: 10.0.0.1}
+                    """.formatted(uid));
+        }
+    }
+
+    private void attachAgents() {
+        for (String uid : new String[] {"p1", "p2"}) {
+            hub.attached(AgentHello.newBuilder()
+                    .setMember(uid)
+                    .setNamespace("shop")
+                    .setPodName(uid)
+                    .build());
+        }
+    }
+
+    private boolean mode(RemediationPolicy.Mode mode) {
+        return hub.all().stream().anyMatch(g -> g.remediation().policy().mode() == mode);
+    }
+
+    private boolean waitsFor(String what) {
+        return hub.all().stream().anyMatch(g -> g.waitingFor().startsWith(what));
+    }
+
+    private Optional<Object> stored(String field) {
+        return api.get(GROUP).map(group -> group.get("status", field));
+    }
+
+    private long storedEpoch() {
+        return stored("epoch").map(e -> ((Number) e).longValue()).orElse(0L);
+    }
+
+    private long writes() {
+        return api.requests.stream().filter(STATUS::equals).count();
+    }
+
+    private static void await(BooleanSupplier so) {
+        long end = System.nanoTime() + HANG_NANOS;
+        while (!so.getAsBoolean()) {
+            assertThat(System.nanoTime()).as("in vain").isLessThan(end);
+            // Spinning would compete with the API server for its lock.
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    /** Waits for one whole reconcile, with its write. Those of a group never overlap, so a second start proves that. */
+    private void reconcileOnce() {
+        for (int start = 0; start < 2; start++) {
+            int before = reconcilesBegun.get();
+            groups.reconcileAll();
+            await(() -> reconcilesBegun.get() > before);
+        }
+    }
+
+    @Test
+    void aGroupThatAnEarlierVersionHoldsBackCanBeDeleted() throws Exception {
+        group("generation: 1, deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: [fusebox.dev/undo-cordons]");
+        lead();
+        await(() -> api.get(GROUP).isEmpty());
+    }
+
+    @Test
+    void whatOthersHoldItBackForStays() throws Exception {
+        group("generation: 1, finalizers: [fusebox.dev/undo-cordons, example.com/theirs]");
+        lead();
+        await(() -> api.get(GROUP).orElseThrow().getMetadata().getFinalizers().size() == 1);
+        assertThat(api.get(GROUP).orElseThrow().getMetadata().getFinalizers()).containsExactly("example.com/theirs");
+    }
+
+    @Test
+    void anActionThatAnEarlierVersionBeganIsTakenOffAndTheLeadersEpochStays() throws Exception {
+        burnt("u1", "", "epoch: 3, fuse: Burnt, leaderEpoch: 4, intent: {id: i-1, action: Evict}");
+        lead();
+        await(() -> stored("intent").isEmpty() && stored("observedGeneration").isPresent());
+        assertThat(stored("leaderEpoch")).hasToString("Optional[4]");
+    }
+
+    @Test
+    void aSpecThatContradictsItselfAllowsNothing() throws Exception {
+        group("generation: 1");
+        lead();
+        await(() -> mode(RemediationPolicy.Mode.ENFORCE));
+        group("generation: 2", "no share at all");
+        await(() -> mode(RemediationPolicy.Mode.OBSERVE));
+        group("generation: 3");
+        await(() -> mode(RemediationPolicy.Mode.ENFORCE));
+    }
+
+    @Test
+    void theAnnotationThatResumesAGroupIsSeenAlone() throws Exception {
+        burnt(3);
+        lead();
+        await(() -> waitsFor("a person"));
+        await(() -> stored("observedGeneration").isPresent());
+        burnt("u1", "annotations: {fusebox.dev/resume: looked-at-it}", "epoch: 3, fuse: Burnt");
+        await(() -> waitsFor("2 more pods"));
+    }
+
+    @Test
+    void anAgentHearsOfAnEpochWhenItsNumberStandsOnTheApiServer() throws Exception {
+        group("generation: 1");
+        lead();
+        addPods();
+        attachAgents();
+        await(() -> rosters.size() >= 2);
+        assertThat(rosters).allSatisfy(r -> assertThat(r[0]).isEqualTo(1).isLessThanOrEqualTo(r[1]));
+    }
+
+    @Test
+    void whatWasWrittenIsKnownAlsoWhileTheWatchTellsNothing() throws Exception {
+        group("generation: 1");
+        lead();
+        await(() -> stored("observedGeneration").isPresent());
+        addPods();
+        await(() -> hub.all().stream().anyMatch(g -> g.selected().size() == 2));
+        api.silent = true;
+        attachAgents();
+        await(() -> rosters.size() >= 2);
+    }
+
+    @Test
+    void aWriteThatGetsNoAnswerIsTriedAgain() throws Exception {
+        api.unanswered.add(STATUS);
+        group("generation: 1");
+        lead();
+        await(() -> stored("observedGeneration").isPresent());
+        assertThat(writes()).isEqualTo(2);
+    }
+
+    @Test
+    void aLeaderBeginsWithTheStatusAsItIsAndNotAsItsCopyHasIt() throws Exception {
+        leads = false;
+        burnt(3);
+        cluster.start();
+        api.silent = true;
+        burnt(7);
+        beginTerm();
+        await(() -> !hub.all().isEmpty());
+        assertThat(hub.all()).extracting(GroupState::epoch).containsExactly(7L);
+    }
+
+    @Test
+    void whoDoesNotLeadWritesNothing() throws Exception {
+        leads = false;
+        burnt(3);
+        cluster.start();
+        hub.lead();
+        burnt(4);
+        reconcileOnce();
+        assertThat(api.requests).noneMatch(r -> r.startsWith("patch"));
+    }
+
+    @Test
+    void theLateWriteOfADeposedLeaderIsRefused() throws Exception {
+        burnt(3);
+        api.meanwhile.put(STATUS, () -> {
+            leads = false;
+            try {
+                burnt(9);
+            } catch (IOException broken) {
+                throw new UncheckedIOException(broken);
+            }
+        });
+        lead();
+        await(() -> writes() > 0 && storedEpoch() == 9);
+        reconcileOnce();
+        assertThat(storedEpoch()).isEqualTo(9);
+        assertThat(stored("observedGeneration")).isEmpty();
+    }
+
+    @Test
+    void aStatusThatSomebodyElseChangedIsPutRightAndThenLeftAlone() throws Exception {
+        burnt(3);
+        lead();
+        await(() -> stored("conditions").isPresent());
+        assertThat(stored("conditions").toString()).contains("set the annotation");
+        long before = writes();
+        burnt(8);
+        await(() -> storedEpoch() == 3);
+        reconcileOnce();
+        assertThat(writes()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void aGroupMadeAgainUnderItsNameIsAnotherGroupAlsoIfThatIsOneEvent() throws Exception {
+        burnt(3);
+        lead();
+        await(() -> waitsFor("a person"));
+        burnt("u2", "", "");
+        await(() -> waitsFor("2 more pods"));
+        await(() -> stored("observedGeneration").isPresent());
+        assertThat(stored("fuse")).isEmpty();
+    }
+
+    @Test
+    void alsoIfItHappensWhileAStatusOfTheOldOneIsWritten() throws Exception {
+        burnt(3);
+        api.meanwhile.put(STATUS, () -> {
+            try {
+                api.remove(GROUP);
+                burnt("u2", "", "");
+            } catch (IOException broken) {
+                throw new UncheckedIOException(broken);
+            }
+        });
+        lead();
+        await(() -> waitsFor("2 more pods"));
+        await(() -> stored("observedGeneration").isPresent());
+        assertThat(stored("fuse")).isEmpty();
+    }
+
+    @Test
+    void aGroupThatIsDeletedIsForgotten() throws Exception {
+        burnt(3);
+        lead();
+        await(() -> waitsFor("a person"));
+        api.remove(GROUP);
+        await(() -> hub.all().isEmpty());
+    }
+}

@@ -1,0 +1,88 @@
+package dev.fusebox.operator.hub;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.health.AgentStates;
+import dev.fusebox.operator.health.Case;
+import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.Fuse;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.roster.TestingSpec;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Which pods concern a group: those that it selects, or selected once. */
+class ManagedGroupTest {
+    private static final GroupSpec CART = new TestingSpec().spec();
+
+    private final ClusterFacts facts = new ClusterFacts();
+
+    private ManagedGroup group(Case... open) {
+        return new ManagedGroup(
+                CART,
+                new RestoredStatus(new GroupState.EpochState(1, Fuse.INTACT), List.of(), List.of(open)),
+                facts.podsIn(CART.namespace()),
+                new AgentStates(),
+                0);
+    }
+
+    private PodFact there(TestingPod pod) {
+        PodFact fact = pod.fact();
+        facts.pod(fact);
+        return fact;
+    }
+
+    private static TestingPod pod(String uid) {
+        return new TestingPod(uid).labels(Map.of("app", "cart"));
+    }
+
+    private static TestingPod other(String uid) {
+        return new TestingPod(uid).labels(Map.of("app", "other"));
+    }
+
+    @Test
+    void itFindsThePodsThatAreThere() {
+        there(pod("a"));
+        there(other("b"));
+        assertThat(group().pods(facts)).extracting(PodFact::uid).containsExactly("a");
+    }
+
+    @Test
+    void aPodThatComesLaterFindsIt() {
+        ManagedGroup group = group();
+        assertThat(group.concerns(there(pod("a")))).isTrue();
+        assertThat(group.concerns(there(other("b")))).isFalse();
+        assertThat(group.concerns(there(pod("c").in("elsewhere")))).isFalse();
+        assertThat(group.pods(facts)).extracting(PodFact::uid).containsExactly("a");
+    }
+
+    @Test
+    void aPodIsSeenAsItIsNow() {
+        there(pod("a"));
+        ManagedGroup group = group();
+        there(pod("a").ending(true));
+        assertThat(group.pods(facts)).singleElement().matches(PodFact::ending);
+    }
+
+    @Test
+    void aPodThatIsSelectedNoMoreStaysItsConcernUntilItIsGone() {
+        there(pod("a"));
+        ManagedGroup group = group();
+        assertThat(group.concerns(there(other("a")))).isTrue();
+        group.podGone("a");
+        assertThat(group.concerns("a")).isFalse();
+    }
+
+    @Test
+    void theSubjectOfAnOpenCaseIsItsConcern() {
+        there(other("a"));
+        Case open = new Case("a", "cart-a", "n1", "Unreachable", 2, 4, 9_000, 1, 0, Instant.EPOCH, false, List.of());
+        assertThat(group(open).pods(facts)).extracting(PodFact::uid).containsExactly("a");
+    }
+}
