@@ -73,6 +73,8 @@ public final class CertificateEnrolment {
 
     /** A new certificate that is not valid yet, held back while the current one is valid. */
     private Optional<Credential> next = Optional.empty();
+    /** The key pair of a request that failed. Retries use it again; each certificate still has its own. */
+    private Optional<KeyPair> requestedKeys = Optional.empty();
 
     private Instant renewal = Instant.MIN;
     private Instant missingSince = Instant.MAX;
@@ -196,8 +198,10 @@ public final class CertificateEnrolment {
             return;
         }
         missingSince = Instant.MAX;
-        KeyPair keys = Credential.newKeys();
+        KeyPair keys = requestedKeys.isPresent() ? requestedKeys.get() : Credential.newKeys();
+        requestedKeys = Optional.of(keys);
         onIssued(credential(call(authorities, folder.token(), keys), keys));
+        requestedKeys = Optional.empty();
         retryMilliseconds = FIRST_RETRY_MILLISECONDS;
         waiting.clear();
         reconcile();

@@ -83,6 +83,15 @@ class CertificateEnrolmentTest {
         assertThat(changes).hasValue(1);
     }
 
+    @Test
+    void aRenewedCertificateHasANewKey() {
+        TlsCredentials credentials = start();
+        thread.run(MINUTE);
+        X509Certificate first = credentials.own().orElseThrow().certificate();
+        thread.run(VirtualOperator.LIFE);
+        assertThat(credentials.own().orElseThrow().certificate().getPublicKey()).isNotEqualTo(first.getPublicKey());
+    }
+
     /** The outage starts at the worst moment: just before a renewal is due. */
     @Test
     void twelveHoursWithoutAnOperatorAreBridged() {
