@@ -449,6 +449,10 @@
     <!-- For ./fusebox test, which calls Maven once, and then runs the tests on the cluster with JUnit's launcher and this class path. -->
     <profile>
       <id>all-tests</id>
+      <properties>
+        <!-- The logs of the code under test go to target/*-reports, so that a failure stands out. -->
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>org.junit.platform</groupId>
