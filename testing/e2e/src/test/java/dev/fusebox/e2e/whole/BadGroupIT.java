@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What is wrong is refused by the API server in words that people understand; what is merely odd says so. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(TestCluster.class)
+@Order(TestCluster.DURING_WARM_UP)
 class BadGroupIT {
     private static final String NAMESPACE = "e2e-bad";
 

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Workloads that know nothing of Fusebox, in a namespace with a label. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(TestCluster.class)
+@Order(TestCluster.DURING_WARM_UP)
 @SinceKubernetes(36)
 class InjectionIT {
     private static final String NAMESPACE = "e2e-injection";

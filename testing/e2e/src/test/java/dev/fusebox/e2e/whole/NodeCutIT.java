@@ -8,6 +8,7 @@ import dev.fusebox.e2e.observe.GroupState;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A node loses its network: peers are told at once, and hands move only when the node's own Lease agrees. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(TestCluster.class)
+@Order(TestCluster.REPAIRS + 1)
 class NodeCutIT {
     private static final int MEMBERS = 6;
 

@@ -14,6 +14,7 @@ import dev.fusebox.e2e.trial.Scene;
 import dev.fusebox.e2e.trial.Trial;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Neither API server nor operator is in the way of a notice, nor the API server in that of a new start; the status catches up. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(TestCluster.class)
+@Order(TestCluster.OUTAGES + 1)
 class OutageIT {
     private static final int MEMBERS = 6;
     private static final long PROMISED_MILLIS = 4000;

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** An application hangs inside beside a live agent: its own word is enough to restart its pod, in place, and no other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(TestCluster.class)
+@Order(TestCluster.REPAIRS)
 @SinceKubernetes(36)
 class RestartIT {
     private static final int MEMBERS = 6;

@@ -4,12 +4,22 @@ import dev.fusebox.e2e.cluster.EmbeddedCluster;
 import dev.fusebox.e2e.cluster.Site;
 import dev.fusebox.e2e.observe.ProcessorWaits;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Gives tests the embedded cluster with images and chart on it: once for all classes, healed before each. */
+/** Gives tests the embedded cluster with images and chart on it, installed once for all classes. */
 final class TestCluster implements ParameterResolver {
+    /** The order of classes that use the operator's first minute, in which it repairs nothing. */
+    static final int DURING_WARM_UP = 10;
+
+    /** The order of classes that expect a repair: before other tests' faults can open the cluster's breaker. */
+    static final int REPAIRS = 20;
+
+    /** The order of classes that stop the API server: last, since controllers take up to a minute to catch up. */
+    static final int OUTAGES = Order.DEFAULT + 10;
+
     private static final int NODES = 3;
 
     /** What tests stand on; closed after the last one. */
