@@ -61,6 +61,7 @@ final class NoticeEventMapper {
             case Notice.MemberJoined n -> Optional.empty();
             case Notice.MemberMissing n -> Optional.empty();
             case Notice.RosterAcknowledged n -> Optional.empty();
+            case Notice.RemovedFromGroup n -> Optional.empty();
         };
     }
 

@@ -48,6 +48,7 @@ public final class EventPrinter implements NoticeListener {
             case Notice.MemberMissing n -> Optional.empty();
             case Notice.LinkDegraded n -> Optional.empty();
             case Notice.RosterAcknowledged n -> Optional.empty();
+            case Notice.RemovedFromGroup n -> Optional.empty();
             case Notice.FuseIntact n -> Optional.empty();
         };
     }

@@ -56,6 +56,7 @@ public final class TransitionLog implements NoticeListener {
                                 ? "links to " + n.subject() + " well again"
                                 : n.subject() + " not seen by " + n.blindObservers());
             case Notice.RosterAcknowledged n -> log(Level.INFO, n, "roster revision " + n.revision() + " in force");
+            case Notice.RemovedFromGroup n -> log(Level.INFO, n, "removed from the group: " + n.reason());
             case Notice.FuseIntact n -> log(Level.INFO, n, "fuse intact, revision " + n.revision());
             case Notice.FuseBurnt n ->
                 log(

@@ -162,6 +162,7 @@ final class ReportBuilder {
                                 n.blindObservers().stream().map(MemberId::value).toList())
                         .build());
             case Notice.RosterAcknowledged n -> Optional.empty();
+            case Notice.RemovedFromGroup n -> Optional.empty();
             case Notice.FuseIntact n -> Optional.empty();
             case Notice.FuseBurnt n -> Optional.empty();
         };

@@ -101,8 +101,7 @@ final class IncomingProbes {
                     .map(asker -> proofs.prove(asker, reply.nonce()))
                     .orElse(ProbeReplyProof.NONE);
             pending.call.sendHeaders(new Metadata());
-            pending.call.sendMessage(
-                    Optional.of(ProbeCodec.encode(new Message.ProbeReply(reply.nonce(), reply.incarnation(), proof))));
+            pending.call.sendMessage(Optional.of(ProbeCodec.encode(reply.withProof(proof))));
             pending.call.close(Status.OK, new Metadata());
         }
     }

@@ -112,4 +112,13 @@ public final class GroupCodec {
             case BURNT -> dev.fusebox.proto.v1.FuseState.BURNT;
         };
     }
+
+    static List<dev.fusebox.proto.v1.GroupEpoch> encodeEpochs(List<GroupEpoch> epochs) {
+        return epochs.stream().map(GroupCodec::encode).toList();
+    }
+
+    static List<GroupEpoch> decodeEpochs(List<dev.fusebox.proto.v1.GroupEpoch> wire) {
+        FieldValidator.count("epochs", wire.size(), FieldValidator.MAX_GROUPS);
+        return wire.stream().map(GroupCodec::decode).toList();
+    }
 }

@@ -165,8 +165,10 @@ public final class PeerCodec {
             case Leave leave ->
                 wire.setLeave(dev.fusebox.proto.v1.Leave.newBuilder()
                         .setReason(leave.reason())
-                        .addAllEpochs(
-                                leave.epochs().stream().map(GroupCodec::encode).toList()));
+                        .addAllEpochs(GroupCodec.encodeEpochs(leave.epochs())));
+            case Message.Return back ->
+                wire.setLeave(dev.fusebox.proto.v1.Leave.newBuilder()
+                        .addAllReturnsTo(GroupCodec.encodeEpochs(back.epochs())));
             case Evidence evidence -> wire.setEvidence(EvidenceCodec.encode(evidence));
         }
         return wire.build();
@@ -189,10 +191,12 @@ public final class PeerCodec {
                 payload);
     }
 
-    private static Leave leave(dev.fusebox.proto.v1.Leave wire) {
-        FieldValidator.count("epochs", wire.getEpochsCount(), FieldValidator.MAX_GROUPS);
+    private static Payload leave(dev.fusebox.proto.v1.Leave wire) {
+        if (wire.getEpochsCount() == 0 && wire.getReturnsToCount() > 0) {
+            return new Message.Return(GroupCodec.decodeEpochs(wire.getReturnsToList()));
+        }
         return new Leave(
-                wire.getEpochsList().stream().map(GroupCodec::decode).toList(),
+                GroupCodec.decodeEpochs(wire.getEpochsList()),
                 FieldValidator.text("reason", wire.getReason(), FieldValidator.MAX_TEXT_LENGTH));
     }
 }

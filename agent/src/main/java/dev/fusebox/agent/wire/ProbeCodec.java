@@ -24,6 +24,7 @@ public final class ProbeCodec {
                 .setAsker(query.asker().value())
                 .setSubject(query.subject().value())
                 .setNonce(query.nonce())
+                .addAllEpochs(GroupCodec.encodeEpochs(query.epochs()))
                 .setSuspectedIncarnationPlusOne(encode(query.suspectedIncarnation()))
                 .build();
     }
@@ -40,6 +41,7 @@ public final class ProbeCodec {
     public static dev.fusebox.proto.v1.ProbeReply encode(ProbeReply reply) {
         return dev.fusebox.proto.v1.ProbeReply.newBuilder()
                 .setNonce(reply.nonce())
+                .addAllBurnt(GroupCodec.encodeEpochs(reply.burnt()))
                 .setIncarnation(reply.incarnation())
                 .setLife(ByteString.copyFrom(reply.proof().bytes()))
                 .build();
@@ -59,12 +61,16 @@ public final class ProbeCodec {
                 FieldValidator.member(wire.getAsker()),
                 FieldValidator.member(wire.getSubject()),
                 wire.getNonce(),
-                suspected(wire.getSuspectedIncarnationPlusOne()));
+                suspected(wire.getSuspectedIncarnationPlusOne()),
+                GroupCodec.decodeEpochs(wire.getEpochsList()));
     }
 
     static ProbeReply decode(dev.fusebox.proto.v1.ProbeReply wire) {
         return new ProbeReply(
-                wire.getNonce(), FieldValidator.counter("incarnation", wire.getIncarnation()), proof(wire.getLife()));
+                wire.getNonce(),
+                FieldValidator.counter("incarnation", wire.getIncarnation()),
+                proof(wire.getLife()),
+                GroupCodec.decodeEpochs(wire.getBurntList()));
     }
 
     private static ProbeReplyProof proof(ByteString life) {

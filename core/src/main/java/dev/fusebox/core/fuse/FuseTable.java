@@ -107,41 +107,53 @@ public final class FuseTable {
         return new PersistedEpochs(epochs, tombstones.all());
     }
 
+    /** Returns whether the epoch has burnt here, or a later epoch of its group has begun. */
+    public boolean isOver(GroupEpoch groupEpoch) {
+        return tombstones.contains(groupEpoch)
+                || fuse(groupEpoch.group())
+                        .filter(fuse -> fuse.groupEpoch().epoch() > groupEpoch.epoch())
+                        .isPresent();
+    }
+
     /** Returns the epochs to advertise to the peer: those that both share and that are not burnt here. */
     public List<AdvertisedEpoch> advertisedTo(MemberId peer) {
-        Map<GroupEpoch, AdvertisedEpoch> advertised = new TreeMap<>();
+        return sharedWith(peer).stream().map(this::advertised).toList();
+    }
+
+    private AdvertisedEpoch advertised(GroupEpoch groupEpoch) {
+        Optional<EpochFuse> fuse = fuse(groupEpoch);
+        Roster roster =
+                fuse.map(EpochFuse::roster).orElseGet(() -> Objects.requireNonNull(retired.get(groupEpoch.group())));
+        return new AdvertisedEpoch(
+                groupEpoch, roster.revision(), fuse.filter(EpochFuse::persisted).isPresent());
+    }
+
+    /**
+     * Returns the names of the epochs advertised to the peer, sorted. Retired epochs get only the room that is left,
+     * because omitting a current epoch burns it.
+     */
+    public List<GroupEpoch> sharedWith(MemberId peer) {
+        List<GroupEpoch> shared = new ArrayList<>(inForce.size());
         for (EpochFuse fuse : inForce.values()) {
-            if (!fuse.isBurnt() && fuse.contains(peer)) {
-                advertised.put(
-                        fuse.groupEpoch(),
-                        new AdvertisedEpoch(fuse.groupEpoch(), fuse.roster().revision(), fuse.persisted()));
+            if (!fuse.isBurnt() && fuse.contains(peer) && shared.size() < MAX_ADVERTISED) {
+                shared.add(fuse.groupEpoch());
             }
         }
         for (Roster roster : retired.values()) {
-            if (roster.contains(peer)) {
-                advertised.put(roster.groupEpoch(), new AdvertisedEpoch(roster.groupEpoch(), roster.revision(), false));
+            if (roster.contains(peer) && shared.size() < MAX_ADVERTISED) {
+                shared.add(roster.groupEpoch());
             }
         }
-        return advertised.values().stream().limit(MAX_ADVERTISED).toList();
+        Collections.sort(shared);
+        return shared;
     }
 
     /** Returns a hash of the epochs advertised to the peer. */
     public long digestFor(MemberId peer) {
-        List<GroupEpoch> advertised = new ArrayList<>(inForce.size());
-        for (EpochFuse fuse : inForce.values()) {
-            if (!fuse.isBurnt() && fuse.contains(peer)) {
-                advertised.add(fuse.groupEpoch());
-            }
-        }
-        for (Roster roster : retired.values()) {
-            if (roster.contains(peer)) {
-                advertised.add(roster.groupEpoch());
-            }
-        }
-        Collections.sort(advertised);
+        List<GroupEpoch> advertised = sharedWith(peer);
         if (!advertised.equals(lastDigested)) {
             lastDigested = advertised;
-            lastDigest = StableHash.of(advertised.stream().limit(MAX_ADVERTISED).toArray());
+            lastDigest = StableHash.of(advertised.toArray());
         }
         return lastDigest;
     }
@@ -253,6 +265,12 @@ public final class FuseTable {
         return fuse(groupEpoch).filter(p -> p.comeBack(member)).isPresent();
     }
 
+    /** Forgets the leave and the advertisements of a member that joins the epoch for a second time. */
+    public void rejoins(GroupEpoch groupEpoch, MemberId member) {
+        returned(groupEpoch, member);
+        Optional.ofNullable(advertisedBy.get(member)).ifPresent(advertised -> advertised.remove(groupEpoch));
+    }
+
     /**
      * Processes a peer's advertisement. An epoch burns if the peer advertised it before and now omits it, or advertises
      * it in a new session without having persisted it: the peer cannot know what it missed. An epoch that burnt here is
@@ -312,9 +330,16 @@ public final class FuseTable {
     }
 
     private FuseEffect.Answer answer(MemberId peer, GroupEpoch groupEpoch, Optional<BurnCause> cause) {
-        BurnCause why = cause.orElseGet(
-                () -> BurnCause.of(BurnCause.Kind.TOMBSTONE, List.of(), self, groupEpoch + " burnt earlier"));
-        return new FuseEffect.Answer(peer, groupEpoch, why);
+        return new FuseEffect.Answer(peer, groupEpoch, cause.orElseGet(() -> burntEarlier(self, groupEpoch)));
+    }
+
+    private static BurnCause burntEarlier(MemberId origin, GroupEpoch groupEpoch) {
+        return BurnCause.of(BurnCause.Kind.TOMBSTONE, List.of(), origin, groupEpoch + " burnt earlier");
+    }
+
+    /** Processes a peer's statement that the epoch is over, as a burn without a known cause. */
+    public List<FuseEffect> onPeerTombstone(MemberId peer, GroupEpoch groupEpoch, long nowNanos) {
+        return onPeerBurn(peer, groupEpoch, burntEarlier(peer, groupEpoch), nowNanos);
     }
 
     /** Processes a burn from a peer. Only a current epoch can burn. */

@@ -4,6 +4,7 @@ import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,8 @@ public record GroupView(
      * @param levelMilli the local suspicion level in thousandths; 0 if this member does not observe it
      * @param votes distinct observers that vote
      * @param observers number of observers
+     * @param uncorroborated whether the verdict is enough for a burn only
+     * @param blindObservers the observers that cannot reach the member while others can
      */
     public record MemberView(
             RosterMember member,
@@ -44,5 +47,22 @@ public record GroupView(
             Optional<VerdictKind> verdict,
             int levelMilli,
             int votes,
-            int observers) {}
+            int observers,
+            boolean uncorroborated,
+            List<MemberId> blindObservers) {
+        public MemberView {
+            blindObservers = List.copyOf(blindObservers);
+        }
+
+        /** Creates a view without bad links and without an uncorroborated verdict. */
+        public MemberView(
+                RosterMember member,
+                MemberState state,
+                Optional<VerdictKind> verdict,
+                int levelMilli,
+                int votes,
+                int observers) {
+            this(member, state, verdict, levelMilli, votes, observers, false, List.of());
+        }
+    }
 }

@@ -34,11 +34,19 @@ public sealed interface Input {
     /** The subject's host accepted the connection of a probe: the host is up, whatever the state of the process. */
     record FreshProbeAccepted(MemberId subject, long nonce) implements Input {}
 
+    /** A probe was not sent because of a local limit, so the missing answer says nothing about the subject. */
+    record FreshProbeNotSent(MemberId subject, long nonce) implements Input {}
+
     /** A roster arrived from the operator or a file. */
     record RosterReceived(Roster roster) implements Input {}
 
-    /** The group was deleted. Not a failure. */
-    record GroupRemoved(String group) implements Input {}
+    /** This member was removed from the group, or the group was deleted. Not a failure. */
+    record GroupRemoved(String group, RemovalReason reason) implements Input {
+        /** Creates a removal without a reason. */
+        public GroupRemoved(String group) {
+            this(group, RemovalReason.UNKNOWN);
+        }
+    }
 
     /** The operator reports what only Kubernetes knows. */
     record FactReported(GroupEpoch groupEpoch, MemberId subject, Fact fact, String detail) implements Input {
@@ -63,7 +71,13 @@ public sealed interface Input {
     /** The application opened a lifeline, or its health check passes again. */
     record ApplicationHealthy() implements Input {}
 
-    /** The application announced a leave, or its pod is terminating as planned. */
+    /** The application announced a leave. Its failures are ignored until {@link ApplicationReturned}. */
+    record ApplicationLeaving(String reason) implements Input {}
+
+    /** The application has started again. Ends an {@link ApplicationLeaving}, but never a {@link Leaving}. */
+    record ApplicationReturned() implements Input {}
+
+    /** The pod is terminating as planned. This leave is final. */
     record Leaving(String reason) implements Input {}
 
     /** This agent restarts because of a burn. Its silence is a failure only in epochs that are not burnt. */

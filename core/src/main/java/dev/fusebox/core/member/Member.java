@@ -190,15 +190,28 @@ public final class Member {
             case Input.FreshProbeAnswered answer -> receiver.answered(answer.subject(), answer.reply(), nowNanos);
             case Input.FreshProbeRefused refusal -> receiver.refused(refusal.subject(), refusal.nonce());
             case Input.FreshProbeAccepted accepted -> receiver.accepted(accepted.subject(), accepted.nonce(), nowNanos);
+            case Input.FreshProbeNotSent unsent -> receiver.notSent(unsent.subject(), unsent.nonce());
             case Input.RosterReceived received -> groups.rosterReceived(received.roster(), nowNanos);
-            case Input.GroupRemoved removed -> groups.removed(removed.group(), nowNanos);
+            case Input.GroupRemoved removed -> groups.removed(removed.group(), removed.reason(), nowNanos);
             case Input.FactReported fact -> factReported(fact, nowNanos);
             case Input.Signalled signal -> signalled(signal.group(), signal.reason(), nowNanos);
             case Input.ApplicationFailing failing ->
                 self.failUnlessLeaving(failing.reason(), nowNanos + OwnState.LIFELINE_GRACE_NANOS);
             case Input.ApplicationHealthy well -> self.applicationIsBack();
+            case Input.ApplicationLeaving leaving -> {
+                if (self.applicationLeaves()) {
+                    groups.leave(leaving.reason(), nowNanos);
+                }
+            }
+            case Input.ApplicationReturned returned -> {
+                if (self.applicationReturns()) {
+                    groups.endLeave(nowNanos);
+                }
+            }
             case Input.Leaving leaving -> leave(leaving.reason(), nowNanos);
-            case Input.Restarting restarting -> groups.leave(true, restarting.reason(), nowNanos);
+            case Input.Restarting restarting -> groups.leaveBurnt(restarting.reason(), nowNanos);
+            case Input.Terminating terminating
+            when self.applicationLeft() -> leave("terminated after a leave", nowNanos);
             case Input.Terminating terminating ->
                 self.failUnlessLeaving("terminated without a leave", nowNanos + OwnState.TERMINATION_GRACE_NANOS);
         }
@@ -225,11 +238,20 @@ public final class Member {
     private void leave(String reason, long nowNanos) {
         if (!self.leaving()) {
             self.leave();
-            groups.leave(false, reason, nowNanos);
+            groups.leave(reason, nowNanos);
         }
     }
 
     private void factReported(Input.FactReported fact, long nowNanos) {
+        if (fact.subject().equals(self.id())) {
+            // The end of the own pod holds in every epoch.
+            switch (fact.fact()) {
+                case POD_LEFT -> leave(fact.detail(), nowNanos);
+                case POD_FAILED -> self.podEnded(RemovalReason.POD_ENDING);
+                case POD_GONE -> self.podEnded(RemovalReason.POD_DELETED);
+                case CONTAINER_RESTARTED, NODE_GONE -> {}
+            }
+        }
         Optional<GroupProtocol> group = groups.find(fact.groupEpoch());
         if (group.isEmpty()) {
             out.count(MetricCounter.DROPPED_WRONG_EPOCH);
@@ -237,10 +259,8 @@ public final class Member {
             if (fact.fact() == Input.FactReported.Fact.POD_FAILED) {
                 group.get().notLeft(fact.subject());
             }
-            group.get().reported(fact.subject(), fact.fact() + " " + fact.detail());
-        } else if (fact.subject().equals(self.id())) {
-            leave(fact.detail(), nowNanos);
-        } else {
+            group.get().reported(fact, nowNanos);
+        } else if (!fact.subject().equals(self.id())) {
             group.get().left(fact.subject());
         }
     }

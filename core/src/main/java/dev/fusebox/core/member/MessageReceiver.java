@@ -27,6 +27,7 @@ import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -89,7 +90,7 @@ final class MessageReceiver {
             case Ack ack -> peers.acknowledged(peer, ack.sequence(), nowNanos);
             case ProbeQuery query -> {
                 if (query.subject().equals(self.id())) {
-                    peers.send(from, self.answer(query));
+                    peers.send(from, self.answer(query, List.of()));
                 }
             }
             case ProbeReply reply -> replied(from, reply, nowNanos);
@@ -155,6 +156,8 @@ final class MessageReceiver {
                 case Burn burn -> groups.onPeerBurn(peer, burn, nowNanos);
                 case Leave leave ->
                     leave.epochs().forEach(epoch -> groups.find(epoch).ifPresent(g -> g.left(peer.id())));
+                case Message.Return back ->
+                    back.epochs().forEach(epoch -> groups.find(epoch).ifPresent(g -> g.returned(peer.id(), nowNanos)));
                 case Evidence statement -> evidence(peer, statement, nowNanos);
             }
         }
@@ -213,7 +216,12 @@ final class MessageReceiver {
             out.count(MetricCounter.DROPPED_STRANGER);
             return;
         }
-        out.add(new Effect.AnswerFreshProbe(callToken, self.answer(query)));
+        // A stream carries the burn with its cause. Without one, this reply is the only way to notify the asker.
+        boolean hasStream = peers.find(query.asker()).filter(Peer::greeted).isPresent();
+        List<GroupEpoch> burnt = hasStream
+                ? List.of()
+                : query.epochs().stream().filter(fuseTable::isOver).toList();
+        out.add(new Effect.AnswerFreshProbe(callToken, self.answer(query, burnt)));
     }
 
     /**
@@ -244,6 +252,7 @@ final class MessageReceiver {
         if (indirectProbes.answered(subject, reply)) {
             return;
         }
+        reply.burnt().forEach(epoch -> groups.carryOut(fuseTable.onPeerTombstone(subject, epoch, nowNanos), nowNanos));
         peers.answered(subject, nowNanos);
         groups.onContact(subject, nowNanos);
         forEachMonitor(subject, w -> w.answered(nowNanos));
@@ -253,6 +262,11 @@ final class MessageReceiver {
     void refused(MemberId subject, long nonce) {
         indirectProbes.refused(subject, nonce);
         forEachMonitor(subject, w -> w.refused(nonce));
+    }
+
+    /** Handles a probe that this agent did not send. */
+    void notSent(MemberId subject, long nonce) {
+        forEachMonitor(subject, w -> w.notSent(nonce));
     }
 
     /** Handles a probe connection that the subject's host accepted. */

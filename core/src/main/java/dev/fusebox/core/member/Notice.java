@@ -38,7 +38,7 @@ public sealed interface Notice {
     /** A failed member is reachable and trusted again. */
     record MemberRecovered(GroupEpoch groupEpoch, MemberId subject) implements Notice {}
 
-    /** A member of the roster was heard for the first time in this epoch. */
+    /** A member of the roster was heard for the first time in this epoch, or has returned after a leave. */
     record MemberJoined(GroupEpoch groupEpoch, MemberId subject) implements Notice {}
 
     /** A member of the roster did not join within the startup grace period. */
@@ -64,4 +64,10 @@ public sealed interface Notice {
      *     none
      */
     record FuseBurnt(GroupEpoch groupEpoch, BurnCause cause, long detectionNanos) implements Notice {}
+
+    /**
+     * This member is no longer in the group. {@link RemovalReason#POD_ENDING} is followed by a second notice if the pod
+     * is then deleted by force.
+     */
+    record RemovedFromGroup(GroupEpoch groupEpoch, RemovalReason reason) implements Notice {}
 }

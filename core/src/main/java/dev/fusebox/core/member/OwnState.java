@@ -3,10 +3,12 @@ package dev.fusebox.core.member;
 import dev.fusebox.core.message.Message.ProbeQuery;
 import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.message.ProbeReplyProof;
+import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -26,6 +28,8 @@ public final class OwnState {
     private final RandomGenerator random;
     private long lastStatement;
     private boolean leaving;
+    private boolean applicationLeft;
+    private Optional<RemovalReason> podEnd = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private long failsAtNanos = Nanos.NEVER;
     private String pendingFailure = "";
@@ -68,23 +72,63 @@ public final class OwnState {
         return Math.max(1, identity.nonce(random) >>> 1);
     }
 
-    public ProbeReply answer(ProbeQuery query) {
-        return new ProbeReply(query.nonce(), incarnation, ProbeReplyProof.NONE);
+    ProbeReply answer(ProbeQuery query, List<GroupEpoch> burnt) {
+        return new ProbeReply(query.nonce(), incarnation, ProbeReplyProof.NONE, burnt);
     }
 
-    /** Starts a planned exit. Later failures of the application are ignored. */
+    /** Starts the planned exit of the pod. Later failures of the application are ignored. */
     void leave() {
         leaving = true;
         failsAtNanos = Nanos.NEVER;
     }
 
+    /** Returns whether the pod is terminating as planned. */
     public boolean leaving() {
         return leaving;
     }
 
+    /** Starts the application's leave, during which its failures are ignored. Returns whether the leave is new. */
+    boolean applicationLeaves() {
+        boolean isNew = !leaving && !applicationLeft;
+        applicationLeft = true;
+        failsAtNanos = Nanos.NEVER;
+        return isNew;
+    }
+
+    /** Ends the application's leave. Returns whether this member takes part again. */
+    boolean applicationReturns() {
+        boolean returns = applicationLeft && !leaving;
+        applicationLeft = false;
+        return returns;
+    }
+
+    boolean applicationLeft() {
+        return applicationLeft;
+    }
+
+    /** Records the operator's report that this member's pod has failed or is gone. */
+    void podEnded(RemovalReason how) {
+        podEnd = Optional.of(how);
+    }
+
+    /** Returns whether the operator reported this member's pod as failed or gone. */
+    public boolean hasPodEnded() {
+        return podEnd.isPresent();
+    }
+
+    /** Returns whether the operator reported this member's pod as gone. */
+    public boolean podDeleted() {
+        return podEnd.equals(Optional.of(RemovalReason.POD_DELETED));
+    }
+
+    /** Returns the reason to notify for a removal. The end of the pod takes precedence over a change of the group. */
+    public RemovalReason removalReason(RemovalReason given) {
+        return podEnd.orElse(leaving ? RemovalReason.POD_ENDING : given);
+    }
+
     /** Marks the application as failed at the given time, unless a leave arrives first. */
     void failUnlessLeaving(String reason, long atNanos) {
-        if (!leaving && failure.isEmpty() && failsAtNanos == Nanos.NEVER) {
+        if (!leaving && !applicationLeft && failure.isEmpty() && failsAtNanos == Nanos.NEVER) {
             pendingFailure = reason;
             failsAtNanos = atNanos;
         }

@@ -75,7 +75,7 @@ public sealed interface Message
     record Ack(long sequence) implements Message {}
 
     /** The content of a reliable message. */
-    sealed interface Payload permits Burn, Leave, Evidence {}
+    sealed interface Payload permits Burn, Leave, Return, Evidence {}
 
     /** The fuse of this epoch is burnt. */
     record Burn(GroupEpoch groupEpoch, BurnCause cause) implements Payload {}
@@ -91,20 +91,53 @@ public sealed interface Message
         }
     }
 
+    /** The sender ends its leave, and takes part in these epochs again. */
+    record Return(List<GroupEpoch> epochs) implements Payload {
+        public Return {
+            epochs = List.copyOf(epochs);
+        }
+    }
+
     /**
      * Asks the subject to show that it is alive.
      *
      * @param suspectedIncarnation the incarnation that is suspected, if any
+     * @param epochs the epochs that the asker shares with the subject and has not burnt
      */
-    record ProbeQuery(MemberId asker, MemberId subject, long nonce, OptionalLong suspectedIncarnation)
-            implements Message {}
+    record ProbeQuery(
+            MemberId asker, MemberId subject, long nonce, OptionalLong suspectedIncarnation, List<GroupEpoch> epochs)
+            implements Message {
+        public ProbeQuery {
+            epochs = List.copyOf(epochs);
+        }
+
+        /** Creates a query that names no epoch. */
+        public ProbeQuery(MemberId asker, MemberId subject, long nonce, OptionalLong suspectedIncarnation) {
+            this(asker, subject, nonce, suspectedIncarnation, List.of());
+        }
+    }
 
     /**
      * The subject's answer to a probe.
      *
      * @param proof lets the requester verify a reply forwarded by a helper
+     * @param burnt those epochs of the query that are over for the subject
      */
-    record ProbeReply(long nonce, long incarnation, ProbeReplyProof proof) implements Message {}
+    record ProbeReply(long nonce, long incarnation, ProbeReplyProof proof, List<GroupEpoch> burnt) implements Message {
+        public ProbeReply {
+            burnt = List.copyOf(burnt);
+        }
+
+        /** Creates a reply that names no epoch. */
+        public ProbeReply(long nonce, long incarnation, ProbeReplyProof proof) {
+            this(nonce, incarnation, proof, List.of());
+        }
+
+        /** Returns a copy with that proof. */
+        public ProbeReply withProof(ProbeReplyProof newProof) {
+            return new ProbeReply(nonce, incarnation, newProof, burnt);
+        }
+    }
 
     /**
      * Asks a helper for an indirect probe.

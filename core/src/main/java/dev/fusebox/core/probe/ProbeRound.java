@@ -26,6 +26,7 @@ public final class ProbeRound {
     private int directSent;
     private boolean helpersAsked;
     private boolean accepted;
+    private boolean notSent;
     private Optional<Outcome> outcome = Optional.empty();
 
     /** How a round ends. */
@@ -38,6 +39,8 @@ public final class ProbeRound {
          * The subject's host accepted the connection, but the process did not reply: it is starved of CPU or frozen.
          */
         ACCEPTED,
+        /** This member could not send its probe, and no helper got an answer. */
+        CANNOT_TELL,
         /** Neither this member nor a helper got an answer. */
         SILENT,
         /** The subject's host refused the connection: the process is gone. */
@@ -97,7 +100,7 @@ public final class ProbeRound {
             helpers.forEach(helper -> actions.add(new IndirectProbe(helper)));
         }
         if (outcome.isEmpty() && passed >= lengthNanos) {
-            outcome = Optional.of(accepted ? Outcome.ACCEPTED : Outcome.SILENT);
+            outcome = Optional.of(accepted ? Outcome.ACCEPTED : notSent ? Outcome.CANNOT_TELL : Outcome.SILENT);
         }
         return actions;
     }
@@ -131,6 +134,11 @@ public final class ProbeRound {
     /** Records that the subject's host accepted this member's connection. */
     public void accepted() {
         accepted = true;
+    }
+
+    /** Records that a direct probe was not sent. */
+    public void notSent() {
+        notSent = true;
     }
 
     /** Records that the subject's host refused the direct probe. */

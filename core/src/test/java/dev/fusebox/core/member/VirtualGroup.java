@@ -1,5 +1,7 @@
 package dev.fusebox.core.member;
 
+import dev.fusebox.core.cut.Verdict;
+import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.message.Message.ProbeQuery;
@@ -119,6 +121,10 @@ final class VirtualGroup {
         final Map<MetricCounter, Integer> counts = new EnumMap<>(MetricCounter.class);
         boolean dead;
         boolean paused;
+        boolean atProbeLimit;
+        /** Number of connections that probes opened to this host. */
+        int probeConnections;
+
         int wakeUps;
         long nextToken;
         long timerAtNanos = Nanos.NEVER;
@@ -322,6 +328,20 @@ final class VirtualGroup {
         node.catchUp();
     }
 
+    /** Gives the input to every member, as the operator does. */
+    void giveAll(Input input) {
+        nodes.values().forEach(node -> node.give(input));
+    }
+
+    /** Returns the kinds of the verdicts about the subject that the member was notified of. */
+    List<VerdictKind> verdicts(int number, int subject) {
+        return notices(number, Notice.MemberFailed.class).stream()
+                .map(Notice.MemberFailed::verdict)
+                .filter(verdict -> verdict.subject().equals(m(subject)))
+                .map(Verdict::kind)
+                .toList();
+    }
+
     FuseState fuse(int number) {
         return view(number, GROUP).fuse();
     }
@@ -357,9 +377,17 @@ final class VirtualGroup {
                 onSend.sent(nowNanos, node.id, send.to(), send.message());
                 Optional.ofNullable(streams.get(new Path(node.id, send.to()))).ifPresent(s -> s.send(send.message()));
             }
+            case Effect.SendFreshProbe probe
+            when node.atProbeLimit ->
+                later(() -> node.give(new Input.FreshProbeNotSent(
+                        probe.query().subject(), probe.query().nonce())));
+            case Effect.ConnectProbe probe
+            when node.atProbeLimit ->
+                later(() -> node.give(new Input.FreshProbeNotSent(probe.subject(), probe.nonce())));
             case Effect.SendFreshProbe probe -> freshProbe(node, probe);
             case Effect.ConnectProbe connectProbe -> {
                 Node subject = node(connectProbe.subject());
+                subject.probeConnections++;
                 if (!lost.test(node.id, subject.id) && !lost.test(subject.id, node.id)) {
                     later(() -> later(() -> node.give(
                             subject.dead
@@ -386,6 +414,7 @@ final class VirtualGroup {
         ProbeQuery query = probe.query();
         long untilNanos = nowNanos + probe.timeoutNanos();
         Node subject = node(query.subject());
+        subject.probeConnections++;
         if (lost.test(from.id, query.subject()) || lost.test(query.subject(), from.id)) {
             return;
         }

@@ -54,6 +54,7 @@ public final class DetectorFeed implements CounterExchange.Group {
     /** By nonce, the oldest first. */
     private final Map<Long, PendingPing> pendingPings = new LinkedHashMap<>();
 
+    private DetectionSettings applied;
     private DetectorKind kind;
     private Optional<CounterExchange> exchange;
 
@@ -73,6 +74,7 @@ public final class DetectorFeed implements CounterExchange.Group {
         this.self = self;
         this.peers = peers;
         this.out = out;
+        this.applied = detection();
         this.kind = detection().detector();
         this.exchange = exchange();
         schedule.start(
@@ -99,12 +101,13 @@ public final class DetectorFeed implements CounterExchange.Group {
     /**
      * Applies the settings of a new revision.
      *
-     * @return whether the kind of detector changed
+     * @return whether the detection settings changed
      */
     boolean revised() {
-        if (kind == detection().detector()) {
+        if (applied.equals(detection())) {
             return false;
         }
+        applied = detection();
         kind = detection().detector();
         exchange = exchange();
         return true;

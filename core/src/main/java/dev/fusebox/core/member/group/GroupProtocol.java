@@ -12,6 +12,7 @@ import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.link.Backoff;
 import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.GroupView;
+import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.OwnState;
@@ -20,7 +21,6 @@ import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message.Burn;
 import dev.fusebox.core.message.Message.HelpResult;
-import dev.fusebox.core.message.Message.Payload;
 import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.GroupEpoch;
@@ -28,8 +28,6 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.EarliestDeadline;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +56,8 @@ public final class GroupProtocol {
     private final DetectorFeed feed;
     private final RevalidationSchedule revalidation = new RevalidationSchedule();
     private final Map<MemberId, SubjectMonitor> monitors = new TreeMap<>();
-    private final Map<MemberId, String> reported = new HashMap<>();
+    private final ReportedFailures reported;
+    private final VerdictBroadcast broadcast;
 
     /** Members that need a verdict regardless of votes: they left, failed locally, or were reported by the operator. */
     private final Set<MemberId> toJudge = new HashSet<>();
@@ -83,7 +82,9 @@ public final class GroupProtocol {
         this.members = new MembershipView(self.id(), fuse, nowNanos);
         this.verdicts = new VerdictEvaluator(fuse.groupEpoch(), members, flapDamping, out);
         this.ownVotes = new OwnVotes(fuse.groupEpoch(), self, members, peers, out);
-        this.prober = new Prober(self, members, verdicts, peers, out);
+        this.reported = new ReportedFailures(verdicts);
+        this.broadcast = new VerdictBroadcast(self.id(), members, verdicts, monitors, ownVotes, peers);
+        this.prober = new Prober(self, members, fuseTable, verdicts, peers, out);
         this.joinTracker = new JoinTracker(members, out, host, nowNanos);
         this.isolation =
                 new SelfIsolationDetector(self.id(), monitors, verdicts, flapDamping, this::finalProbe, nowNanos);
@@ -118,6 +119,10 @@ public final class GroupProtocol {
             }
         });
         return expected;
+    }
+
+    VerdictBroadcast broadcast() {
+        return broadcast;
     }
 
     long intervalNanos() {
@@ -156,12 +161,20 @@ public final class GroupProtocol {
     // ---- roster and joins ----
 
     void revised(long nowNanos) {
+        for (MemberId member : members.rejoining()) {
+            fuseTable.rejoins(groupEpoch(), member);
+            members.forgetJoin(member, nowNanos);
+            verdicts.forget(member);
+        }
         members.revised(nowNanos);
+        reported.retain(members::contains);
         joinTracker.revised(nowNanos);
         verdicts.revised();
         if (feed.revised()) {
             monitors.keySet().forEach(subject -> unwatched(subject, nowNanos));
             monitors.clear();
+            // Silence under the earlier interval must not count against a shorter timeout.
+            isolation.onLongStall(nowNanos);
         }
     }
 
@@ -206,16 +219,36 @@ public final class GroupProtocol {
         }
     }
 
+    /** Handles a peer's announcement that its leave has ended. */
+    public void returned(MemberId memberId, long nowNanos) {
+        if (members.contains(memberId)) {
+            reported.returned(memberId, nowNanos);
+        }
+        if (members.hasLeft(memberId)) {
+            notLeft(memberId);
+            isolation.onContact(nowNanos);
+            out.publish(new Notice.MemberJoined(groupEpoch(), memberId));
+        }
+    }
+
+    /** Ends this member's own leave. The silence of its peers during the leave does not count. */
+    void endOwnLeave(long nowNanos) {
+        reported.returned(self.id(), nowNanos);
+        members.ownLeave(false);
+        isolation.onLongStall(nowNanos);
+    }
+
     /** Records that the peer advertises a later epoch of this group. */
     void movedOn(MemberId memberId) {
         members.moveOn(memberId);
     }
 
     /** Records a fact from the operator that only Kubernetes knows. */
-    public void reported(MemberId memberId, String fact) {
-        if (members.contains(memberId)) {
-            reported.putIfAbsent(memberId, fact);
-            toJudge.add(memberId);
+    public void reported(Input.FactReported fact, long nowNanos) {
+        MemberId memberId = fact.subject();
+        boolean left = memberId.equals(self.id()) ? members.hasOwnLeave() : members.hasLeft(memberId);
+        if (members.contains(memberId) && !left) {
+            reported.add(fact, nowNanos);
         }
     }
 
@@ -281,63 +314,12 @@ public final class GroupProtocol {
                 onJoined(List.of(subject), nowNanos);
             }
         } else if (statement.flooded() && statement.statement() instanceof Evidence.Vouch) {
-            onObjection(subject, from, nowNanos);
+            broadcast.onObjection(subject, from, nowNanos);
         } else if (!statement.aboutLoss()
                 && monitors.containsKey(subject)
                 && !verdicts.of(subject).votes.record(statement, nowNanos)) {
             out.count(MetricCounter.DROPPED_STALE);
         }
-    }
-
-    // ---- spreading verdicts ----
-
-    /**
-     * Processes the verdict in a peer's burn, if it names unreachable members. An observer of such a member decides for
-     * itself, and objects if it has just heard from the member. Other members adopt the verdict unless an observer
-     * objects. Senders that are unreachable or outside this group are ignored.
-     *
-     * @param passedOn whether the verdict burnt the fuse and is therefore already being forwarded
-     */
-    void onPeerVerdict(BurnCause cause, MemberId from, boolean passedOn, long nowNanos) {
-        boolean verdict = cause.verdict().equals(Optional.of(VerdictKind.UNREACHABLE));
-        if (!verdict || !members.contains(from) || verdicts.isUnreachable(from)) {
-            return;
-        }
-        boolean isNew = false;
-        for (MemberId subject : cause.subjects()) {
-            Optional<SubjectMonitor> monitor = monitor(subject);
-            if (subject.equals(self.id()) || !members.contains(subject)) {
-                continue;
-            }
-            if (monitor.isEmpty()) {
-                isNew |= verdicts.onVerdict(
-                        new Verdict(subject, VerdictKind.UNREACHABLE, cause.uncorroborated(), cause.detail()),
-                        nowNanos);
-            } else {
-                monitor.filter(w -> w.isFresh(nowNanos) && verdicts.mayObject(subject, nowNanos))
-                        .ifPresent(w -> spread(ownVotes.objection(subject), self.id(), nowNanos));
-            }
-        }
-        if (isNew && !passedOn && !members.isMesh()) {
-            spread(new Burn(groupEpoch(), cause), from, nowNanos);
-        }
-    }
-
-    /** Processes an objection: an observer states that the subject is alive, which overrides verdicts from peers. */
-    private void onObjection(MemberId subject, MemberId from, long nowNanos) {
-        if (monitor(subject).isEmpty() && verdicts.onObjection(subject, nowNanos) && !members.isMesh()) {
-            spread(ownVotes.objection(subject), from, nowNanos);
-        }
-    }
-
-    /** Broadcasts the payload. In a large group each member forwards it once to its neighbours. */
-    private void spread(Payload payload, MemberId from, long nowNanos) {
-        burnPeers().stream().filter(to -> !to.equals(from)).forEach(to -> peers.sendReliably(to, payload, nowNanos));
-    }
-
-    /** Returns the peers that this member forwards a burn to. */
-    Collection<MemberId> burnPeers() {
-        return members.isMesh() ? members.others() : members.neighbours();
     }
 
     private void burn(Verdict verdict, long nowNanos) {
@@ -354,7 +336,7 @@ public final class GroupProtocol {
         List<FuseEffect> effects = fuseTable.burn(groupEpoch(), cause, nowNanos);
         host.carryOut(effects, nowNanos);
         if (effects.isEmpty() && verdict.kind() == VerdictKind.UNREACHABLE) {
-            spread(new Burn(groupEpoch(), cause), self.id(), nowNanos);
+            broadcast.spread(new Burn(groupEpoch(), cause), self.id(), nowNanos);
         }
     }
 
@@ -393,7 +375,13 @@ public final class GroupProtocol {
         updateMonitors(nowNanos);
         boolean cutOff = isolation.cutOff(detection(), nowNanos);
         boolean sure = !fuse.inDoubt() && !self.leaving();
+        // A peer that has dropped its stream to this member names a burnt epoch only in the reply to a probe.
+        boolean unconfirmed = fuse.inDoubt() && revalidation.timedOut(nowNanos);
         monitors.forEach((subject, monitor) -> {
+            if ((unconfirmed || members.everLeft())
+                    && monitor.reachability() == SubjectMonitor.Reachability.UNRESPONSIVE) {
+                monitor.check();
+            }
             monitor.advance(nowNanos, next);
             if (sure
                     && (monitor.reachability() != SubjectMonitor.Reachability.REACHABLE
@@ -404,6 +392,7 @@ public final class GroupProtocol {
         judge(!sure || fuse.state() == FuseState.FORMING, cutOff, nowNanos, next);
         // Also during revalidation: if no peer answers, only the isolation verdict can notify this member.
         if (!self.leaving()
+                && !members.hasOwnLeave()
                 && fuse.state() == FuseState.INTACT
                 && !members.others().isEmpty()) {
             isolation.advance(detection(), nowNanos, next).ifPresent(verdict -> {
@@ -420,17 +409,19 @@ public final class GroupProtocol {
         if (self.failure().isPresent()) {
             toJudge.add(self.id());
         }
+        toJudge.addAll(reported.details().keySet());
         toJudge.removeIf(
                 member -> !members.contains(member) || verdicts.verdict(member).isPresent());
         toJudge.forEach(verdicts::of);
+        reported.advance(nowNanos, next);
         List<Verdict> fresh = verdicts.judge(
                 new VerdictEvaluator.EvaluationContext(
-                        evaluatorSilent, self.id(), self.failure(), reported, monitors, cutOff, nowNanos),
+                        evaluatorSilent, self.id(), self.failure(), reported.details(), monitors, cutOff, nowNanos),
                 next);
         fresh.forEach(verdict -> burn(verdict, nowNanos));
         verdicts.drainRecovered().stream()
                 .filter(monitors::containsKey)
-                .forEach(subject -> spread(ownVotes.objection(subject), self.id(), nowNanos));
+                .forEach(subject -> broadcast.spread(ownVotes.objection(subject), self.id(), nowNanos));
         if (detection().burnOnLinkFailure() && !fuse.isBurnt()) {
             verdicts.all().stream()
                     .filter(s -> !s.blindObservers.isEmpty())
@@ -463,7 +454,7 @@ public final class GroupProtocol {
         if (!fuse.inDoubt() && members.others().stream().noneMatch(members::hasJoined)) {
             isolation.onContact(nowNanos + detection().startupGraceNanos());
         }
-        Set<MemberId> subjects = members.subjects();
+        Set<MemberId> subjects = self.leaving() ? Set.of() : members.subjects();
         monitors.keySet().stream().filter(s -> !subjects.contains(s)).toList().forEach(subject -> {
             monitors.remove(subject);
             unwatched(subject, nowNanos);

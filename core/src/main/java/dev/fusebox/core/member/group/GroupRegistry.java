@@ -13,9 +13,11 @@ import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.OwnState;
 import dev.fusebox.core.member.PersistedState;
+import dev.fusebox.core.member.RemovalReason;
 import dev.fusebox.core.member.peer.HeartbeatSender;
 import dev.fusebox.core.member.peer.Peer;
 import dev.fusebox.core.member.peer.PeerConnections;
+import dev.fusebox.core.message.Message;
 import dev.fusebox.core.message.Message.Burn;
 import dev.fusebox.core.message.Message.EpochList;
 import dev.fusebox.core.message.Message.Leave;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -52,6 +55,10 @@ public final class GroupRegistry implements GroupCallbacks {
     private final FlapDamping flapDamping = new FlapDamping();
     private final Map<String, GroupProtocol> inForce = new TreeMap<>();
     private final Map<String, Retired> retired = new TreeMap<>();
+
+    /** The groups that removed this member because its pod is ending, in case the pod is then deleted by force. */
+    private final Map<String, GroupEpoch> endedIn = new HashMap<>();
+
     private boolean changed = true;
     private long membersChanges;
 
@@ -134,11 +141,35 @@ public final class GroupRegistry implements GroupCallbacks {
     }
 
     public void rosterReceived(Roster roster, long nowNanos) {
+        GroupEpoch groupEpoch = roster.groupEpoch();
+        boolean wasRetired =
+                fuseTable.retired().stream().anyMatch(old -> old.groupEpoch().equals(groupEpoch));
+        Optional<GroupProtocol> before = find(groupEpoch.group());
         carryOut(fuseTable.rosterReceived(roster, nowNanos), nowNanos);
+        if (find(groupEpoch.group()).isEmpty()) {
+            before.ifPresent(g -> notifyRemoval(g.groupEpoch(), RemovalReason.NOT_SELECTED));
+        } else if (wasRetired && !self.leaving()) {
+            // The leave of the removal may have reached a peer after this roster.
+            announce(find(groupEpoch).stream().toList(), Message.Return::new, nowNanos);
+        }
     }
 
-    public void removed(String group, long nowNanos) {
+    /** Removes this member from the group, and notifies it. */
+    public void removed(String group, RemovalReason reason, long nowNanos) {
+        Optional<GroupEpoch> from = find(group).map(GroupProtocol::groupEpoch);
+        if (self.podDeleted()) {
+            from = from.or(() -> Optional.ofNullable(endedIn.remove(group)));
+        }
         carryOut(fuseTable.groupRemoved(group), nowNanos);
+        from.ifPresent(groupEpoch -> notifyRemoval(groupEpoch, reason));
+    }
+
+    private void notifyRemoval(GroupEpoch groupEpoch, RemovalReason given) {
+        RemovalReason reason = self.removalReason(given);
+        if (reason.planned() && endedIn.size() < FuseTable.MAX_ADVERTISED) {
+            endedIn.put(groupEpoch.group(), groupEpoch);
+        }
+        out.publish(new Notice.RemovedFromGroup(groupEpoch, reason));
     }
 
     public void burn(GroupEpoch groupEpoch, BurnCause cause, long nowNanos) {
@@ -149,7 +180,8 @@ public final class GroupRegistry implements GroupCallbacks {
     public void onPeerBurn(Peer from, Burn burn, long nowNanos) {
         List<FuseEffect> effects = fuseTable.onPeerBurn(from.id(), burn.groupEpoch(), burn.cause(), nowNanos);
         boolean passedOn = effects.stream().anyMatch(FuseEffect.ForwardBurn.class::isInstance);
-        find(burn.groupEpoch()).ifPresent(g -> g.onPeerVerdict(burn.cause(), from.id(), passedOn, nowNanos));
+        find(burn.groupEpoch())
+                .ifPresent(g -> g.broadcast().onPeerVerdict(burn.cause(), from.id(), passedOn, nowNanos));
         carryOut(effects, nowNanos);
     }
 
@@ -168,15 +200,34 @@ public final class GroupRegistry implements GroupCallbacks {
                         carryOut(fuseTable.onAdvertisement(from.id(), session, advertised, nowNanos), nowNanos));
     }
 
-    /** Announces a planned exit to the peers of all groups, or only of the burnt groups. */
-    public void leave(boolean burntOnly, String reason, long nowNanos) {
-        List<GroupProtocol> leaving = inForce.values().stream()
-                .filter(g -> !burntOnly || g.fuse().isBurnt())
-                .toList();
-        Set<MemberId> others = new HashSet<>();
-        leaving.forEach(g -> others.addAll(g.members().contacts()));
-        Leave leave = new Leave(leaving.stream().map(GroupProtocol::groupEpoch).toList(), reason);
-        others.stream().sorted().forEach(other -> peers.sendReliably(other, leave, nowNanos));
+    /** Announces a planned exit in the current epochs of all groups. */
+    public void leave(String reason, long nowNanos) {
+        announce(all(), epochs -> new Leave(epochs, reason), nowNanos);
+        all().forEach(g -> g.members().ownLeave(true));
+    }
+
+    /** Announces a planned exit in the burnt epochs only. */
+    public void leaveBurnt(String reason, long nowNanos) {
+        announce(
+                all().stream().filter(g -> g.fuse().isBurnt()).toList(), epochs -> new Leave(epochs, reason), nowNanos);
+    }
+
+    /** Takes part in all groups again after a leave. */
+    public void endLeave(long nowNanos) {
+        announce(all(), Message.Return::new, nowNanos);
+        all().forEach(g -> g.endOwnLeave(nowNanos));
+    }
+
+    /** Sends one payload about the epochs of these groups to all their peers. */
+    private void announce(
+            Collection<GroupProtocol> groups, Function<List<GroupEpoch>, Message.Payload> about, long nowNanos) {
+        Message.Payload payload =
+                about.apply(groups.stream().map(GroupProtocol::groupEpoch).toList());
+        groups.stream()
+                .flatMap(g -> g.members().contacts().stream())
+                .distinct()
+                .sorted()
+                .forEach(other -> peers.sendReliably(other, payload, nowNanos));
     }
 
     public void advance(long nowNanos, EarliestDeadline next) {
@@ -209,7 +260,7 @@ public final class GroupRegistry implements GroupCallbacks {
         Map<MemberId, Long> intervals = new HashMap<>();
         inForce.values().forEach(g -> {
             contacts.addAll(contacts(g));
-            g.members().observersOf(self.id()).forEach(o -> intervals.merge(o, g.intervalNanos(), Math::min));
+            g.members().heartbeatReceivers().forEach(o -> intervals.merge(o, g.intervalNanos(), Math::min));
         });
         retired.values().forEach(r -> contacts.addAll(r.contacts));
         peers.retain(contacts, nowNanos);
@@ -258,7 +309,8 @@ public final class GroupRegistry implements GroupCallbacks {
             case FuseEffect.ForwardBurn passOn -> {
                 Burn burn = new Burn(passOn.groupEpoch(), passOn.cause());
                 find(passOn.groupEpoch())
-                        .ifPresent(g -> g.burnPeers().forEach(peer -> peers.sendReliably(peer, burn, nowNanos)));
+                        .ifPresent(g ->
+                                g.members().broadcastPeers().forEach(peer -> peers.sendReliably(peer, burn, nowNanos)));
             }
             case FuseEffect.Answer answer ->
                 peers.sendReliably(answer.to(), new Burn(answer.groupEpoch(), answer.cause()), nowNanos);
@@ -294,8 +346,10 @@ public final class GroupRegistry implements GroupCallbacks {
     private void retire(GroupEpoch groupEpoch, String reason, long nowNanos) {
         GroupProtocol gone = inForce.remove(groupEpoch.group());
         if (gone != null) {
-            Leave leave = new Leave(List.of(groupEpoch), reason);
-            gone.members().contacts().forEach(other -> peers.sendReliably(other, leave, nowNanos));
+            // A leave could overtake the operator's report of a failed or deleted pod, and hide the failure.
+            if (!self.hasPodEnded()) {
+                announce(List.of(gone), epochs -> new Leave(epochs, reason), nowNanos);
+            }
             if (!gone.fuse().isBurnt()) {
                 retired.put(groupEpoch.group(), new Retired(contacts(gone), nowNanos + RETIRED_NANOS));
             }

@@ -2,6 +2,7 @@ package dev.fusebox.core.member.group;
 
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.EpochFuse;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
@@ -33,15 +34,19 @@ record GroupViewBuilder(
         return new MemberView(
                 member,
                 state(id, verdict, votes, nowNanos),
-                verdict.map(Verdict::kind),
+                members.hasLeft(id) && members.failedWithBurn(id)
+                        ? fuse.cause().flatMap(BurnCause::verdict)
+                        : verdict.map(Verdict::kind),
                 level,
                 votes,
-                members.observersOf(id).size());
+                members.observersOf(id).size(),
+                verdict.filter(Verdict::uncorroborated).isPresent(),
+                verdicts.find(id).map(s -> List.copyOf(s.blindObservers)).orElse(List.of()));
     }
 
     private MemberState state(MemberId id, Optional<Verdict> verdict, int votes, long nowNanos) {
         if (members.hasLeft(id)) {
-            return MemberState.LEFT;
+            return members.failedWithBurn(id) ? MemberState.FAILED : MemberState.LEFT;
         }
         if (verdict.filter(v -> v.kind() != VerdictKind.LEFT).isPresent()) {
             return MemberState.FAILED;

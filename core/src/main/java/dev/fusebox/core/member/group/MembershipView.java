@@ -1,6 +1,8 @@
 package dev.fusebox.core.member.group;
 
+import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.EpochFuse;
 import dev.fusebox.core.overlay.WatchGraph;
 import dev.fusebox.core.roster.MemberId;
@@ -9,6 +11,7 @@ import dev.fusebox.core.roster.RosterMember;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +46,8 @@ public final class MembershipView {
 
     private Optional<Topology> topology = Optional.empty();
     private long changes;
+    private boolean ownLeave;
+    private boolean everLeft;
 
     /** The relations derived from the members that take part. */
     private record Topology(
@@ -99,7 +104,56 @@ public final class MembershipView {
         return fuse.hasLeft(member);
     }
 
+    boolean isBurnt() {
+        return fuse.isBurnt();
+    }
+
+    /** Returns whether the member's failure burnt the fuse. */
+    boolean failedWithBurn(MemberId member) {
+        return fuse.cause()
+                .filter(cause -> cause.subjects().contains(member))
+                .flatMap(BurnCause::verdict)
+                .filter(kind -> kind != VerdictKind.LEFT && kind != VerdictKind.LINK_DEGRADED)
+                .isPresent();
+    }
+
+    // ---- this member's own leave ----
+
+    /** Records that this member announced its leave in this epoch, or its return. */
+    void ownLeave(boolean left) {
+        ownLeave = left;
+        everLeft |= left;
+        changed();
+    }
+
+    /** Returns whether this member has announced its leave in this epoch and has not returned. */
+    boolean hasOwnLeave() {
+        return ownLeave;
+    }
+
+    /** Returns whether this member has left this epoch at any time. Peers of earlier releases then send it no heartbeats. */
+    boolean everLeft() {
+        return everLeft;
+    }
+
     // ---- joins ----
+
+    /** Returns the members that have left, and that the fuse's roster has removed and added again. Call before {@link #revised}. */
+    List<MemberId> rejoining() {
+        return fuse.roster().members().stream()
+                .filter(now -> hasLeft(now.id())
+                        && roster.member(now.id())
+                                .filter(before -> before.joinedRevision() < now.joinedRevision())
+                                .isPresent())
+                .map(RosterMember::id)
+                .toList();
+    }
+
+    /** Treats the member as new: it is watched from its next acknowledgement on. */
+    void forgetJoin(MemberId member, long nowNanos) {
+        joined.clear(roster.numberOf(member));
+        sinceNanos[roster.numberOf(member)] = nowNanos;
+    }
 
     /**
      * Records that the member acknowledged a revision of the roster.
@@ -214,9 +268,27 @@ public final class MembershipView {
         return subject.equals(self) ? topology().observers : topology().graph.observersOf(subject);
     }
 
-    /** Returns this member's subjects. Members that have not joined are not watched. */
+    /**
+     * Returns this member's subjects. Members that have not joined are not watched. After its own leave this member
+     * relies on the verdicts of the others, and watches only a last member, which has no other observer.
+     */
     Set<MemberId> subjects() {
-        return topology().subjects;
+        return ownLeave && others().size() > 1 ? Set.of() : topology().subjects;
+    }
+
+    /** Returns this member's observers; for the last member of a group, these are the members that left. */
+    Collection<MemberId> heartbeatReceivers() {
+        return others().isEmpty() ? contacts() : topology().observers;
+    }
+
+    /** Returns the peers that get this member's burns, verdicts and objections. Includes members that left. */
+    Collection<MemberId> broadcastPeers() {
+        if (isMesh()) {
+            return contacts();
+        }
+        Set<MemberId> receivers = neighbours();
+        contacts().stream().filter(this::hasLeft).forEach(receivers::add);
+        return receivers;
     }
 
     /** Returns this member's observers and subjects, sorted. Broadcasts are forwarded through them. */
@@ -298,6 +370,13 @@ public final class MembershipView {
         if (joined.cardinality() < roster.size() || fuse.anyMemberLeft()) {
             near.addAll(fullGraph.observersOf(self));
             near.addAll(fullGraph.subjectsOf(self));
+        }
+        if (fuse.anyMemberLeft()) {
+            // The other observers of a subject got the leave too, and need the stream for the return.
+            fullGraph.subjectsOf(self).stream()
+                    .flatMap(subject -> fullGraph.observersOf(subject).stream())
+                    .filter(this::hasLeft)
+                    .forEach(near::add);
         }
         near.remove(self);
         return List.copyOf(near);

@@ -1,5 +1,6 @@
 package dev.fusebox.core.member.group;
 
+import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.MetricCounter;
@@ -21,7 +22,12 @@ import java.util.stream.Collectors;
 
 /** Sends the probes of one group: directly on a new connection, and indirectly through helpers. */
 record Prober(
-        OwnState self, MembershipView members, VerdictEvaluator verdicts, PeerConnections peers, EffectCollector out)
+        OwnState self,
+        MembershipView members,
+        FuseTable fuseTable,
+        VerdictEvaluator verdicts,
+        PeerConnections peers,
+        EffectCollector out)
         implements SubjectMonitor.Prober {
     @Override
     public ProbeRound newRound(MemberId subject, long nowNanos) {
@@ -48,7 +54,9 @@ record Prober(
                 .member(subject)
                 .map(RosterMember::address)
                 .ifPresent(address -> out.add(new Effect.SendFreshProbe(
-                        address, new ProbeQuery(self.id(), subject, nonce, OptionalLong.empty()), timeoutNanos)));
+                        address,
+                        new ProbeQuery(self.id(), subject, nonce, OptionalLong.empty(), fuseTable.sharedWith(subject)),
+                        timeoutNanos)));
     }
 
     @Override

@@ -63,7 +63,7 @@ final class SelfIsolationDetector {
 
     /** Returns the isolation verdict once it is due. The caller burns the fuse with it. */
     Optional<Verdict> advance(DetectionSettings detection, long nowNanos, EarliestDeadline next) {
-        if (verdicts.verdict(self).isPresent()) {
+        if (!verdicts.isWatched(self)) {
             return Optional.empty();
         }
         long probeAtNanos = isolatedAtNanos(detection, nowNanos) - FINAL_PROBE_NANOS;

@@ -1,6 +1,7 @@
 package dev.fusebox.core.member.group;
 
 import dev.fusebox.core.cut.Verdict;
+import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.cut.VoteCount;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.suspect.Votes;
@@ -51,6 +52,10 @@ final class Suspicion {
     Suspicion(MemberId subject, VoteCount none) {
         this.subject = subject;
         this.count = none;
+    }
+
+    boolean hasVerdict(VerdictKind kind) {
+        return verdict.isPresent() && verdict.get().kind() == kind;
     }
 
     /** Stores a new count, and starts or stops the timers of both thresholds. */

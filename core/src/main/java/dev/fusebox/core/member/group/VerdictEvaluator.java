@@ -92,6 +92,17 @@ final class VerdictEvaluator {
         return verdict(subject).filter(v -> v.kind() == VerdictKind.UNREACHABLE).isPresent();
     }
 
+    /**
+     * Returns whether the subject's reachability is still judged: it has no verdict, or only one about its application or
+     * pod in an epoch that goes on.
+     */
+    boolean isWatched(MemberId subject) {
+        return verdict(subject)
+                .map(v -> !members.isBurnt()
+                        && (v.kind() == VerdictKind.APPLICATION_FAILED || v.kind() == VerdictKind.REPORTED))
+                .orElse(true);
+    }
+
     /** Returns the members that are declared unreachable. */
     Set<MemberId> unreachable() {
         return suspicions.keySet().stream().filter(this::isUnreachable).collect(Collectors.toSet());
@@ -139,27 +150,32 @@ final class VerdictEvaluator {
                 && monitor.filter(w -> w.failedRounds() >= FAILED_ROUNDS_VOID_VOUCHES)
                         .isPresent();
         suspicion.updateCount(count, vouchesVoid, now);
+        endReportedVerdict(suspicion, context);
         publishSuspicion(suspicion, monitor, context);
         publishLinkState(suspicion, monitor, context);
-        if (suspicion.peerVerdict.isPresent() && suspicion.verdict.isEmpty()) {
+        if (suspicion.peerVerdict.isPresent() && isWatched(subject)) {
             next.at(suspicion.peerVerdictDueNanos);
             if (now >= suspicion.peerVerdictDueNanos) {
-                suspicion.peerVerdict.filter(this::isCredible).ifPresent(verdict -> record(verdict, 0, now));
+                suspicion
+                        .peerVerdict
+                        .filter(verdict -> isCredible(verdict, context.evaluator))
+                        .ifPresent(verdict -> record(verdict, 0, now));
                 suspicion.peerVerdict = Optional.empty();
             }
         }
-        if (suspicion.verdict.isPresent()) {
+        if (!isWatched(subject)) {
             recover(suspicion, monitor, context, next);
             return Optional.empty();
         }
         long timeout = flapDamping.dampedTimeoutNanos(
                 subject, members.roster().detection().suspicionTimeoutNanos(), now);
-        boolean self = subject.equals(context.evaluator);
+        boolean first = suspicion.verdict.isEmpty();
+        boolean self = subject.equals(context.evaluator) && !suspicion.hasVerdict(VerdictKind.APPLICATION_FAILED);
         VerdictInput input = new VerdictInput(
                 context.evaluatorSilent,
-                members.hasLeft(subject),
+                first && members.hasLeft(subject),
                 self ? context.selfReport : Optional.empty(),
-                Optional.ofNullable(context.reported.get(subject)),
+                first ? Optional.ofNullable(context.reported.get(subject)) : Optional.empty(),
                 monitor.filter(w -> w.reachability() == SubjectMonitor.Reachability.SILENT)
                         .isPresent(),
                 suspicion.count,
@@ -175,13 +191,24 @@ final class VerdictEvaluator {
         return verdict;
     }
 
+    /** Ends a verdict about an application or pod when the report behind it has ended, unless the fuse is burnt. */
+    private void endReportedVerdict(Suspicion suspicion, EvaluationContext context) {
+        boolean ended = suspicion.hasVerdict(VerdictKind.APPLICATION_FAILED)
+                ? context.selfReport.isEmpty()
+                : suspicion.hasVerdict(VerdictKind.REPORTED) && !context.reported.containsKey(suspicion.subject);
+        if (ended && !members.isBurnt()) {
+            suspicion.verdict = Optional.empty();
+            out.publish(new Notice.MemberRecovered(groupEpoch, suspicion.subject));
+        }
+    }
+
     /**
      * Returns whether to adopt a peer's verdict. An uncorroborated verdict counts only if the subject has at most one
      * reachable observer left.
      */
-    private boolean isCredible(Verdict peerVerdict) {
+    private boolean isCredible(Verdict peerVerdict, MemberId evaluator) {
         long left = members.observersOf(peerVerdict.subject()).stream()
-                .filter(observer -> !isUnreachable(observer))
+                .filter(observer -> !isUnreachable(observer) && !(observer.equals(evaluator) && members.hasOwnLeave()))
                 .count();
         return !peerVerdict.uncorroborated() || left < 2;
     }
@@ -212,7 +239,10 @@ final class VerdictEvaluator {
         Suspicion suspicion = of(verdict.subject());
         suspicion.verdict = Optional.of(verdict);
         if (verdict.kind() == VerdictKind.LEFT) {
-            out.publish(new Notice.MemberLeft(groupEpoch, verdict.subject()));
+            // The pod of a failed member is often deleted afterwards, which does not make its exit a planned one.
+            if (!members.failedWithBurn(verdict.subject())) {
+                out.publish(new Notice.MemberLeft(groupEpoch, verdict.subject()));
+            }
             return;
         }
         if (verdict.kind() == VerdictKind.UNREACHABLE) {
@@ -304,7 +334,7 @@ final class VerdictEvaluator {
     boolean onVerdict(Verdict verdict, long nowNanos) {
         flapDamping.declaredFailed(verdict.subject(), nowNanos);
         Suspicion suspicion = of(verdict.subject());
-        boolean isNew = suspicion.verdict.isEmpty()
+        boolean isNew = isWatched(verdict.subject())
                 && suspicion.peerVerdict.isEmpty()
                 && nowNanos - suspicion.objectedNanos >= Suspicion.OBJECTION_LIFE_NANOS;
         if (isNew) {

@@ -121,6 +121,7 @@ public final class SubjectMonitor {
 
     private void onAlive(long nowNanos) {
         everResponded = true;
+        nextRoundNanos = Math.min(nextRoundNanos, nowNanos + Math.max(SLOW_ROUND_PERIOD_NANOS, settings.intervalNanos));
         recordAlive(nowNanos);
         round.ifPresent(open -> conclude(open, Outcome.DIRECT, nowNanos));
         setReachability(Reachability.REACHABLE);
@@ -170,6 +171,11 @@ public final class SubjectMonitor {
     /** Records that the subject's host refused the connection of a probe. */
     public void refused(long nonce) {
         open(nonce).ifPresent(ProbeRound::refused);
+    }
+
+    /** Records that a probe was not sent. The round then counts as silent only after the unresponsive timeout. */
+    public void notSent(long nonce) {
+        open(nonce).ifPresent(ProbeRound::notSent);
     }
 
     /** Returns whether the helper belongs to the current round. */
@@ -253,7 +259,7 @@ public final class SubjectMonitor {
                 recordAlive(nowNanos);
                 setReachability(Reachability.INDIRECT_ONLY);
             }
-            case ACCEPTED -> {
+            case ACCEPTED, CANNOT_TELL -> {
                 long timeoutAtNanos = lastAliveNanos + settings.unresponsiveNanos;
                 // If the host was silent before, the network fails intermittently. Only a message from the process ends
                 // that state.
@@ -261,6 +267,13 @@ public final class SubjectMonitor {
                     setReachability(Reachability.SILENT);
                 } else {
                     setReachability(Reachability.UNRESPONSIVE);
+                    if (slow) {
+                        // Each probe stays in the listen backlog of a frozen process, and a host with a full backlog
+                        // seems gone. So the period doubles.
+                        long silentNanos = ended.startNanos() - lastAliveNanos;
+                        nextRoundNanos =
+                                Math.max(nextRoundNanos, ended.startNanos() + silentNanos - SLOW_ROUND_PERIOD_NANOS);
+                    }
                     nextRoundNanos = Math.min(nextRoundNanos, Math.max(nowNanos, timeoutAtNanos - ended.lengthNanos()));
                 }
             }

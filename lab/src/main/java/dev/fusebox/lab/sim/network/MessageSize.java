@@ -47,7 +47,10 @@ public final class MessageSize {
                         varint(reliable.sequence()) + varint(reliable.floor()) + nested(payload(reliable.payload()));
                     case Message.Ack ack -> varint(ack.sequence());
                     case Message.ProbeQuery query ->
-                        2 * ID + FIXED64 + (query.suspectedIncarnation().isPresent() ? 2 : 0);
+                        2 * ID
+                                + FIXED64
+                                + epochs(query.epochs())
+                                + (query.suspectedIncarnation().isPresent() ? 2 : 0);
                     case Message.ProbeReply reply -> reply(reply);
                     case Message.HelpRequest request ->
                         groupEpoch(request.groupEpoch())
@@ -113,6 +116,7 @@ public final class MessageSize {
     private static int payload(Message.Payload payload) {
         return switch (payload) {
             case Message.Burn burn -> groupEpoch(burn.groupEpoch()) + nested(cause(burn.cause()));
+            case Message.Return back -> epochs(back.epochs());
             case Message.Leave leave -> text(leave.reason()) + epochs(leave.epochs());
             case Evidence evidence -> evidence(evidence);
         };
@@ -131,7 +135,10 @@ public final class MessageSize {
     }
 
     private static int reply(Message.ProbeReply reply) {
-        return FIXED64 + varint(reply.incarnation()) + (reply.proof().equals(ProbeReplyProof.NONE) ? 0 : PROOF);
+        return FIXED64
+                + varint(reply.incarnation())
+                + epochs(reply.burnt())
+                + (reply.proof().equals(ProbeReplyProof.NONE) ? 0 : PROOF);
     }
 
     /** Returns the size including tag and length. */

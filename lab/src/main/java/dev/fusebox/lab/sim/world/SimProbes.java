@@ -92,8 +92,7 @@ final class SimProbes {
     void answer(SimMember subject, long token, ProbeReply reply) {
         Call call = subject.calls.remove(token);
         if (call != null) {
-            ProbeReply proven = new ProbeReply(
-                    reply.nonce(), reply.incarnation(), world.signer.prove(subject.id, call.asker(), reply.nonce()));
+            ProbeReply proven = reply.withProof(world.signer.prove(subject.id, call.asker(), reply.nonce()));
             links.send(
                     medium.link(subject.index, call.carrier()),
                     ProbePacket.of(EventKind.PROBE_ANSWER, call.number(), proven, call.deadlineNanos()));
