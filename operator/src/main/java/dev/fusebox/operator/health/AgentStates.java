@@ -10,10 +10,13 @@ import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.MemberReport;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The latest state that each agent reported, by pod UID. Newer reports replace older ones. The state outlives the
@@ -32,6 +35,9 @@ public final class AgentStates {
     static final int MAX_BURNS = 128;
 
     private final Map<String, AgentState> agents = new HashMap<>();
+
+    /** By group, the attached agents whose hello named the group and that {@link #drainArrivals} has not returned yet. */
+    private final Map<String, Set<String>> arrivals = new HashMap<>();
 
     /** The state of one agent. */
     static final class AgentState {
@@ -140,6 +146,7 @@ public final class AgentStates {
         agent.addressAtHello = Optional.empty();
         agent.peerPort = hello.getPeerPort();
         agent.peerTls = hello.getPeerTls();
+        forgetArrival(hello.getMember());
         agent.groups.clear();
         agent.members.clear();
         agent.votes.clear();
@@ -148,6 +155,21 @@ public final class AgentStates {
         hello.getGroupsList().stream()
                 .filter(report -> report.getGroupEpoch().getGroup().startsWith(own))
                 .forEach(agent::put);
+        // A report without a revision is a tombstone.
+        agent.groups.forEach((group, report) -> {
+            if (report.getRevision() > 0) {
+                arrivals.computeIfAbsent(group, g -> new HashSet<>()).add(hello.getMember());
+            }
+        });
+    }
+
+    /** Returns the agents that have attached with a roster of the group since the last call. */
+    Set<String> drainArrivals(String group) {
+        return Objects.requireNonNullElse(arrivals.remove(group), Set.of());
+    }
+
+    private void forgetArrival(String uid) {
+        arrivals.values().removeIf(uids -> uids.remove(uid) && uids.isEmpty());
     }
 
     /** Returns the pod with the peer endpoint that its agent reported, if any. */
@@ -160,6 +182,7 @@ public final class AgentStates {
 
     /** Records that the agent's stream closed. */
     public void detached(String uid, long nowNanos) {
+        forgetArrival(uid);
         agent(uid).filter(agent -> agent.attached).ifPresent(agent -> {
             agent.attached = false;
             agent.changedAtNanos = nowNanos;
@@ -276,6 +299,11 @@ public final class AgentStates {
     /** Returns the agent's epoch in the group; 0 if it reported none. */
     public long epochOf(String uid, String group) {
         return agent(uid).map(a -> a.epochOf(group)).orElse(0L);
+    }
+
+    /** Returns the highest epoch that these agents report in the group; 0 if they report none. */
+    long newestEpoch(Set<String> uids, String group) {
+        return uids.stream().mapToLong(uid -> epochOf(uid, group)).max().orElse(0);
     }
 
     /** Removes all reports about a deleted group. Returns the highest epoch reported, or 0 if there was none. */

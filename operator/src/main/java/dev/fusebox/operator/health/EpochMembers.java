@@ -5,6 +5,7 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.RestartRule;
 import dev.fusebox.proto.v1.Roster;
@@ -14,8 +15,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The members of one epoch, and the roster revision last sent to each agent. All members of the first revision must
@@ -61,6 +65,42 @@ final class EpochMembers {
         EpochMembers restored = first(epoch, spec, members);
         restored.revision = Math.max(1, revision) + 1;
         return restored;
+    }
+
+    /** Restores an epoch with those candidates whose agents report it. */
+    static EpochMembers reported(
+            long epoch, GroupSpec spec, List<PodFact> candidates, Function<String, Optional<GroupReport>> report) {
+        List<PodFact> inEpoch = candidates.stream()
+                .filter(p -> report.apply(p.uid()).isPresent())
+                .toList();
+        long revision = inEpoch.stream()
+                .flatMap(p -> report.apply(p.uid()).stream())
+                .mapToLong(GroupReport::getRevision)
+                .max()
+                .orElse(1);
+        return restored(epoch, spec, inEpoch, revision);
+    }
+
+    /** Returns whether too few pods are left out of the next epoch for another leader to begin an epoch of its own. */
+    boolean leavesTooFewOut(Set<String> candidates, Set<String> ready, int minMembers) {
+        Set<String> leftOut = new HashSet<>(candidates);
+        leftOut.addAll(uids());
+        leftOut.removeAll(ready);
+        return !isEmpty() && leftOut.size() < minMembers;
+    }
+
+    /** Returns the newest revision for each attached agent that lacks it, and marks it as sent. */
+    List<AgentPush> rostersDue(Predicate<String> attached) {
+        List<String> due =
+                uids().stream().filter(attached).filter(this::markSent).toList();
+        if (due.isEmpty()) {
+            return List.of();
+        }
+        // Built once and shared, because a roster of 1000 members is large.
+        OperatorMessage roster = roster(false);
+        return due.stream()
+                .map(uid -> new AgentPush(uid, mayRestart(uid) ? roster : roster(true)))
+                .toList();
     }
 
     /** Adds, updates and removes members. Raises the revision if the roster changes. */

@@ -5,13 +5,14 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
-import dev.fusebox.proto.v1.GroupRemoved;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.OperatorMessage;
+import dev.fusebox.proto.v1.ReportedFact;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,7 @@ public final class GroupController {
     private Set<String> absentAtTakeover = Set.of();
 
     private final PodFactReporter reported = new PodFactReporter();
+    private final Dismissals dismissals;
     private final IncidentTracker incidents;
     private final OpenFailureCases cases;
     private final PodReplacements replacements = new PodReplacements();
@@ -62,7 +64,9 @@ public final class GroupController {
     private long burntNanos;
     private String resumeAtBurn = "";
     private final WaitReason waiting;
-    private List<AgentPush> pushes = new ArrayList<>();
+    /** The messages of one evaluation, without repeats. */
+    private Set<AgentPush> pushes = new LinkedHashSet<>();
+
     private RemediationView remediation = RemediationView.EMPTY;
     private Optional<GroupState> state = Optional.empty();
 
@@ -75,6 +79,7 @@ public final class GroupController {
     public GroupController(GroupSpec spec, RestoredStatus stored, AgentStates agentStates, long nowNanos) {
         this.agentStates = agentStates;
         this.spec = spec;
+        this.dismissals = new Dismissals(agentStates);
         this.epoch = stored.life().epoch();
         this.fuse = stored.life().fuse();
         this.members = new EpochMembers(epoch, spec);
@@ -137,7 +142,7 @@ public final class GroupController {
 
     /** Returns the dismissals to send to the members of a deleted group. */
     public List<AgentPush> removed() {
-        return members.uids().stream().map(this::dismissal).toList();
+        return dismissals.all(spec.key());
     }
 
     /**
@@ -149,7 +154,7 @@ public final class GroupController {
      * @return the messages to send
      */
     public List<AgentPush> evaluate(Collection<PodFact> pods, Set<String> nodesGone, long nowNanos, Instant wall) {
-        pushes = new ArrayList<>();
+        pushes = new LinkedHashSet<>();
         persisted.update(new GroupState.EpochState(epoch, fuse), nowNanos);
         Map<String, PodFact> byUid = pods.stream().collect(Collectors.toMap(PodFact::uid, p -> p));
         List<PodFact> selected = pods.stream()
@@ -175,6 +180,8 @@ public final class GroupController {
         if (warm && (fuse == Fuse.NONE || fuse == Fuse.BURNT)) {
             form(selected, candidates, nowNanos);
         }
+        pushes.addAll(
+                dismissals.update(spec, groupEpoch(), members.uids(), byUid, persisted.isLate(nowNanos), nowNanos));
         sendRosters(candidates, nowNanos);
         SuspicionAggregator suspicions = new SuspicionAggregator(groupEpoch(), members.uids(), agentStates);
         cases.discredit(epoch, suspicions.discredited());
@@ -193,7 +200,7 @@ public final class GroupController {
         waiting.event(spec.detection().getStartupGraceSeconds() * 1_000_000_000L, nowNanos)
                 .ifPresent(events::add);
         state = Optional.of(describe(selected, suspicions));
-        return pushes;
+        return List.copyOf(pushes);
     }
 
     /** Returns and clears the events since the last call. */
@@ -235,10 +242,7 @@ public final class GroupController {
      * was restored from a backup.
      */
     private void followReports(List<PodFact> candidates) {
-        long newest = candidates.stream()
-                .mapToLong(p -> agentStates.epochOf(p.uid(), spec.key()))
-                .max()
-                .orElse(0);
+        long newest = agentStates.newestEpoch(uids(candidates), spec.key());
         if (newest > epoch) {
             epoch = newest;
             fuse = Fuse.FORMING;
@@ -257,15 +261,7 @@ public final class GroupController {
         }
         warm = true;
         if (fuse == Fuse.FORMING || fuse == Fuse.INTACT) {
-            List<PodFact> inEpoch = candidates.stream()
-                    .filter(p -> currentReport(p.uid()).isPresent())
-                    .toList();
-            long revision = inEpoch.stream()
-                    .flatMap(p -> currentReport(p.uid()).stream())
-                    .mapToLong(GroupReport::getRevision)
-                    .max()
-                    .orElse(1);
-            members = EpochMembers.restored(epoch, spec, inEpoch, revision);
+            members = EpochMembers.reported(epoch, spec, candidates, this::currentReport);
             absentAtTakeover = absent(candidates);
         }
     }
@@ -274,11 +270,7 @@ public final class GroupController {
     private Set<String> absent(List<PodFact> candidates) {
         Set<String> absent = uids(uids(candidates), uid -> !agentStates.isAttached(uid));
         if (fuse == Fuse.BURNT && !absent.isEmpty()) {
-            new SuspicionAggregator(groupEpoch(), uids(candidates), agentStates)
-                    .all().stream()
-                            .filter(Suspicion::hasVerdict)
-                            .map(Suspicion::uid)
-                            .forEach(absent::remove);
+            absent.removeAll(new SuspicionAggregator(groupEpoch(), uids(candidates), agentStates).failed());
         }
         return absent;
     }
@@ -305,7 +297,11 @@ public final class GroupController {
     private void broadcastFacts(Map<String, PodFact> byUid, Set<String> nodesGone, long nowNanos) {
         for (PodFactReporter.PodEnd end : reported.ends(members.uids(), byUid)) {
             end.facts().forEach(this::broadcast);
-            end.event().ifPresent(events::add);
+            // Deleting the pod of a failed member does not make its exit a planned one.
+            PodFact pod = byUid.get(end.uid());
+            if (pod == null || !pod.ending() || !cases.isOpen(end.uid())) {
+                end.event().ifPresent(events::add);
+            }
         }
         if (fuse == Fuse.INTACT) {
             reported.update(
@@ -321,7 +317,11 @@ public final class GroupController {
 
     private void broadcast(PodFactReporter.Fact fact) {
         OperatorMessage message = fact.message(groupEpoch());
-        members.uids().forEach(to -> pushes.add(new AgentPush(to, message)));
+        // A member that has missed the burn must go on watching a pod that leaves, whose silence then notifies it.
+        boolean toAll = fuse != Fuse.BURNT || fact.kind() != ReportedFact.Kind.POD_LEFT;
+        members.uids().stream()
+                .filter(to -> toAll || to.equals(fact.uid()) || agentStates.burnt(to, spec.key(), epoch))
+                .forEach(to -> pushes.add(new AgentPush(to, message)));
     }
 
     private void recordBurns(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos, Instant wall) {
@@ -366,7 +366,7 @@ public final class GroupController {
 
     private void revise(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos) {
         Set<String> leaving = uids(members.uids(), uid -> !stays(byUid.get(uid)));
-        leaving.stream().filter(byUid::containsKey).map(this::dismissal).forEach(pushes::add);
+
         MemberEligibility readiness = readiness(nowNanos);
         List<PodFact> joining = candidates.stream()
                 .filter(p -> members.contains(p.uid()) || readiness.mayJoin(p))
@@ -405,14 +405,6 @@ public final class GroupController {
         return pod != null && pod.live() && spec.selects(pod);
     }
 
-    private AgentPush dismissal(String uid) {
-        return new AgentPush(
-                uid,
-                OperatorMessage.newBuilder()
-                        .setGroupRemoved(GroupRemoved.newBuilder().setGroup(spec.key()))
-                        .build());
-    }
-
     private void becomeIntact() {
         if (fuse == Fuse.FORMING && members.firstMembers().stream().allMatch(this::reportsIntact)) {
             fuse = Fuse.INTACT;
@@ -429,7 +421,8 @@ public final class GroupController {
         boolean settled = ready.size() == selected.size()
                 || (nowNanos - lastChangeNanos >= SETTLE_NANOS
                         && selected.stream().noneMatch(readiness(nowNanos)::comesBack));
-        boolean mayBegin = isConfirmed() || (persisted.isAway(nowNanos) && leavesTooFewOut(candidates, ready));
+        boolean tooFewOut = members.leavesTooFewOut(uids(candidates), uids(ready), spec.minMembers());
+        boolean mayBegin = isConfirmed() || (persisted.isAway(nowNanos) && tooFewOut);
         if (waitsForPerson()) {
             waiting.on("a person: set the annotation " + GroupSpec.RESUME + " to a new value");
         } else if (!replacements.due().isEmpty()) {
@@ -439,21 +432,13 @@ public final class GroupController {
         } else if (!mayBegin || !settled || nowNanos - burntNanos < REFORM_DELAY_NANOS) {
             waiting.on("members to settle");
         } else {
-            leftTooFewOut = leavesTooFewOut(candidates, ready);
+            leftTooFewOut = tooFewOut;
             epoch++;
             fuse = Fuse.FORMING;
             reported.epochBegins();
             members = EpochMembers.first(epoch, spec, ready);
             waiting.forms(nowNanos);
         }
-    }
-
-    /** Returns whether too few pods are left out for another leader to begin an epoch of its own. */
-    private boolean leavesTooFewOut(List<PodFact> candidates, List<PodFact> ready) {
-        Set<String> leftOut = uids(candidates);
-        leftOut.addAll(members.uids());
-        leftOut.removeAll(uids(ready));
-        return !members.isEmpty() && leftOut.size() < spec.minMembers();
     }
 
     /**
@@ -475,17 +460,8 @@ public final class GroupController {
         // A burnt epoch still gets a roster if that cancels its restarts.
         boolean matters = fuse == Fuse.FORMING || fuse == Fuse.INTACT || (fuse == Fuse.BURNT && members.spared());
         boolean maySend = persisted.includes(epoch) || (persisted.isAway(nowNanos) && leftTooFewOut);
-        if (!matters || !maySend || !warm) {
-            return;
-        }
-        List<String> due = members.uids().stream()
-                .filter(agentStates::isAttached)
-                .filter(members::markSent)
-                .toList();
-        if (!due.isEmpty()) {
-            // Built once and shared, because a roster of 1000 members is large.
-            OperatorMessage roster = members.roster(false);
-            due.forEach(uid -> pushes.add(new AgentPush(uid, members.mayRestart(uid) ? roster : members.roster(true))));
+        if (matters && maySend && warm) {
+            pushes.addAll(members.rostersDue(agentStates::isAttached));
         }
     }
 

@@ -28,6 +28,9 @@ record MemberEligibility(
     /** Time for observers to probe an agent that returned after a burn, possibly at a new address. */
     private static final long FOUND_NANOS = 2_000_000_000L;
 
+    /** A message that arrives this long after a burn was not sent before it. */
+    private static final long IN_FLIGHT_NANOS = 2_000_000_000L;
+
     /** A killed pod is back within this time, unless the kubelet backs off. */
     private static final long RETURN_NANOS = 5_000_000_000L;
 
@@ -92,7 +95,7 @@ record MemberEligibility(
 
     /**
      * Returns false if the agent's latest report misses a burn, as with a frozen or cut-off agent. An agent that
-     * attached after the burn is alive and counts as aware. The next roster informs it; its peers may still use the
+     * attached or was heard after the burn is alive and counts as aware. The next roster informs it; its peers may still use the
      * address that it had before its pod was killed.
      */
     private boolean aware(String uid) {
@@ -100,8 +103,17 @@ record MemberEligibility(
                 .report(uid, group)
                 .filter(r -> r.getFuse() != FuseState.BURNT)
                 .map(r -> (r.getGroupEpoch().getEpoch() == epoch && fuse != Fuse.BURNT)
-                        || attachedSinceBurn(uid).isPresent())
+                        || attachedSinceBurn(uid).isPresent()
+                        || heardSinceBurn(uid))
                 .orElse(true);
+    }
+
+    private boolean heardSinceBurn(String uid) {
+        return agentStates
+                .connection(uid)
+                .filter(connection ->
+                        connection.attached() && connection.lastMessageNanos() - burntNanos >= IN_FLIGHT_NANOS)
+                .isPresent();
     }
 
     /** Returns when the agent attached, if that was after the last burn. */

@@ -9,7 +9,7 @@ final class PersistedEpoch {
     private static final long WRITE_NANOS = 2_000_000_000L;
 
     /** Watches reconnect within this time after an outage. */
-    private static final long WATCH_NANOS = 35_000_000_000L;
+    static final long WATCH_NANOS = 35_000_000_000L;
 
     private GroupState.EpochState life;
     private long upToDateNanos;

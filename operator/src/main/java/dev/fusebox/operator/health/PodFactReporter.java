@@ -53,7 +53,11 @@ final class PodFactReporter {
      *
      * @param event the event to emit; empty if the pod is only known to be gone
      */
-    record PodEnd(List<Fact> facts, Optional<HealthEvent> event) {}
+    record PodEnd(List<Fact> facts, Optional<HealthEvent> event) {
+        String uid() {
+            return facts.getFirst().uid();
+        }
+    }
 
     /** Resets the state for a new epoch, in which earlier facts do not count. */
     void epochBegins() {
@@ -79,7 +83,8 @@ final class PodFactReporter {
         return pod != null && pod.live();
     }
 
-    private static PodEnd end(String uid, @Nullable PodFact pod) {
+    /** Returns the end of a pod that is gone or no longer live. */
+    static PodEnd end(String uid, @Nullable PodFact pod) {
         if (pod == null) {
             return new PodEnd(List.of(new Fact(uid, ReportedFact.Kind.POD_GONE, "pod is gone")), Optional.empty());
         }

@@ -83,10 +83,14 @@ final class SuspicionAggregator {
                         : reportsAgainst(reporter) <= reportsAgainst(subject));
     }
 
+    /** Returns the members with a verdict that counts. */
+    Set<String> failed() {
+        return all.stream().filter(Suspicion::hasVerdict).map(Suspicion::uid).collect(Collectors.toSet());
+    }
+
     /** Returns the members declared failed only by reporters that have more verdicts against themselves. */
     Set<String> discredited() {
-        Set<String> failed =
-                all.stream().filter(Suspicion::hasVerdict).map(Suspicion::uid).collect(Collectors.toSet());
+        Set<String> failed = failed();
         return bySubject.keySet().stream()
                 .filter(s -> verdictsAgainst(s) > 0 && !failed.contains(s))
                 .collect(Collectors.toSet());
