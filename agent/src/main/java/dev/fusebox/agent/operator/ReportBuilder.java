@@ -104,6 +104,7 @@ final class ReportBuilder {
     static Optional<MemberReport> member(GroupEpoch groupEpoch, MemberView view, boolean unconnected) {
         MemberReport.Builder report = about(groupEpoch, view.member().id())
                 .setVotes(view.votes())
+                .setUncorroborated(view.uncorroborated())
                 .setObservers(view.observers())
                 .setLevelMilli(view.levelMilli());
         switch (view.state()) {
@@ -115,6 +116,11 @@ final class ReportBuilder {
             case SUSPECTED -> report.setState(MemberReport.State.SUSPECTED);
             case FAILED -> report.setState(MemberReport.State.FAILED);
             case LEFT -> report.setState(MemberReport.State.HAS_LEFT);
+        }
+        if (!view.blindObservers().isEmpty()) {
+            report.setVerdict(GroupCodec.encode(VerdictKind.LINK_DEGRADED))
+                    .addAllBlindObservers(
+                            view.blindObservers().stream().map(MemberId::value).toList());
         }
         view.verdict().ifPresent(verdict -> report.setVerdict(GroupCodec.encode(verdict)));
         return Optional.of(report.build());

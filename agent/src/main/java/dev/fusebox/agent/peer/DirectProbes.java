@@ -77,6 +77,7 @@ final class DirectProbes {
             InetSocketAddress address, MemberId subject, long nonce, long timeoutNanos, Runnable onAccepted) {
         if (inFlight >= MAX_AT_ONCE) {
             counts.count(DropReason.PROBE_LIMIT);
+            inputs.accept(new Input.FreshProbeNotSent(subject, nonce));
             return;
         }
         inFlight++;

@@ -8,9 +8,11 @@ import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.message.ProbeReplyProof;
+import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -175,6 +177,7 @@ class PeerTransportTest {
         });
 
         assertThat(a.counts.of(DropReason.PROBE_LIMIT)).isEqualTo(3);
+        assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeNotSent(B, DirectProbes.MAX_AT_ONCE));
     }
 
     @Test
@@ -217,10 +220,10 @@ class PeerTransportTest {
     }
 
     private static Message.ProbeReply reply(long nonce) {
-        return new Message.ProbeReply(nonce, 4, ProbeReplyProof.NONE);
+        return new Message.ProbeReply(nonce, 4, ProbeReplyProof.NONE, List.of(new GroupEpoch("g", 1)));
     }
 
     private static Message.ProbeQuery query(long nonce) {
-        return new Message.ProbeQuery(A, B, nonce, OptionalLong.empty());
+        return new Message.ProbeQuery(A, B, nonce, OptionalLong.empty(), List.of(new GroupEpoch("g", 1)));
     }
 }

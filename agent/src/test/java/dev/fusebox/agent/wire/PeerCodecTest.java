@@ -65,6 +65,9 @@ class PeerCodecTest {
                 new Message.Reliable(
                         2, 2, new Message.Burn(G, BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), A, "NaN in step 14"))),
                 new Message.Reliable(3, 0, new Message.Leave(List.of(G), "scale-down")),
+                new Message.Reliable(4, 0, new Message.Return(List.of(G))),
+                new Message.ProbeQuery(A, B, -1, OptionalLong.empty(), List.of(G)),
+                new Message.ProbeReply(-1, 3, PROOF, List.of(G)),
                 new Message.Ack(0),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty()),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.of(0)),
@@ -90,6 +93,17 @@ class PeerCodecTest {
         PeerMessage frame = PeerMessage.parseFrom(PeerCodec.encode(message).toByteArray());
 
         assertThat(PeerCodec.decode(frame)).contains(message);
+    }
+
+    @Test
+    void toAnOlderAgentAReturnIsALeaveOfNoEpoch() {
+        PeerMessage.Builder frame =
+                PeerCodec.encode(new Message.Reliable(3, 0, new Message.Return(List.of(G)))).toBuilder();
+        assertThat(frame.getReliable().hasLeave()).isTrue();
+        frame.getReliableBuilder().getLeaveBuilder().clearReturnsTo();
+
+        assertThat(PeerCodec.decode(frame.build()))
+                .contains(new Message.Reliable(3, 0, new Message.Leave(List.of(), "")));
     }
 
     @Test
