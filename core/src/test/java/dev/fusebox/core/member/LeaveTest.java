@@ -92,6 +92,7 @@ class LeaveTest {
         group.run(1_000);
         assertThat(group.burns(0)).hasSize(1);
         assertThat(group.verdicts(0, 1)).containsExactly(VerdictKind.UNREACHABLE);
+        assertThat(group.view(0, "g").members().get(1).uncorroborated()).isEqualTo(members <= 3);
     }
 
     @ParameterizedTest

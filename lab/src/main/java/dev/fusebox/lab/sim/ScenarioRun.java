@@ -9,6 +9,7 @@ import dev.fusebox.lab.sim.invariant.ConvergenceInvariant;
 import dev.fusebox.lab.sim.invariant.MonotonicCounters;
 import dev.fusebox.lab.sim.invariant.NoBurnWithoutCause;
 import dev.fusebox.lab.sim.invariant.NotificationGuarantee;
+import dev.fusebox.lab.sim.invariant.NotifiedAfterSuspension;
 import dev.fusebox.lab.sim.invariant.NotifiedOnce;
 import dev.fusebox.lab.sim.report.FaultTimes;
 import dev.fusebox.lab.sim.report.RunReport;
@@ -69,6 +70,7 @@ public final class ScenarioRun {
         boolean operatorDown = scenario.faults().stream().anyMatch(f -> f.action() instanceof Fault.OperatorDown);
         invariants.add(guarantee);
         invariants.add(notifiedOnce);
+        invariants.add(new NotifiedAfterSuspension(scenario.faults()));
         if (!lossyPair) {
             invariants.add(caused);
         }

@@ -7,6 +7,8 @@ import dev.fusebox.lab.sim.report.RunReport.FaultReport;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Injects each kind of fault alone, and checks its effect through the members' reactions. */
 class FaultsTest {
@@ -52,6 +54,18 @@ class FaultsTest {
         RunReport report = run("- {at: 10s, restart: [m3], keepState: true}", 60);
 
         assertThat(report.burns().told()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_suspended_host_is_notified_without_the_operator(boolean clockStops) {
+        RunReport report = run(
+                "- {at: 10s, until: 20s, suspend: [m7], clockStops: " + clockStops + "}\n- {at: 15s, operator: down}",
+                23);
+
+        assertThat(first(report).firstVerdictMillis().orElseThrow()).isBetween(400.0, 800.0);
+        assertThat(report.burns().told()).isEqualTo(8);
+        assertThat(report.invariantsViolated()).isEmpty();
     }
 
     @Test

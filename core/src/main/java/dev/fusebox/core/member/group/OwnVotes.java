@@ -1,5 +1,6 @@
 package dev.fusebox.core.member.group;
 
+import dev.fusebox.core.cut.VerdictTable;
 import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.OwnState;
@@ -22,6 +23,9 @@ import dev.fusebox.core.time.EarliestDeadline;
 final class OwnVotes {
     /** Interval at which a vouch is repeated while votes are active. */
     private static final long VOUCH_PERIOD_NANOS = Votes.VOUCH_LIFE_NANOS / 3;
+
+    /** A vote is repeated twice before it can lead to a verdict without a quorum. */
+    private static final long VOTE_PERIOD_NANOS = VerdictTable.UNSTABLE_TIMEOUT_NANOS / 3;
 
     private final GroupEpoch groupEpoch;
     private final OwnState self;
@@ -53,7 +57,14 @@ final class OwnVotes {
     void update(Suspicion about, SubjectMonitor monitor, boolean cutOff, long nowNanos, EarliestDeadline next) {
         boolean silent = monitor.reachability() == SubjectMonitor.Reachability.SILENT && !cutOff;
         if (silent != votes(about)) {
+            about.votedNanos = nowNanos;
             send(about, silent ? new Vote(1, monitor.levelMilli(nowNanos), self.nonce()) : new Withdrawal(), nowNanos);
+        }
+        if (silent
+                && about.verdict.isEmpty()
+                && !about.count.atLeastHigh()
+                && about.count.vouchers().isEmpty()) {
+            repeatVote(about, nowNanos, next);
         }
         if (silent || about.votes.voters().isEmpty()) {
             return;
@@ -71,6 +82,21 @@ final class OwnVotes {
             monitor.check();
             monitor.advance(nowNanos, next);
         }
+    }
+
+    /**
+     * Repeats an unanswered vote. The reliable link resends a dropped message only on the next stream, and by then the lack
+     * of a vouch has become a verdict.
+     */
+    private void repeatVote(Suspicion about, long nowNanos, EarliestDeadline next) {
+        if (nowNanos >= about.votedNanos + VOTE_PERIOD_NANOS) {
+            about.votedNanos = nowNanos;
+            Evidence vote = about.votes.of(self.id()).orElseThrow();
+            members.observersOf(about.subject).stream()
+                    .filter(observer -> !about.votes.voters().contains(observer))
+                    .forEach(observer -> peers.send(observer, vote));
+        }
+        next.at(about.votedNanos + VOTE_PERIOD_NANOS);
     }
 
     /** Withdraws this member's vote, if any, when it stops observing the subject. */

@@ -46,6 +46,9 @@ final class Suspicion {
     /** Since when the subject has been alive despite the verdict. */
     long provenSinceNanos = Nanos.NEVER;
 
+    /** When this member last sent its vote. */
+    long votedNanos;
+
     /** When this member vouched last. */
     long vouchedNanos = Long.MIN_VALUE / 2;
 

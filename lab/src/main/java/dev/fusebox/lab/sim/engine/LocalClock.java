@@ -18,6 +18,11 @@ public final class LocalClock {
         rate = newRate;
     }
 
+    /** Omits a span of simulation time in which the clock was not read. */
+    public void omit(long fromNanos, long untilNanos) {
+        localNanos -= local(untilNanos) - local(fromNanos);
+    }
+
     /** Converts simulation time to local time. */
     public long local(long atNanos) {
         long passed = atNanos - worldNanos;

@@ -20,7 +20,7 @@ public final class NetworkFaults {
         this.everywhere = everywhere;
     }
 
-    /** Activates a fault. Only drops, bad links, partitions and delays have an effect here. */
+    /** Activates a fault. Only drops, bad links, partitions, suspensions and delays have an effect here. */
     public void begin(int fault, Fault.Action action) {
         active.put(fault, action);
         version++;
@@ -65,6 +65,8 @@ public final class NetworkFaults {
                 boolean back = link.back() && from == link.second() && to == link.first();
                 yield forward || back ? link.probability() : 0;
             }
+            case Fault.Suspend suspend ->
+                suspend.members().contains(from) || suspend.members().contains(to) ? 1 : 0;
             case Fault.Partition partition -> side(partition.sets(), from) == side(partition.sets(), to) ? 0 : 1;
             default -> 0;
         };

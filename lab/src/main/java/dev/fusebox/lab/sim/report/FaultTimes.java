@@ -149,6 +149,7 @@ public final class FaultTimes implements RunListener {
                 || action instanceof Fault.Kill
                 || action instanceof Fault.Restart
                 || action instanceof Fault.Pause
+                || action instanceof Fault.Suspend
                 || action instanceof Fault.Blink
                 || action instanceof Fault.Leave
                 || action instanceof Fault.Starve;

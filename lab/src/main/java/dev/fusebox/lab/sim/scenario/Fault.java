@@ -29,6 +29,13 @@ public record Fault(int index, String kind, long atNanos, long untilNanos, Actio
     /** The process is frozen: its streams stay open, it answers nothing, and its inputs queue up. */
     public record Pause(List<Integer> members) implements Action {}
 
+    /**
+     * The host is suspended with its kernel: the process is frozen, and no packet arrives or leaves.
+     *
+     * @param clockStops whether the monotonic clock omits the suspension, so that the member notices no stall
+     */
+    public record Suspend(List<Integer> members, boolean clockStops) implements Action {}
+
     /** The members alternate between paused and running, all at the same times. */
     public record Blink(List<Integer> members, long stoppedNanos, long runningNanos) implements Action {}
 

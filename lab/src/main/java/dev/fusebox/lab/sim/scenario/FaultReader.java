@@ -16,6 +16,7 @@ final class FaultReader {
             "kill",
             "restart",
             "pause",
+            "suspend",
             "blink",
             "starve",
             "busy",
@@ -97,6 +98,9 @@ final class FaultReader {
                 new Fault.Restart(
                         members(map, value, kind), map.word("keepState", Map.of("true", true, "false", false), false));
             case "pause" -> new Fault.Pause(members(map, value, kind));
+            case "suspend" ->
+                new Fault.Suspend(
+                        members(map, value, kind), map.word("clockStops", Map.of("true", true, "false", false), false));
             case "blink" -> blink(value);
             case "starve" -> starve(value);
             case "busy" -> busy(value);

@@ -22,7 +22,7 @@ public final class RandomScenario {
     private static final long FIRST_FAULT = 8 * SECOND;
     private static final long LAST_FAULT = 30 * SECOND;
     private static final long CALM_FROM = 40 * SECOND;
-    private static final int KINDS = 20;
+    private static final int KINDS = 22;
 
     /** The default range of group sizes. */
     static final int FEWEST = 2;
@@ -55,12 +55,16 @@ public final class RandomScenario {
         int count = 1 + random.nextInt(5);
         List<Fault> faults = new ArrayList<>();
         boolean operatorDown = false;
+        long calmFrom = CALM_FROM;
         for (int i = 0; i < count; i++) {
             Fault fault = fault(i);
             faults.add(fault);
+            if (fault.action() instanceof Fault.Suspend) {
+                calmFrom = Math.max(calmFrom, fault.untilNanos());
+            }
             operatorDown |= fault.action() instanceof Fault.OperatorDown;
         }
-        long duration = CALM_FROM + (operatorDown ? 70 : 35) * SECOND;
+        long duration = calmFrom + (operatorDown ? 70 : 35) * SECOND;
         return new Scenario(
                 name,
                 members,
@@ -129,8 +133,16 @@ public final class RandomScenario {
                         ? new Fault(index, "application", at, until, new Fault.Application(one()))
                         : new Fault(index, "join", at, Long.MAX_VALUE, new Fault.Join(List.of(everyone++)));
             case 17, 18 -> new Fault(index, "busy", at, until, new Fault.Busy(many(), random.nextInt(4) == 0 ? 2 : 1));
+            case 19, 20 ->
+                new Fault(
+                        index, "suspend", at, at + suspensionNanos(), new Fault.Suspend(some(), random.nextBoolean()));
             default -> new Fault(index, "operator", at, until, new Fault.OperatorDown());
         };
+    }
+
+    /** Draws 1 to 60 s. Half of the draws end within 5 s, while peers drop their streams and the next epoch forms. */
+    private long suspensionNanos() {
+        return milliseconds(1_000, random.nextBoolean() ? 5_000 : 60_000);
     }
 
     private Fault link(int index, long at, long until) {

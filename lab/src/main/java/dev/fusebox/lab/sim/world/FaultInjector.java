@@ -142,6 +142,13 @@ final class FaultInjector {
     private void end(Fault fault) {
         switch (fault.action()) {
             case Fault.Pause pause -> thaw(pause.members());
+            case Fault.Suspend suspend -> {
+                impairments.end(fault.index());
+                if (suspend.clockStops()) {
+                    each(suspend.members(), m -> omitSuspension(m, fault.atNanos()));
+                }
+                thaw(suspend.members());
+            }
             case Fault.Blink blink -> {
                 if (on.remove(fault.index())) {
                     thaw(blink.members());
@@ -197,6 +204,10 @@ final class FaultInjector {
             case Fault.Kill kill -> each(kill.members(), m -> die(m, true));
             case Fault.Restart restart -> each(restart.members(), m -> restart(m, restart.keepState()));
             case Fault.Pause pause -> freeze(pause.members());
+            case Fault.Suspend suspend -> {
+                impairments.begin(fault.index(), suspend);
+                freeze(suspend.members());
+            }
             case Fault.Blink blink -> turn(fault);
             case Fault.Starve starve -> each(starve.members(), m -> m.costNanos = starve.costNanos());
             case Fault.Busy busy -> each(busy.members(), m -> m.busy.put(fault.index(), busy.scale()));
@@ -308,6 +319,15 @@ final class FaultInjector {
         });
     }
 
+    /** Takes the suspension off the member's clock, unless the member was restarted or another fault still freezes it. */
+    private void omitSuspension(SimMember member, long sinceNanos) {
+        if (world.truth.process(member.index) == GroundTruth.Process.FROZEN
+                && freezes.getOrDefault(member.index, 0) == 1) {
+            member.clock.omit(sinceNanos, world.now());
+            world.rearm(member);
+        }
+    }
+
     private void runAt(List<Integer> members, double rate) {
         each(members, m -> {
             m.clock.runAt(rate, world.now());
@@ -376,6 +396,7 @@ final class FaultInjector {
     private static boolean isLasting(Fault.Action action) {
         return switch (action) {
             case Fault.Pause pause -> true;
+            case Fault.Suspend suspend -> true;
             case Fault.Blink blink -> true;
             case Fault.Starve starve -> true;
             case Fault.Busy busy -> true;

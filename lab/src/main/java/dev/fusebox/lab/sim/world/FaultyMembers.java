@@ -67,6 +67,7 @@ final class FaultyMembers {
             case Fault.Kill kill -> kill.members();
             case Fault.Restart restart -> restart.members();
             case Fault.Pause pause -> pause.members();
+            case Fault.Suspend suspend -> suspend.members();
             case Fault.Blink blink -> blink.members();
             case Fault.Starve starve -> starve.members();
             // Busy members are slow but healthy. ProcessScheduler marks one as faulty during an overlong wait.

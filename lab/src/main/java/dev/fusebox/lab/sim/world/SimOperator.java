@@ -60,6 +60,9 @@ final class SimOperator {
     /** Agents that acknowledged the current epoch and are not reported as missing. */
     private final TreeSet<Integer> acknowledged = new TreeSet<>();
 
+    /** Agents that reported the burn of the current epoch. */
+    private final TreeSet<Integer> reportedBurn = new TreeSet<>();
+
     /** Agents that were polled and have not answered yet. */
     private final TreeSet<Integer> unanswered = new TreeSet<>();
 
@@ -121,7 +124,10 @@ final class SimOperator {
                     world.members.get(member).id,
                     Input.FactReported.Fact.POD_LEFT,
                     "the pod is being deleted");
-            inRoster.keySet().forEach(m -> operatorStreams.order(m, fact));
+            // A member that has missed the burn must go on watching the pod, whose silence then notifies it.
+            inRoster.keySet().stream()
+                    .filter(m -> !burnt || m == member || reportedBurn.contains(m))
+                    .forEach(m -> operatorStreams.order(m, fact));
         });
     }
 
@@ -235,6 +241,7 @@ final class SimOperator {
             }
             return;
         }
+        reportedBurn.add(member);
         if (!burnt) {
             burnt = true;
             boolean success = everIntact && world.now() - madeNanos >= SUCCESS_NANOS;
@@ -262,6 +269,7 @@ final class SimOperator {
         ready.forEach(m -> inRoster.put(m, 1L));
         ready.clear();
         burnt = false;
+        reportedBurn.clear();
         everIntact = false;
         publish(epoch() + 1, 1);
     }

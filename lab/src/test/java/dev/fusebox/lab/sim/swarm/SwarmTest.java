@@ -13,6 +13,8 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SwarmTest {
     /** Set {@code -Dfusebox.swarm.seeds=N} to change the number of seeds. */
@@ -30,6 +32,14 @@ class SwarmTest {
     void nothing_is_violated_in_random_scenarios_of_groups_that_are_no_mesh() {
         assertThat(violated(SEEDS / 25, seed -> RandomScenario.of(seed, 65, 80)))
                 .as("seeds to repeat with ./fusebox lab swarm --timeline --members 65..80 --seeds N..N")
+                .isEmpty();
+    }
+
+    /** In 954 a lone vote is lost on its way to the other observer. In 1103 the only peer of a suspended host leaves. */
+    @ParameterizedTest
+    @ValueSource(longs = {954, 1103})
+    void nothing_is_violated_in_rare_scenarios(long seed) {
+        assertThat(ScenarioRun.of(RandomScenario.of(seed), seed).invariantsViolated())
                 .isEmpty();
     }
 
@@ -53,6 +63,7 @@ class SwarmTest {
                         "kill",
                         "restart",
                         "pause",
+                        "suspend",
                         "blink",
                         "starve",
                         "dropIngress",
