@@ -4,13 +4,13 @@ import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.health.AgentMetrics;
 import dev.fusebox.agent.health.DetectionLatency;
+import dev.fusebox.agent.health.DualStack;
 import dev.fusebox.agent.health.HealthApi;
 import dev.fusebox.agent.http.HttpEndpoint;
 import dev.fusebox.agent.identity.CertificateEnrolment;
 import dev.fusebox.agent.identity.CertificateFiles;
 import dev.fusebox.agent.identity.IdentityFolder;
 import dev.fusebox.agent.identity.TlsCredentials;
-import dev.fusebox.agent.local.DelayScheduler;
 import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.agent.loop.EffectHandlers;
 import dev.fusebox.agent.loop.NoticeListener;
@@ -28,6 +28,7 @@ import dev.fusebox.agent.state.StateFile;
 import dev.fusebox.agent.wire.PeerAddress;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Member;
+import dev.fusebox.core.member.RemovalReason;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import io.grpc.Server;
@@ -35,7 +36,6 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -103,17 +103,17 @@ final class Agent {
         StateStore store = new StateStore(options.stateFolder().map(StateFile::new));
         Member member = new Member(credentials.identity(), store.load(), random, System.nanoTime());
         ProtocolLoop loop = new ProtocolLoop(member, eventLoop, System::nanoTime);
+        PodLifecycle pod = new PodLifecycle(options, eventLoop, loop, new SecureRandom(), restart);
         LocalApi local = new LocalApi(
                 self,
                 options.localApi(),
-                member.session().counter(),
+                InstantSource.system().millis(),
                 loop::views,
                 loop::rosters,
                 loop::accept,
-                scheduler(eventLoop),
+                pod.application(),
+                pod.scheduler(),
                 counts);
-        ApplicationStatus application = new ApplicationStatus(local, loop::hasFailed);
-        PodLifecycle pod = new PodLifecycle(options, eventLoop, loop, application, new SecureRandom(), restart);
         PeerTransport peers = new PeerTransport(
                 eventLoop,
                 credentials,
@@ -145,8 +145,7 @@ final class Agent {
                                 peerServer.getPort(),
                                 loop,
                                 store,
-                                application,
-                                pod.restarts(),
+                                pod::applicationState,
                                 counts,
                                 credentials::isCertified),
                         input -> loop.accept(
@@ -159,10 +158,9 @@ final class Agent {
                         random.split()))
                 : Optional.empty();
 
-        operator.ifPresent(link -> local.operatorAttached(link::attached));
-
         List<NoticeListener> listeners = new ArrayList<>();
         listeners.add(local);
+        listeners.add(pod.application());
         if (options.events()) {
             listeners.add(new EventPrinter(System.out, System::nanoTime));
         }
@@ -183,17 +181,21 @@ final class Agent {
 
         HealthApi health = new HealthApi(
                 new AgentMetrics(Version.current(), counts, latency),
-                new HealthView(loop, operator, store, application, pod.restarts(), pod.checks(), credentials));
+                new HealthView(
+                        loop,
+                        operator,
+                        store,
+                        pod.application(),
+                        !options.localApi().localPrestop(),
+                        pod.restarts(),
+                        pod.checks(),
+                        credentials));
         listen(
                 "--local-port",
                 Optional.of(InetAddress.getByAddress("localhost", LOCAL_API_ADDRESS)),
                 options.localPort(),
                 address -> HttpEndpoint.listen(eventLoop, address, local));
-        listen(
-                "--health-port",
-                options.bind(),
-                options.healthPort(),
-                address -> HttpEndpoint.listen(eventLoop, address, health));
+        listenForHealth(options, address -> HttpEndpoint.listen(eventLoop, address, health));
 
         Agent agent = new Agent(eventLoop, loop, local, pod);
         eventLoop.execute(() -> agent.begin(options, handlers, operator));
@@ -227,7 +229,7 @@ final class Agent {
     /** Shuts down gracefully. Blocks until the last messages are acknowledged, normally for at most a second. */
     void terminate() {
         eventLoop.execute(pod.restarts()::terminating);
-        GracefulShutdown shutdown = new GracefulShutdown(eventLoop, loop, local);
+        GracefulShutdown shutdown = new GracefulShutdown(eventLoop, loop, pod.application());
         shutdown.run();
     }
 
@@ -236,22 +238,45 @@ final class Agent {
         pod.start(handlers.peers(), operator);
         eventLoop.scheduleAtFixedRate(local::beat, BEAT_SECONDS, BEAT_SECONDS, TimeUnit.SECONDS);
         if (options.source() instanceof AgentOptions.FromFile from) {
-            loop.accept(new Input.RosterReceived(from.roster()));
+            applyRosterFile(from.roster());
             RosterWatch watch = new RosterWatch(
                     from.file(),
                     options.self(),
                     from.roster(),
-                    roster -> loop.accept(new Input.RosterReceived(roster)));
-            eventLoop.scheduleAtFixedRate(
-                    watch::reloadIfChanged, ROSTER_POLL_SECONDS, ROSTER_POLL_SECONDS, TimeUnit.SECONDS);
+                    roster -> eventLoop.execute(() -> applyRosterFile(roster)));
+            // Not on the loop: a network file system may hang.
+            Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("fusebox-roster", true))
+                    .scheduleWithFixedDelay(
+                            watch::reloadIfChanged, ROSTER_POLL_SECONDS, ROSTER_POLL_SECONDS, TimeUnit.SECONDS);
         }
     }
 
-    private static DelayScheduler scheduler(EventLoop eventLoop) {
-        return (nanos, action) -> {
-            Future<?> due = eventLoop.schedule(action, nanos, TimeUnit.NANOSECONDS);
-            return () -> due.cancel(false);
-        };
+    /** The file's group replaces any other, also one that was restored from the state file. */
+    private void applyRosterFile(Roster roster) {
+        loop.rosters().stream()
+                .map(other -> other.groupEpoch().group())
+                .filter(group -> !group.equals(roster.groupEpoch().group()))
+                .forEach(group -> loop.accept(new Input.GroupRemoved(group, RemovalReason.NOT_SELECTED)));
+        loop.accept(new Input.RosterReceived(roster));
+    }
+
+    private static void listenForHealth(AgentOptions options, Binder<HttpEndpoint> binder) throws IOException {
+        int port = listen("--health-port", options.bind(), options.healthPort(), binder)
+                .address()
+                .getPort();
+        boolean httpHook = options.source() instanceof AgentOptions.FromOperator
+                && !options.localApi().localPrestop();
+        if (httpHook && options.bind().isPresent()) {
+            try {
+                Optional<InetAddress> other =
+                        DualStack.otherAddress(options.bind().get());
+                if (other.isPresent()) {
+                    listen("--health-port", other, port, binder);
+                }
+            } catch (IOException failure) {
+                LOG.warning("the preStop hook is served on the pod's first address only: " + failure.getMessage());
+            }
+        }
     }
 
     private interface Binder<T> {

@@ -1,6 +1,6 @@
 package dev.fusebox.agent;
 
-import dev.fusebox.agent.local.LocalApi;
+import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.time.Nanos;
@@ -21,21 +21,21 @@ final class GracefulShutdown {
 
     private final EventLoop eventLoop;
     private final ProtocolLoop loop;
-    private final LocalApi local;
+    private final ApplicationHealth application;
     private final CountDownLatch done = new CountDownLatch(1);
     private long startNanos;
 
-    GracefulShutdown(EventLoop eventLoop, ProtocolLoop loop, LocalApi local) {
+    GracefulShutdown(EventLoop eventLoop, ProtocolLoop loop, ApplicationHealth application) {
         this.eventLoop = eventLoop;
         this.loop = loop;
-        this.local = local;
+        this.application = application;
     }
 
     /** Blocks until the last messages are acknowledged, for at most 1.5 s. Must not run on the loop's thread. */
     void run() {
         eventLoop.execute(() -> {
             startNanos = System.nanoTime();
-            local.terminated();
+            application.terminated();
             loop.accept(new Input.Terminating());
             checkDone();
         });
@@ -48,7 +48,7 @@ final class GracefulShutdown {
 
     private void checkDone() {
         long passedNanos = System.nanoTime() - startNanos;
-        boolean explained = local.leaving() || loop.views().isEmpty() || passedNanos >= UNEXPLAINED_NANOS;
+        boolean explained = application.leaving() || loop.views().isEmpty() || passedNanos >= UNEXPLAINED_NANOS;
         if ((explained && loop.settled()) || passedNanos >= MAX_NANOS) {
             done.countDown();
         } else {

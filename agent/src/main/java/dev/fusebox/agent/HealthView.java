@@ -1,5 +1,6 @@
 package dev.fusebox.agent;
 
+import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.check.ApplicationChecks;
 import dev.fusebox.agent.health.HealthApi;
 import dev.fusebox.agent.identity.TlsCredentials;
@@ -17,7 +18,8 @@ record HealthView(
         ProtocolLoop loop,
         Optional<OperatorLink> operator,
         StateStore store,
-        ApplicationStatus application,
+        ApplicationHealth application,
+        boolean acceptsPrestop,
         RestartController restarts,
         ApplicationChecks checks,
         TlsCredentials credentials)
@@ -67,11 +69,6 @@ record HealthView(
         return store.healthy()
                 ? Optional.empty()
                 : Optional.of("state cannot be kept: see the log, and check the folder of --state-dir");
-    }
-
-    @Override
-    public boolean acceptsPrestop() {
-        return application.acceptsNetworkPrestop();
     }
 
     @Override

@@ -4,7 +4,6 @@ import com.google.common.net.InetAddresses;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.operator.AgentInfo;
-import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.agent.wire.RosterCodec;
 import dev.fusebox.core.member.GroupView;
@@ -20,14 +19,14 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Supplies the state of this agent that is reported to the operator. */
 final class PodAgentInfo implements AgentInfo {
     private final AgentHello self;
     private final ProtocolLoop loop;
     private final StateStore store;
-    private final ApplicationStatus application;
-    private final RestartController restarts;
+    private final Supplier<ApplicationState> application;
     private final AgentCounters counts;
     private final BooleanSupplier certified;
 
@@ -39,8 +38,7 @@ final class PodAgentInfo implements AgentInfo {
             int peerPort,
             ProtocolLoop loop,
             StateStore store,
-            ApplicationStatus application,
-            RestartController restarts,
+            Supplier<ApplicationState> application,
             AgentCounters counts,
             BooleanSupplier certified) {
         this.self = AgentHello.newBuilder()
@@ -57,7 +55,6 @@ final class PodAgentInfo implements AgentInfo {
         this.loop = loop;
         this.store = store;
         this.application = application;
-        this.restarts = restarts;
         this.counts = counts;
         this.certified = certified;
     }
@@ -92,10 +89,9 @@ final class PodAgentInfo implements AgentInfo {
         return loop.ownStatements();
     }
 
-    /** Reports an application that is about to be restarted as failed, so that no new epoch starts with it. */
     @Override
     public ApplicationState application() {
-        return restarts.pending() ? ApplicationState.APPLICATION_FAILED_STATE : application.state();
+        return application.get();
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.fusebox.agent;
 
+import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.check.ApplicationCheckClient;
 import dev.fusebox.agent.check.ApplicationChecks;
+import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.PeerLinks;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.operator.OperatorCommandListener;
@@ -14,27 +16,33 @@ import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.restart.RestartStore;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Message;
+import dev.fusebox.core.roster.Roster;
+import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.OrderResult;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Connects application checks, in-place restarts and case probes to the agent, and dispatches the operator's commands
+ * Connects the application's health and checks, in-place restarts and case probes to the agent, and dispatches the operator's commands
  * to them. On the loop's thread.
  */
 final class PodLifecycle
         implements OperatorCommandListener,
                 RestartController.Pod,
+                ApplicationHealth.Environment,
                 ApplicationChecks.Environment,
                 CaseProbeRunner.Environment {
     private final EventLoop eventLoop;
     private final ProtocolLoop loop;
     private final Runnable exit;
     private final RestartController restarts;
+    private final boolean localPrestop;
+    private final ApplicationHealth application;
     private final ApplicationChecks checks;
     private final CaseProbeRunner cases;
     private Optional<PeerLinks> peers = Optional.empty();
@@ -45,13 +53,7 @@ final class PodLifecycle
      *
      * @param exit ends this process with {@link RestartController#EXIT_CODE}
      */
-    PodLifecycle(
-            AgentOptions options,
-            EventLoop eventLoop,
-            ProtocolLoop loop,
-            ApplicationStatus application,
-            RandomGenerator random,
-            Runnable exit) {
+    PodLifecycle(AgentOptions options, EventLoop eventLoop, ProtocolLoop loop, RandomGenerator random, Runnable exit) {
         this.eventLoop = eventLoop;
         this.loop = loop;
         this.exit = exit;
@@ -61,9 +63,23 @@ final class PodLifecycle
                 new RestartStore(options.stateFolder(), BootClock.ofThisMachine()),
                 this);
         this.cases = new CaseProbeRunner(options.self(), random, this);
+        this.localPrestop = options.localApi().localPrestop();
+        this.application = new ApplicationHealth(this);
         this.checks = new ApplicationChecks(this, new ApplicationCheckClient(eventLoop), application::progress);
-        application.setCheckSucceeded(checks::armed);
-        application.onTermination(restarts::terminating);
+    }
+
+    ApplicationHealth application() {
+        return application;
+    }
+
+    /** Reports an application that is about to be restarted as failed, so that no new epoch starts with it. */
+    ApplicationState applicationState() {
+        if (restarts.pending() || hasFailed()) {
+            return ApplicationState.APPLICATION_FAILED_STATE;
+        }
+        return application.everHeld() || checks.armed()
+                ? ApplicationState.APPLICATION_HEALTHY
+                : ApplicationState.APPLICATION_UNKNOWN;
     }
 
     ApplicationChecks checks() {
@@ -78,6 +94,9 @@ final class PodLifecycle
         peers = Optional.of(links);
         operator = link;
         restarts.start();
+        // The previous session may have ended between saving a burn and planning its restart.
+        loop.views().forEach(view -> view.cause()
+                .ifPresent(cause -> restarts.burnt(view.groupEpoch(), cause.kind(), nowNanos())));
         restarts.known().forEach(checks::rules);
     }
 
@@ -133,13 +152,51 @@ final class PodLifecycle
     }
 
     @Override
+    public DelayScheduler scheduler() {
+        return (nanos, action) -> {
+            Future<?> due = eventLoop.schedule(action, nanos, TimeUnit.NANOSECONDS);
+            return () -> due.cancel(false);
+        };
+    }
+
+    @Override
+    public void accept(Input input) {
+        loop.accept(input);
+    }
+
+    @Override
+    public boolean hasFailed() {
+        return loop.hasFailed();
+    }
+
+    @Override
+    public List<Roster> rosters() {
+        return loop.rosters();
+    }
+
+    @Override
+    public boolean dependsOnExecHook() {
+        return localPrestop && !operator.map(OperatorLink::attached).orElse(false);
+    }
+
+    @Override
+    public void resetChecks(boolean progressOnly) {
+        checks.reset(progressOnly);
+    }
+
+    @Override
+    public void podTerminates() {
+        restarts.terminating();
+    }
+
+    @Override
     public void failed(String reason) {
-        loop.accept(new Input.ApplicationFailing(reason));
+        application.checkFailed(reason);
     }
 
     @Override
     public void recovered() {
-        loop.accept(new Input.ApplicationHealthy());
+        application.checksRecovered();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.fusebox.agent.check;
 import dev.fusebox.agent.pod.ApplicationCheck;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.core.time.Nanos;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -50,11 +51,15 @@ public final class ApplicationChecks {
             return;
         }
         running.remove(group);
-        wanted.ifPresent(check -> {
-            RunningCheck next = new RunningCheck(group, check);
-            running.put(group, next);
-            next.scheduleNext();
-        });
+        wanted.ifPresent(check -> start(group, check));
+        reportChange();
+    }
+
+    /** Makes checks count only from their next success, as at the first start: all, or only those of progress. */
+    public void reset(boolean progressOnly) {
+        List.copyOf(running.values()).stream()
+                .filter(r -> !progressOnly || r.check.kind() instanceof ApplicationCheck.Progress)
+                .forEach(r -> start(r.group, r.check));
         reportChange();
     }
 
@@ -75,6 +80,12 @@ public final class ApplicationChecks {
 
     public long missed() {
         return missed;
+    }
+
+    private void start(String group, ApplicationCheck check) {
+        RunningCheck next = new RunningCheck(group, check);
+        running.put(group, next);
+        next.scheduleNext();
     }
 
     private void reportChange() {

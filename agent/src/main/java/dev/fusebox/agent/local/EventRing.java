@@ -9,7 +9,8 @@ final class EventRing {
     /** Number of events kept. */
     static final int CAPACITY = 256;
 
-    private static final int COUNTER_BITS = 32;
+    /** Room for 1024 events per millisecond of a session, with ids below 2^53 until the year 2248. */
+    private static final int COUNTER_BITS = 10;
 
     private final List<ServerSentEvent> events = new ArrayList<>();
     private long lastId;
@@ -17,10 +18,10 @@ final class EventRing {
     /**
      * Creates an empty ring.
      *
-     * @param bootCounter this session's counter, which gives later sessions larger ids
+     * @param startMillis the wall clock time of this session's start, which gives later sessions larger ids even without saved state
      */
-    EventRing(long bootCounter) {
-        lastId = bootCounter << COUNTER_BITS;
+    EventRing(long startMillis) {
+        lastId = startMillis << COUNTER_BITS;
     }
 
     ServerSentEvent add(String name, String data) {

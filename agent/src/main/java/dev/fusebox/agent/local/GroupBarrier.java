@@ -2,6 +2,7 @@ package dev.fusebox.agent.local;
 
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Request;
+import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.roster.MemberId;

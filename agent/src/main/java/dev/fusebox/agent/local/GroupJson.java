@@ -9,16 +9,22 @@ import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
 import dev.fusebox.core.member.GroupView.MemberView;
+import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.member.RemovalReason;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** Renders groups, members and causes as JSON for the local API. */
 public final class GroupJson {
+    /** Stands in place of the fuse's state once this member was removed from the group. */
+    public static final String REMOVED = "Removed";
+
     private GroupJson() {}
 
     /** Looks up a member's roster entry; empty if no roster has the member. */
@@ -46,7 +52,8 @@ public final class GroupJson {
     }
 
     /** Renders all groups, for {@code GET /v1/groups} and for the snapshot event. */
-    static String groups(List<GroupView> views, MemberId self, boolean leaving) {
+    static String groups(
+            List<GroupView> views, MemberId self, boolean leaving, Collection<Notice.RemovedFromGroup> removals) {
         return Json.object(json -> {
             json.writeFieldName("self");
             writeMember(json, self, Names.shownIn(views));
@@ -57,6 +64,25 @@ public final class GroupJson {
                 writeFields(json, view, self);
                 json.writeEndObject();
             }
+            json.writeEndArray();
+            if (!removals.isEmpty()) {
+                json.writeArrayFieldStart("removed");
+                for (Notice.RemovedFromGroup removal : removals) {
+                    json.writeRawValue(removed(removal));
+                }
+                json.writeEndArray();
+            }
+        });
+    }
+
+    /** Renders a group that this member was removed from. */
+    public static String removed(Notice.RemovedFromGroup removal) {
+        return Json.object(json -> {
+            json.writeStringField("group", removal.groupEpoch().group());
+            json.writeNumberField("epoch", removal.groupEpoch().epoch());
+            json.writeStringField("reason", apiName(removal.reason()));
+            json.writeStringField("fuse", REMOVED);
+            json.writeArrayFieldStart("members");
             json.writeEndArray();
         });
     }
@@ -135,6 +161,17 @@ public final class GroupJson {
             case NOT_FORMED -> "NotFormed";
             case EPOCH_LOST -> "EpochLost";
             case TOMBSTONE -> "Tombstone";
+        };
+    }
+
+    /** Returns the API name of the reason for a removal. */
+    public static String apiName(RemovalReason reason) {
+        return switch (reason) {
+            case POD_ENDING -> "PodEnding";
+            case POD_DELETED -> "PodDeleted";
+            case NOT_SELECTED -> "NotSelected";
+            case GROUP_DELETED -> "GroupDeleted";
+            case UNKNOWN -> "Unknown";
         };
     }
 

@@ -9,9 +9,10 @@ sealed interface GroupLookup {
     record Found(GroupView view) implements GroupLookup {}
 
     /** No group matches. */
-    record Unknown(String name) implements GroupLookup {
+    record Unknown(String name, List<String> known) implements GroupLookup {
         String reason() {
-            return "no group \"" + name + "\": see /v1/groups";
+            return "no group \"" + name + "\": this pod is in "
+                    + (known.isEmpty() ? "no group; check that a FailureGroup selects it" : String.join(", ", known));
         }
     }
 
@@ -33,7 +34,10 @@ sealed interface GroupLookup {
                 .filter(view -> view.groupEpoch().group().endsWith("/" + name))
                 .toList();
         return switch (ending.size()) {
-            case 0 -> new Unknown(name);
+            case 0 ->
+                new Unknown(
+                        name,
+                        all.stream().map(view -> view.groupEpoch().group()).toList());
             case 1 -> new Found(ending.get(0));
             default -> new Ambiguous(name);
         };

@@ -1,5 +1,7 @@
 package dev.fusebox.agent.local;
 
+import dev.fusebox.agent.application.ApplicationHealth;
+import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.StreamingBody;
 import java.util.HashSet;
@@ -13,33 +15,27 @@ final class LifelineConnections {
     /** Maximum number of open lifelines. */
     static final int MAX_HELD = 16;
 
-    private final Runnable oneOpened;
-    private final Runnable oneClosed;
+    private final ApplicationHealth application;
     private final Set<StreamingBody> held = new HashSet<>();
-    private long opened;
 
-    LifelineConnections(Runnable oneOpened, Runnable oneClosed) {
-        this.oneOpened = oneOpened;
-        this.oneClosed = oneClosed;
+    LifelineConnections(ApplicationHealth application) {
+        this.application = application;
     }
 
-    void hold(HttpResponder responder) {
+    void hold(Caller holder, HttpResponder responder) {
         if (held.size() >= MAX_HELD) {
             responder.error(429, "there are " + MAX_HELD + " lifelines already: close one");
             return;
         }
         Held listener = new Held();
         StreamingBody body = responder.stream("text/plain", listener);
-        listener.remove = () -> held.remove(body);
         held.add(body);
-        opened++;
+        Runnable reportClosed = application.lifelineOpened(holder);
+        listener.onClose = () -> {
+            held.remove(body);
+            reportClosed.run();
+        };
         body.write("held\n");
-        oneOpened.run();
-    }
-
-    /** Returns the number of lifelines opened so far. */
-    long opened() {
-        return opened;
     }
 
     /** Sends a keep-alive on each writable lifeline. */
@@ -51,8 +47,8 @@ final class LifelineConnections {
         }
     }
 
-    private final class Held implements StreamingBody.Listener {
-        private Runnable remove = () -> {};
+    private static final class Held implements StreamingBody.Listener {
+        private Runnable onClose = () -> {};
 
         @Override
         public void writable() {
@@ -61,8 +57,7 @@ final class LifelineConnections {
 
         @Override
         public void closed() {
-            remove.run();
-            oneClosed.run();
+            onClose.run();
         }
     }
 }

@@ -1,10 +1,13 @@
 package dev.fusebox.agent.local;
 
+import dev.fusebox.agent.application.ApplicationHealth;
+import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.http.Request;
 import dev.fusebox.agent.http.RequestHandler;
+import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.wire.PrintableText;
 import dev.fusebox.core.fuse.FuseState;
@@ -13,17 +16,18 @@ import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The HTTP API for the application in this pod. On the loop's thread. */
 public final class LocalApi implements RequestHandler, NoticeListener {
     private static final int MAX_REASON_LENGTH = 256;
-    private static final String TERMINATES = "the pod terminates";
+    private static final int MAX_REMOVALS = 64;
 
     private final MemberId self;
     private final Settings settings;
@@ -31,13 +35,12 @@ public final class LocalApi implements RequestHandler, NoticeListener {
     private final Supplier<List<Roster>> rosters;
     private final Consumer<Input> inputs;
     private final ServerSentEventStreams events;
-    private final PlannedExits exits;
+    private final ApplicationHealth application;
     private final LifelineConnections lifelines;
     private final GroupBarrier rendezvous;
-    private BooleanSupplier operatorAttached = () -> false;
-    private Runnable onTermination = this::terminationBegins;
-    private long progress;
-    private boolean leaving;
+
+    /** The latest removal from each group that this member has not rejoined, for clients that missed the event. */
+    private final SequencedMap<String, Notice.RemovedFromGroup> removals = new LinkedHashMap<>();
 
     /**
      * Settings from the command line.
@@ -52,19 +55,20 @@ public final class LocalApi implements RequestHandler, NoticeListener {
      * Creates the API, without subscribers.
      *
      * @param settings from the command line
-     * @param bootCounter this session's counter
+     * @param startMillis the wall clock time of this session's start, for event ids
      * @param views the current groups; the cost grows with their size, so this is called only on demand
      * @param rosters the current rosters, for member names
-     * @param inputs receives the application's inputs, and processes each before returning
+     * @param inputs receives the application's signals, and processes each before returning
      * @param scheduler runs timeouts
      */
     public LocalApi(
             MemberId self,
             Settings settings,
-            long bootCounter,
+            long startMillis,
             Supplier<List<GroupView>> views,
             Supplier<List<Roster>> rosters,
             Consumer<Input> inputs,
+            ApplicationHealth application,
             DelayScheduler scheduler,
             AgentCounters counts) {
         this.self = self;
@@ -72,22 +76,24 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         this.views = views;
         this.rosters = rosters;
         this.inputs = inputs;
-        this.events = new ServerSentEventStreams(new EventRing(bootCounter), counts);
-        this.exits = new PlannedExits(
-                inputs,
-                () -> leave(TERMINATES),
-                rosters,
-                scheduler,
-                () -> settings.localPrestop() && !operatorAttached.getAsBoolean() ? PlannedExits.EXEC_HOOK_NANOS : 0,
-                System::nanoTime);
-        this.lifelines = new LifelineConnections(exits::opened, exits::closed);
+        this.events = new ServerSentEventStreams(new EventRing(startMillis), counts);
+        this.application = application;
+        this.lifelines = new LifelineConnections(application);
         this.rendezvous = new GroupBarrier(name -> GroupLookup.of(name, views.get()), self, scheduler);
     }
 
     @Override
     public void onNotice(Notice notice, long nowNanos) {
         NoticeEventMapper.event(notice, rosters.get()).ifPresent(event -> events.publish(event.name(), event.data()));
-        exits.onNotice(notice, nowNanos);
+        if (notice instanceof Notice.RemovedFromGroup removal
+                && !removal.reason().planned()) {
+            removals.putLast(notice.groupEpoch().group(), removal);
+            if (removals.size() > MAX_REMOVALS) {
+                removals.pollFirstEntry();
+            }
+        } else if (notice instanceof Notice.RosterAcknowledged) {
+            removals.remove(notice.groupEpoch().group());
+        }
         if (notice instanceof Notice.FuseIntact) {
             rendezvous.changed();
         }
@@ -99,65 +105,9 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         lifelines.beat();
     }
 
-    /** Returns the number of lifelines opened so far. */
-    public long lifelinesOpened() {
-        return lifelines.opened();
-    }
-
-    /** Returns the number of progress reports from the application. */
-    public long progress() {
-        return progress;
-    }
-
     /** Returns the number of requests that wait for a group to become Intact. */
     int waiting() {
         return rendezvous.waiting();
-    }
-
-    /** Returns whether this member has announced a leave. */
-    public boolean leaving() {
-        return leaving;
-    }
-
-    /** Announces a leave. */
-    public void leave(String reason) {
-        leaving = true;
-        inputs.accept(new Input.Leaving(reason));
-    }
-
-    /**
-     * Sets the supplier that reports whether the operator, which also announces planned exits, is attached. The default
-     * is not attached.
-     */
-    public void operatorAttached(BooleanSupplier isAttached) {
-        operatorAttached = isAttached;
-    }
-
-    /** Replaces the action for the pod's local preStop hook. The default is {@link #terminationBegins}. */
-    public void onTermination(Runnable action) {
-        onTermination = action;
-    }
-
-    /** Handles the pod's local preStop hook: this member leaves once the last lifeline has closed. */
-    public void terminationBegins() {
-        exits.terminationBegins();
-    }
-
-    /** Returns whether the pod's preStop hook uses {@code /prestop} on the health port. */
-    public boolean acceptsNetworkPrestop() {
-        return !settings.localPrestop();
-    }
-
-    /** Handles {@code /prestop} on the health port. */
-    public void onNetworkPrestop() {
-        exits.onNetworkPrestop();
-    }
-
-    /** Handles the agent's termination signal: leaves if a preStop request has announced the termination. */
-    public void terminated() {
-        if (exits.terminating()) {
-            leave(TERMINATES);
-        }
     }
 
     @Override
@@ -180,19 +130,22 @@ public final class LocalApi implements RequestHandler, NoticeListener {
                     responder,
                     () -> events.subscribe(request.header("last-event-id").orElse(""), responder, this::snapshot));
         } else if (request.hasPath("v1", "lifeline")) {
-            allow("GET", request, responder, () -> lifelines.hold(responder));
+            allow("GET", request, responder, () -> lifelines.hold(caller(request), responder));
         } else if (request.hasPath("v1", "leave")) {
             allow("POST", request, responder, () -> leave(request, responder));
         } else if (request.hasPath("v1", "terminating")) {
-            allow("POST", request, responder, () -> terminating(request, responder));
+            post(request, responder, application::terminationBegins);
+        } else if (request.hasPath("v1", "restarting")) {
+            post(request, responder, () -> application.restarting(caller(request)));
+        } else if (request.hasPath("v1", "restarted")) {
+            post(request, responder, () -> application.restarted(caller(request)));
         } else if (request.hasPath("v1", "progress")) {
-            allow("POST", request, responder, () -> progress(request, responder));
+            post(request, responder, application::progressed);
         } else if (request.hasPath("v1", "groups", "*", "await")) {
-            allow(
-                    "GET",
-                    request,
-                    responder,
-                    () -> rendezvous.await(request.path().get(2), request, responder));
+            allow("GET", request, responder, () -> {
+                application.awaitsGroup();
+                rendezvous.await(request.path().get(2), request, responder);
+            });
         } else if (request.hasPath("v1", "groups", "*")) {
             allow("GET", request, responder, () -> group(request, responder)
                     .ifPresent(view -> responder.json(200, GroupJson.group(view, self))));
@@ -215,38 +168,32 @@ public final class LocalApi implements RequestHandler, NoticeListener {
     }
 
     private String snapshot() {
-        return GroupJson.groups(views.get(), self, leaving || exits.terminating());
+        return GroupJson.groups(views.get(), self, application.leaving(), removals.values());
     }
 
     private void leave(Request request, HttpResponder responder) {
         reason(request, responder).ifPresent(reason -> {
-            leave(reason);
+            application.leave(caller(request), reason);
             responder.answer(204, "text/plain", "");
         });
     }
 
-    private void terminating(Request request, HttpResponder responder) {
-        if (isObject(request, responder)) {
-            onTermination.run();
-            responder.answer(204, "text/plain", "");
-        }
+    private static Caller caller(Request request) {
+        return new Caller(
+                request.header("fusebox-process").orElse(""),
+                request.header("fusebox-client").filter("run"::equals).isPresent());
     }
 
-    /** Counts a progress report, for the metrics and for progress checks. */
-    private void progress(Request request, HttpResponder responder) {
-        if (isObject(request, responder)) {
-            progress++;
-            responder.answer(204, "text/plain", "");
-        }
-    }
-
-    /** Returns whether the body is a JSON object or empty; otherwise responds with an error. */
-    private static boolean isObject(Request request, HttpResponder responder) {
-        boolean is = Json.plainFields(request.body()).isPresent();
-        if (!is) {
-            responder.error(400, "the body must be a JSON object, or empty");
-        }
-        return is;
+    /** Handles a POST without parameters. */
+    private static void post(Request request, HttpResponder responder, Runnable action) {
+        allow("POST", request, responder, () -> {
+            if (Json.plainFields(request.body()).isEmpty()) {
+                responder.error(400, "the body must be a JSON object, or empty");
+            } else {
+                action.run();
+                responder.answer(204, "text/plain", "");
+            }
+        });
     }
 
     private void signal(GroupView before, Request request, HttpResponder responder) {

@@ -61,7 +61,10 @@ final class NoticeEventMapper {
             case Notice.MemberJoined n -> Optional.empty();
             case Notice.MemberMissing n -> Optional.empty();
             case Notice.RosterAcknowledged n -> Optional.empty();
-            case Notice.RemovedFromGroup n -> Optional.empty();
+            case Notice.RemovedFromGroup n ->
+                n.reason().planned()
+                        ? Optional.empty()
+                        : Optional.of(new NamedEvent("group-removed", GroupJson.removed(n)));
         };
     }
 

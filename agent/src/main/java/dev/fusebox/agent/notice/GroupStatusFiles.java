@@ -4,6 +4,7 @@ import dev.fusebox.agent.local.GroupJson;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -11,11 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.logging.Logger;
 
 /**
@@ -31,7 +33,10 @@ public final class GroupStatusFiles implements NoticeListener {
     private final Function<String, Optional<GroupView>> view;
     private final Executor delayed;
     private final Executor disk;
-    private final Set<String> changed = new LinkedHashSet<>();
+
+    /** For each group with outdated files: prepares its write, if there is anything to write. */
+    private final SequencedMap<String, Supplier<Optional<Runnable>>> changed = new LinkedHashMap<>();
+
     private boolean writing;
 
     /**
@@ -52,24 +57,32 @@ public final class GroupStatusFiles implements NoticeListener {
 
     @Override
     public void onNotice(Notice notice, long nowNanos) {
-        changed(notice.groupEpoch().group());
+        String group = notice.groupEpoch().group();
+        if (notice instanceof Notice.RemovedFromGroup removal
+                && !removal.reason().planned()) {
+            changed.put(
+                    group,
+                    () -> Optional.of(
+                            () -> write(removal.groupEpoch(), GroupJson.removed(removal), GroupJson.REMOVED)));
+            writeNext();
+        } else {
+            changed(group);
+        }
     }
 
     /** Schedules a rewrite of the group's files. */
     public void changed(String group) {
-        changed.add(group);
+        changed.put(group, () -> view.apply(group).map(now -> () -> write(now)));
         writeNext();
     }
 
     private void writeNext() {
         while (!writing && !changed.isEmpty()) {
-            String group = changed.iterator().next();
-            changed.remove(group);
-            view.apply(group).ifPresent(now -> {
+            changed.pollFirstEntry().getValue().get().ifPresent(write -> {
                 writing = true;
                 disk.execute(() -> {
                     try {
-                        write(now);
+                        write.run();
                     } finally {
                         delayed.execute(this::written);
                     }
@@ -84,14 +97,18 @@ public final class GroupStatusFiles implements NoticeListener {
     }
 
     private void write(GroupView view) {
-        Path group = folder.resolve(folderName(view.groupEpoch().group()));
+        write(view.groupEpoch(), GroupJson.group(view, self), GroupJson.apiName(view.fuse()));
+    }
+
+    private void write(GroupEpoch groupEpoch, String members, String fuse) {
+        Path group = folder.resolve(folderName(groupEpoch.group()));
         try {
             Files.createDirectories(group);
-            replace(group, "epoch", view.groupEpoch().epoch() + "\n");
-            replace(group, "members.json", GroupJson.group(view, self) + "\n");
-            replace(group, "fuse", GroupJson.apiName(view.fuse()) + "\n");
+            replace(group, "epoch", groupEpoch.epoch() + "\n");
+            replace(group, "members.json", members + "\n");
+            replace(group, "fuse", fuse + "\n");
         } catch (IOException failure) {
-            LOG.warning("files of " + view.groupEpoch() + " are not up to date: " + failure);
+            LOG.warning("files of " + groupEpoch + " are not up to date: " + failure);
         }
     }
 

@@ -56,7 +56,11 @@ public final class TransitionLog implements NoticeListener {
                                 ? "links to " + n.subject() + " well again"
                                 : n.subject() + " not seen by " + n.blindObservers());
             case Notice.RosterAcknowledged n -> log(Level.INFO, n, "roster revision " + n.revision() + " in force");
-            case Notice.RemovedFromGroup n -> log(Level.INFO, n, "removed from the group: " + n.reason());
+            case Notice.RemovedFromGroup n ->
+                log(
+                        n.reason().planned() ? Level.INFO : Level.WARNING,
+                        n,
+                        "this member was removed (" + n.reason() + ") and no longer watches the group");
             case Notice.FuseIntact n -> log(Level.INFO, n, "fuse intact, revision " + n.revision());
             case Notice.FuseBurnt n ->
                 log(

@@ -4,6 +4,7 @@ import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
 import dev.fusebox.agent.pod.RestartRule;
+import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -130,13 +131,20 @@ public final class RestartController implements NoticeListener {
 
     @Override
     public void onNotice(Notice notice, long nowNanos) {
-        if (!(notice instanceof Notice.FuseBurnt burnt) || ending || terminating) {
+        if (notice instanceof Notice.FuseBurnt burnt) {
+            burnt(burnt.groupEpoch(), burnt.cause().kind(), nowNanos);
+        }
+    }
+
+    /** Plans the restart for a burnt epoch, unless this or an earlier session has dealt with that epoch. */
+    public void burnt(GroupEpoch epoch, BurnCause.Kind cause, long nowNanos) {
+        Optional<RestartLedger> ledger = store.ledger();
+        if (terminating || ledger.filter(l -> l.epochs().contains(epoch)).isPresent()) {
             return;
         }
-        GroupEpoch epoch = burnt.groupEpoch();
-        Optional<RestartLedger> ledger = store.ledger();
-        boolean done = ledger.filter(l -> l.epochs().contains(epoch)).isPresent();
-        if (!done && planner.burnt(epoch, burnt.cause().kind(), nowNanos)) {
+        if (ending) {
+            ledger.ifPresent(l -> store.save(l.settling(List.of(epoch))));
+        } else if (planner.burnt(epoch, cause, nowNanos)) {
             ledger.ifPresent(l -> store.save(l.planning(epoch)));
             pod.after(waitNanos(), this::onTimer);
         }
@@ -196,7 +204,7 @@ public final class RestartController implements NoticeListener {
             count(refusal.get(), 1);
             LOG.warning(epoch + " burnt, and this pod's containers are not restarted: " + why(refusal.get()));
         }
-        store.ledger().ifPresent(l -> store.save(l.dropping(refused)));
+        store.ledger().ifPresent(l -> store.save(l.settling(refused)));
     }
 
     private Optional<RestartOutcome> refusal(RestartRule rule) {

@@ -11,7 +11,7 @@ import java.util.List;
  * drops the oldest.
  *
  * @param restarts the times of restarts, at most {@value RestartRule#MAX_ACTIONS}: no budget allows more
- * @param epochs burnt epochs that caused a restart and must not cause another, at most {@value #MAX_EPOCHS}
+ * @param epochs burnt epochs whose restart was carried out or refused, at most {@value #MAX_EPOCHS}
  * @param planned burnt epochs with a planned restart, at most {@value #MAX_EPOCHS}
  * @param orders ids of obeyed orders, at most {@value #MAX_ORDERS}
  * @param leaderEpoch the highest leader epoch of an obeyed order
@@ -57,6 +57,13 @@ public record RestartLedger(
 
     RestartLedger dropping(Collection<GroupEpoch> dropped) {
         return new RestartLedger(restarts, epochs, without(planned, dropped), orders, leaderEpoch, byFate, byOrder);
+    }
+
+    /** Returns the ledger in which these epochs cause no restart any more. */
+    RestartLedger settling(Collection<GroupEpoch> burnt) {
+        List<GroupEpoch> all = new ArrayList<>(epochs);
+        all.addAll(burnt);
+        return new RestartLedger(restarts, all, without(planned, burnt), orders, leaderEpoch, byFate, byOrder);
     }
 
     /** Returns the ledger after one restart that covers all these epochs. */

@@ -151,4 +151,17 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
         run(60_000);
         assertThat(underWay).isEmpty();
     }
+
+    @Test
+    void aResetEndsAFailureAndNothingCountsUntilTheNextSuccess() {
+        want(1, new ApplicationCheck.Progress());
+        progress++;
+        run(60_000);
+        checks.reset(true);
+        run(60_000);
+        assertThat(reported).hasSize(2).endsWith("recovered");
+        progress++;
+        run(60_000);
+        assertThat(reported).hasSize(3);
+    }
 }

@@ -2,6 +2,8 @@ package dev.fusebox.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.agent.application.ApplicationHealth;
+import dev.fusebox.agent.application.TestingEnvironment;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.http.HttpEndpoint;
 import dev.fusebox.agent.peer.LoopThread;
@@ -52,6 +54,7 @@ class GroupBarrierTest {
             () -> List.copyOf(views),
             List::of,
             input -> {},
+            new ApplicationHealth(new TestingEnvironment(input -> {})),
             this::schedule,
             new AgentCounters());
     private final int port = HttpEndpoint.listen(

@@ -2,6 +2,8 @@ package dev.fusebox.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.agent.application.ApplicationHealth;
+import dev.fusebox.agent.application.TestingEnvironment;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.http.HttpEndpoint;
@@ -13,6 +15,7 @@ import dev.fusebox.core.member.GroupView.MemberState;
 import dev.fusebox.core.member.GroupView.MemberView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.member.RemovalReason;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
@@ -48,13 +51,14 @@ import org.junit.jupiter.api.Timeout;
 class LocalApiTest {
     private static final MemberId SELF = new MemberId("m0");
     private static final GroupEpoch G = new GroupEpoch("team/trainer", 4);
-    private static final long BOOT = 9;
+    private static final long START_MILLIS = 9;
 
     private final LoopThread loop = new LoopThread();
     private final AgentCounters counts = new AgentCounters();
     private final BlockingQueue<Input> inputs = new LinkedBlockingQueue<>();
     private final List<GroupView> views = new ArrayList<>(List.of(view(G, FuseState.INTACT)));
     private final AtomicInteger viewsTaken = new AtomicInteger();
+    private final ApplicationHealth application = new ApplicationHealth(new TestingEnvironment(inputs::add));
     private final LocalApi api = api(false);
     private final int port = listen(api);
     private final HttpClient client = HttpClient.newHttpClient();
@@ -65,10 +69,11 @@ class LocalApiTest {
         return new LocalApi(
                 SELF,
                 new LocalApi.Settings(false, requireClientHeader),
-                BOOT,
+                START_MILLIS,
                 this::views,
                 this::rosters,
                 this::onInput,
+                application,
                 (nanos, action) -> () -> {},
                 counts);
     }
@@ -200,7 +205,7 @@ class LocalApiTest {
                         .statusCode())
                 .isEqualTo(204);
 
-        assertThat(nextInput()).isEqualTo(new Input.Leaving("done  [2Jgone  evil"));
+        assertThat(nextInput()).isEqualTo(new Input.ApplicationLeaving("done  [2Jgone  evil"));
     }
 
     @Test
@@ -237,7 +242,7 @@ class LocalApiTest {
         assertThat(post("/v1/leave", "{\"reason\":\"scale-down\"}").statusCode())
                 .isEqualTo(204);
 
-        assertThat(nextInput()).isEqualTo(new Input.Leaving("scale-down"));
+        assertThat(nextInput()).isEqualTo(new Input.ApplicationLeaving("scale-down"));
         assertThat(get("/v1/groups").body()).contains("\"leaving\":true");
     }
 
@@ -247,7 +252,7 @@ class LocalApiTest {
         assertThat(post("/v1/progress", "{\"step\":14}").statusCode()).isEqualTo(204);
         assertThat(post("/v1/progress", "14").statusCode()).isEqualTo(400);
 
-        assertThat(loop.call(api::progress)).isEqualTo(2);
+        assertThat(loop.call(application::progress)).isEqualTo(2);
         assertThat(inputs).isEmpty();
     }
 
@@ -282,15 +287,22 @@ class LocalApiTest {
             socket.close();
             assertThat(nextInput()).isEqualTo(new Input.Leaving("the pod terminates"));
         }
-        loop.run(api::terminated);
+        loop.run(application::terminated);
         assertThat(nextInput()).isEqualTo(new Input.Leaving("the pod terminates"));
 
         try (Socket another = open("GET /v1/lifeline HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
             assertThat(nextInput()).isEqualTo(new Input.ApplicationHealthy());
         }
-        assertThat(nextInput()).as("it lived on").isEqualTo(new Input.ApplicationFailing("lifeline closed"));
-        assertThat(post("/v1/terminating", "").statusCode()).isEqualTo(204);
-        assertThat(nextInput()).as("the hook came late").isEqualTo(new Input.Leaving("the pod terminates"));
+        assertThat(nextInput()).as("the hook is final").isEqualTo(new Input.Leaving("the pod terminates"));
+    }
+
+    @Test
+    void aPodThatEndsAsPlannedIsNotNotifiedOfItsRemoval() throws Exception {
+        publish(new Notice.RemovedFromGroup(G, RemovalReason.POD_ENDING));
+
+        assertThat(get("/v1/groups").body()).doesNotContain("removed");
+        assertThat(NoticeEventMapper.event(new Notice.RemovedFromGroup(G, RemovalReason.POD_ENDING), List.of()))
+                .isEmpty();
     }
 
     @Test
@@ -318,13 +330,13 @@ class LocalApiTest {
         try (Socket socket = open("GET /v1/events HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
             BufferedReader lines =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
-            assertThat(field(lines, "id: ")).isEqualTo(Long.toString(BOOT << 32));
+            assertThat(field(lines, "id: ")).isEqualTo(Long.toString(START_MILLIS << 10));
             assertThat(field(lines, "event: ")).isEqualTo("snapshot");
             assertThat(field(lines, "data: ")).startsWith("{\"self\":");
 
             publish(new Notice.MemberRefuted(G, SELF));
 
-            assertThat(field(lines, "id: ")).isEqualTo(Long.toString((BOOT << 32) + 1));
+            assertThat(field(lines, "id: ")).isEqualTo(Long.toString((START_MILLIS << 10) + 1));
             assertThat(field(lines, "event: ")).isEqualTo("member-refuted");
             assertThat(field(lines, "data: "))
                     .isEqualTo("{\"group\":\"team/trainer\",\"epoch\":4,"
@@ -337,14 +349,14 @@ class LocalApiTest {
         for (int i = 0; i < 3; i++) {
             publish(new Notice.MemberRefuted(G, SELF));
         }
-        try (Socket socket = open(
-                "GET /v1/events HTTP/1.1\r\nHost: localhost\r\nLast-Event-ID: " + ((BOOT << 32) + 1) + "\r\n\r\n")) {
+        try (Socket socket = open("GET /v1/events HTTP/1.1\r\nHost: localhost\r\nLast-Event-ID: "
+                + ((START_MILLIS << 10) + 1) + "\r\n\r\n")) {
             BufferedReader lines =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
 
-            assertThat(field(lines, "id: ")).isEqualTo(Long.toString((BOOT << 32) + 2));
+            assertThat(field(lines, "id: ")).isEqualTo(Long.toString((START_MILLIS << 10) + 2));
             assertThat(field(lines, "event: ")).isEqualTo("member-refuted");
-            assertThat(field(lines, "id: ")).isEqualTo(Long.toString((BOOT << 32) + 3));
+            assertThat(field(lines, "id: ")).isEqualTo(Long.toString((START_MILLIS << 10) + 3));
         }
     }
 

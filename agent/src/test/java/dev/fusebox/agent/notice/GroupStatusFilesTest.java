@@ -7,6 +7,7 @@ import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
 import dev.fusebox.core.member.GroupView.MemberView;
 import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.member.RemovalReason;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
@@ -133,5 +134,21 @@ class GroupStatusFilesTest {
         assertThat(GroupStatusFiles.folderName("team/..")).isEqualTo("%2E.");
         assertThat(GroupStatusFiles.folderName("plain")).isEqualTo("plain");
         assertThat(GroupStatusFiles.folderName("team/a b")).isEqualTo("a+b");
+    }
+
+    @Test
+    void aRemovalIsWrittenUnlessThePodEndsAsPlanned() throws IOException {
+        GroupStatusFiles files = files();
+        Notice intact = become("team/a", 1, FuseState.INTACT);
+        files.onNotice(intact, 0);
+        groups.clear();
+        files.onNotice(new Notice.RemovedFromGroup(intact.groupEpoch(), RemovalReason.POD_ENDING), 0);
+        write();
+        assertThat(read("a/fuse")).isEqualTo("Intact\n");
+
+        files.onNotice(new Notice.RemovedFromGroup(intact.groupEpoch(), RemovalReason.POD_DELETED), 0);
+        write();
+        assertThat(read("a/fuse")).isEqualTo("Removed\n");
+        assertThat(read("a/members.json")).contains("\"reason\":\"PodDeleted\"", "\"members\":[]");
     }
 }

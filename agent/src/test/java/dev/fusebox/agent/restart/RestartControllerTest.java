@@ -96,6 +96,16 @@ class RestartControllerTest {
     }
 
     @Test
+    void theNextSessionDoesNotRetryARestartThatWasRefused() {
+        restarts.rules(rules(1, false, 0));
+        burn(1);
+        pod.run(1);
+        restarts = start(true);
+        burn(1);
+        assertThat(restarts.pending()).isFalse();
+    }
+
+    @Test
     void theNextSessionDoesNotRestartForTheSameEpochAgain() {
         burnAndRestart(1);
         assertThat(pod.happened).endsWith("end");

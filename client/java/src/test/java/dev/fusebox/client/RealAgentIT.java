@@ -31,7 +31,7 @@ class RealAgentIT {
             a.progress();
             assertThatExceptionOfType(AgentException.class)
                     .isThrownBy(() -> a.group("nobody"))
-                    .withMessage("no group \"nobody\": see /v1/groups")
+                    .withMessage("no group \"nobody\": this pod is in lab/pair")
                     .matches(no -> no.reason() == Reason.NO_SUCH_GROUP);
             assertThatExceptionOfType(AgentException.class)
                     .isThrownBy(() -> a.await("pair", 2, Duration.ofMillis(200)))

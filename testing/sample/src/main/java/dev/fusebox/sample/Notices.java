@@ -44,6 +44,7 @@ final class Notices {
         add(words, "member", person(member));
         add(words, "node", member.field("node").text());
         add(words, "verdict", data.field("verdict").text());
+        add(words, "reason", data.field("reason").text());
         Json cause = data.field("cause");
         add(words, "cause", cause.field("kind").text());
         add(words, "verdict", cause.field("verdict").text());

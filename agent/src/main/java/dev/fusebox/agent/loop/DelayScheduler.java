@@ -1,4 +1,4 @@
-package dev.fusebox.agent.local;
+package dev.fusebox.agent.loop;
 
 /** Runs delayed actions. On the loop's thread. */
 @FunctionalInterface

@@ -1,0 +1,223 @@
+package dev.fusebox.agent.application;
+
+import dev.fusebox.agent.loop.DelayScheduler;
+import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.roster.Roster;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether the application is well, and is the only class that reports this to the member. The application is
+ * well only if both sources agree: a lifeline that closed without a leave counts until the next life begins, and a
+ * failed check until it succeeds. A leave lasts until the next life; the preStop hook is final. On the loop's thread.
+ */
+public final class ApplicationHealth implements NoticeListener {
+    private static final Input TERMINATES = new Input.Leaving("the pod terminates");
+
+    private final Environment environment;
+    private final Lifelines lifelines = new Lifelines();
+    private final PlannedExits exits;
+
+    /** The holder of this life's first lifeline that closed without a leave. */
+    private Optional<Caller> exited = Optional.empty();
+
+    private long progress;
+    private boolean checkFailed;
+    private boolean everHeld;
+    private boolean left;
+    private boolean terminating;
+
+    /** The application has restarted, and has not waited for its group since. */
+    private boolean starting;
+
+    /** What the rest of the agent provides. */
+    public interface Environment {
+        DelayScheduler scheduler();
+
+        long nowNanos();
+
+        /** Passes an input to the member. */
+        void accept(Input input);
+
+        /** Returns whether a reported failure is final: a leave can no longer explain it. */
+        boolean hasFailed();
+
+        List<Roster> rosters();
+
+        /** Returns whether the first sign of a termination would be a preStop hook that has to start a program. */
+        boolean dependsOnExecHook();
+
+        /** Makes checks count only from their next success: all, or only those of progress. */
+        void resetChecks(boolean progressOnly);
+
+        /** Called on the pod's preStop hook, even after a failure. */
+        void podTerminates();
+    }
+
+    public ApplicationHealth(Environment environment) {
+        this.environment = environment;
+        this.exits = new PlannedExits(environment, () -> fail("lifeline closed"), this::reportIfWell);
+    }
+
+    /** Returns whether the application has ever opened a lifeline. */
+    public boolean everHeld() {
+        return everHeld;
+    }
+
+    /** Returns whether the application has left, or its pod terminates. */
+    public boolean leaving() {
+        return left || terminating || exits.hasNetworkPrestop();
+    }
+
+    /** Returns the number of progress reports. */
+    public long progress() {
+        return progress;
+    }
+
+    /** Counts a progress report, for the metrics and for progress checks. */
+    public void progressed() {
+        progress++;
+    }
+
+    /** Handles a new lifeline, and returns the action to run when it closes. */
+    public Runnable lifelineOpened(Caller holder) {
+        if (lifelines.isEmpty()) {
+            // A terminating pod gets no new container, so the request was not the kubelet's.
+            exits.forgetNetworkPrestop();
+        }
+        everHeld = true;
+        Lifelines.Lifeline lifeline = lifelines.add(holder);
+        beginLife(holder, exited.isPresent());
+        return () -> closed(lifeline);
+    }
+
+    /** Handles a leave. The member leaves once every open lifeline has, unless the application has failed. */
+    public void leave(Caller caller, String reason) {
+        lifelines.leave(caller);
+        if (environment.hasFailed()) {
+            return;
+        }
+        if (exited.filter(holder -> lifelines.leavesFor(caller, holder)).isPresent()) {
+            exited = Optional.empty();
+            exits.retractFailure();
+        }
+        if (exited.isEmpty() && lifelines.allLeft()) {
+            left = true;
+            environment.accept(new Input.ApplicationLeaving(reason));
+        }
+    }
+
+    /** Handles a supervisor that ends its command: the command's lifelines may close until {@link #restarted}. */
+    public void restarting(Caller supervisor) {
+        lifelines.restarting(supervisor);
+    }
+
+    /** Begins a new life on the supervisor's open lifeline. */
+    public void restarted(Caller supervisor) {
+        lifelines.restarted(supervisor);
+        beginLife(supervisor, true);
+    }
+
+    /**
+     * Handles an application that waits for its group. After a restart it cannot pass a check before the next epoch,
+     * and that epoch does not take a member with a failed check.
+     */
+    public void awaitsGroup() {
+        if (starting) {
+            starting = false;
+            environment.resetChecks(false);
+        }
+    }
+
+    /** Handles a failed check. An application that terminates may stop serving. */
+    public void checkFailed(String reason) {
+        if (!terminating) {
+            checkFailed = true;
+            fail(reason);
+        }
+    }
+
+    /** Handles the end of all failures of checks. */
+    public void checksRecovered() {
+        checkFailed = false;
+        reportIfWell();
+    }
+
+    /**
+     * Handles the pod's local preStop hook: the member leaves once the last lifeline has closed. After a failure the
+     * termination is a consequence, and no leave.
+     */
+    public void terminationBegins() {
+        environment.podTerminates();
+        if (environment.hasFailed()) {
+            return;
+        }
+        terminating = true;
+        if (everHeld && lifelines.isEmpty()) {
+            environment.accept(TERMINATES);
+        }
+        exited = Optional.empty();
+        exits.retractFailure();
+        if (checkFailed) {
+            checksRecovered();
+        }
+    }
+
+    /** Handles {@code /prestop} on the health port, which any pod may have sent. */
+    public void onNetworkPrestop() {
+        if (!environment.hasFailed()) {
+            exits.onNetworkPrestop();
+        }
+    }
+
+    /** Handles the agent's termination signal: the member leaves if a preStop request has announced it. */
+    public void terminated() {
+        if (terminating || exits.hasNetworkPrestop()) {
+            environment.accept(TERMINATES);
+        }
+    }
+
+    @Override
+    public void onNotice(Notice notice, long nowNanos) {
+        exits.onNotice(notice);
+    }
+
+    private void closed(Lifelines.Lifeline lifeline) {
+        boolean announced = lifelines.remove(lifeline);
+        if (terminating) {
+            if (lifelines.isEmpty()) {
+                environment.accept(TERMINATES);
+            }
+        } else if (!announced) {
+            exited = exited.or(() -> Optional.of(lifeline.holder));
+            exits.closed();
+        }
+    }
+
+    private void beginLife(Caller caller, boolean restarted) {
+        if (left || restarted) {
+            // Misses during a leave are no failure, and progress needs an epoch first.
+            environment.resetChecks(!left);
+            starting = true;
+        }
+        if (left) {
+            left = false;
+            environment.accept(new Input.ApplicationReturned());
+        }
+        exits.opened(exited.map(caller::speaksFor).orElse(true));
+        exited = Optional.empty();
+        reportIfWell();
+    }
+
+    private void fail(String reason) {
+        environment.accept(new Input.ApplicationFailing(reason));
+    }
+
+    private void reportIfWell() {
+        if (!checkFailed && !exits.failed()) {
+            environment.accept(new Input.ApplicationHealthy());
+        }
+    }
+}

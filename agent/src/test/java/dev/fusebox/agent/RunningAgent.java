@@ -1,0 +1,97 @@
+package dev.fusebox.agent;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.fusebox.agent.count.AgentCounters;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** A whole agent in this process, as its application sees it. */
+final class RunningAgent {
+    /** Only a guard against a test that hangs. */
+    private static final int GUARD_MILLISECONDS = 20_000;
+
+    private final int localPort = freePort();
+    final int healthPort = freePort();
+
+    RunningAgent(String podAddress, String... arguments) throws Exception {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        all.addAll(List.of("--insecure", "--peer-port=0", "--local-port=" + localPort, "--health-port=" + healthPort));
+        AgentOptions options = new AgentOptionsParser(new CommandLineArguments(all.toArray(String[]::new)))
+                .options(Map.of("FUSEBOX_POD_UID", "self", "FUSEBOX_POD_IP", podAddress));
+        AgentCounters counts = new AgentCounters();
+        Agent.start(options, counts, new BackgroundWriter("files", counts), () -> {});
+    }
+
+    /** Sends a request such as {@code GET /v1/groups}, and returns the whole response. */
+    String ask(String request, String... headers) throws IOException {
+        try (Response response = open(request, headers)) {
+            return String.join("\n", response.lines.lines().toList());
+        }
+    }
+
+    Response open(String request, String... headers) throws IOException {
+        return new Response(localPort, request, headers);
+    }
+
+    Response lifeline(String... headers) throws IOException {
+        Response lifeline = open("GET /v1/lifeline", headers);
+        lifeline.await("held");
+        return lifeline;
+    }
+
+    Response events() throws IOException {
+        Response events = open("GET /v1/events");
+        events.event("snapshot");
+        return events;
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return free.getLocalPort();
+        }
+    }
+
+    /** The response to one request to 127.0.0.1, read line by line. */
+    static final class Response implements AutoCloseable {
+        private final Socket socket;
+        private final BufferedReader lines;
+
+        Response(int port, String request, String... headers) throws IOException {
+            socket = new Socket(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port);
+            socket.setSoTimeout(GUARD_MILLISECONDS);
+            List<String> head = new ArrayList<>(List.of(request + " HTTP/1.1", "Connection: close"));
+            head.addAll(List.of(headers));
+            socket.getOutputStream().write((String.join("\r\n", head) + "\r\n\r\n").getBytes(UTF_8));
+            lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+        }
+
+        /** Returns the rest of the next line that has the prefix. */
+        String await(String prefix) throws IOException {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith(prefix)) {
+                    return line.substring(prefix.length());
+                }
+            }
+            throw new AssertionError("the response ended before " + prefix);
+        }
+
+        /** Returns the data of the next event of that name. */
+        String event(String name) throws IOException {
+            await("event: " + name);
+            return await("data: ");
+        }
+
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
+    }
+}

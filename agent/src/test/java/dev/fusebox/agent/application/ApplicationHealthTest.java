@@ -1,0 +1,152 @@
+package dev.fusebox.agent.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class ApplicationHealthTest {
+    private static final Caller A = new Caller("a", false);
+    private static final Caller B = new Caller("b", false);
+    private static final Caller RUN = new Caller("run", true);
+    private static final Caller UNNAMED = new Caller("", false);
+
+    private final TestingEnvironment agent = new TestingEnvironment(input -> {});
+    private final ApplicationHealth health = new ApplicationHealth(agent);
+
+    @Test
+    void aLeaveWithoutALifelineCountsUntilTheNextOneOpens() {
+        health.leave(A, "");
+        health.lifelineOpened(A).run();
+        assertThat(agent.reported).containsExactly("away", "back", "well", "failing");
+        assertThat(agent.resets).containsExactly("all");
+    }
+
+    @Test
+    void theMemberLeavesWithItsLastProcess() {
+        Runnable closeA = health.lifelineOpened(A);
+        health.lifelineOpened(B);
+        health.leave(A, "");
+        closeA.run();
+        assertThat(agent.reported).containsExactly("well", "well");
+        health.leave(B, "");
+        assertThat(agent.reported).containsExactly("well", "well", "away");
+    }
+
+    @Test
+    void aClientThatDoesNotNameItsProcessLeavesForAll() {
+        Runnable closeA = health.lifelineOpened(A);
+        health.lifelineOpened(UNNAMED);
+        health.leave(UNNAMED, "");
+        closeA.run();
+        assertThat(agent.reported).containsExactly("well", "well", "away");
+    }
+
+    @Test
+    void aProcessWithoutALifelineLeavesForAll() {
+        Runnable closeA = health.lifelineOpened(A);
+        health.leave(B, "");
+        closeA.run();
+        assertThat(agent.reported).containsExactly("well", "away");
+    }
+
+    @Test
+    void theLeaveOfAnotherProcessDoesNotExplainACrash() {
+        health.lifelineOpened(A);
+        health.lifelineOpened(B).run();
+        health.leave(A, "");
+        assertThat(agent.reported).containsExactly("well", "well", "failing");
+    }
+
+    @Test
+    void theLifelineOfAnotherProcessDoesNotHideACrash() {
+        health.lifelineOpened(A).run();
+        health.lifelineOpened(B);
+        assertThat(agent.reported).endsWith("failing");
+        agent.run(1_000);
+        assertThat(agent.reported).endsWith("well");
+    }
+
+    @Test
+    void nothingTurnsAFinalFailureIntoALeave() {
+        health.lifelineOpened(A).run();
+        agent.failed = true;
+        health.leave(A, "");
+        health.onNetworkPrestop();
+        health.terminationBegins();
+        health.terminated();
+        assertThat(agent.reported).containsExactly("well", "failing");
+    }
+
+    @Test
+    void aSupervisorLeavesForACommandThatHasJustEnded() {
+        health.lifelineOpened(RUN);
+        health.lifelineOpened(A).run();
+        health.leave(RUN, "");
+        assertThat(agent.reported).containsExactly("well", "well", "failing", "well", "away");
+    }
+
+    @Test
+    void aSupervisorDoesNotLeaveForAnother() {
+        health.lifelineOpened(RUN);
+        Runnable closeOther = health.lifelineOpened(new Caller("other", true));
+        health.leave(RUN, "");
+        closeOther.run();
+        assertThat(agent.reported).containsExactly("well", "well", "failing");
+    }
+
+    @Test
+    void aCommandsLifelineMayCloseOnlyWhileItIsRestarted() {
+        health.lifelineOpened(RUN);
+        Runnable closeA = health.lifelineOpened(A);
+        health.restarting(RUN);
+        closeA.run();
+        health.restarted(RUN);
+        assertThat(agent.reported).containsExactly("well", "well", "well");
+        health.lifelineOpened(B).run();
+        assertThat(agent.reported).endsWith("failing");
+    }
+
+    @Test
+    void aSupervisorThatDiesDuringARestartHasFailed() {
+        Runnable closeRun = health.lifelineOpened(RUN);
+        health.restarting(RUN);
+        closeRun.run();
+        assertThat(agent.reported).containsExactly("well", "failing");
+    }
+
+    @Test
+    void aRestartEndsTheLeaveOfTheCommand() {
+        Runnable closeRun = health.lifelineOpened(RUN);
+        health.leave(A, "");
+        health.restarted(RUN);
+        closeRun.run();
+        assertThat(agent.reported).containsExactly("well", "away", "back", "well", "failing");
+    }
+
+    @Test
+    void aCheckThatRecoversDoesNotClearAClosedLifeline() {
+        health.lifelineOpened(A).run();
+        health.checkFailed("");
+        health.checksRecovered();
+        assertThat(agent.reported).containsExactly("well", "failing", "failing");
+    }
+
+    @Test
+    void checksStartOverOnceForARestartedApplicationThatWaitsForItsGroup() {
+        health.lifelineOpened(RUN);
+        health.awaitsGroup();
+        assertThat(agent.resets).isEmpty();
+        health.restarted(RUN);
+        health.awaitsGroup();
+        health.awaitsGroup();
+        assertThat(agent.resets).containsExactly("progress", "all");
+    }
+
+    @Test
+    void aTerminatingApplicationMayStopServing() {
+        health.terminationBegins();
+        health.checkFailed("");
+        health.terminated();
+        assertThat(agent.reported).containsExactly("leave");
+    }
+}

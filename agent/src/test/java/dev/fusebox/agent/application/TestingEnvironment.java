@@ -1,0 +1,92 @@
+package dev.fusebox.agent.application;
+
+import dev.fusebox.agent.loop.DelayScheduler;
+import dev.fusebox.core.member.Input;
+import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.time.Nanos;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
+
+/** The agent around {@link ApplicationHealth}. Time advances only in {@link #run}. */
+public final class TestingEnvironment implements ApplicationHealth.Environment {
+    final List<String> reported = new ArrayList<>();
+    final List<String> resets = new ArrayList<>();
+    List<Roster> rosters = List.of();
+    boolean failed;
+    boolean execHook;
+    private final Consumer<Input> inputs;
+    private final PriorityQueue<Due> due = new PriorityQueue<>(Comparator.comparingLong(Due::atNanos));
+    private long nowNanos;
+
+    private record Due(long atNanos, Runnable action) {}
+
+    public TestingEnvironment(Consumer<Input> inputs) {
+        this.inputs = inputs;
+    }
+
+    void run(long milliseconds) {
+        long endNanos = nowNanos + Nanos.ofMillis(milliseconds);
+        while (!due.isEmpty() && due.element().atNanos <= endNanos) {
+            Due next = due.remove();
+            nowNanos = next.atNanos;
+            next.action.run();
+        }
+        nowNanos = endNanos;
+    }
+
+    @Override
+    public DelayScheduler scheduler() {
+        return this::after;
+    }
+
+    private Runnable after(long nanos, Runnable action) {
+        Due call = new Due(nowNanos + nanos, action);
+        due.add(call);
+        return () -> due.remove(call);
+    }
+
+    @Override
+    public long nowNanos() {
+        return nowNanos;
+    }
+
+    @Override
+    public void accept(Input input) {
+        reported.add(
+                switch (input) {
+                    case Input.ApplicationHealthy i -> "well";
+                    case Input.ApplicationFailing i -> "failing";
+                    case Input.ApplicationLeaving i -> "away";
+                    case Input.ApplicationReturned i -> "back";
+                    case Input.Leaving i -> "leave";
+                    default -> input.toString();
+                });
+        inputs.accept(input);
+    }
+
+    @Override
+    public boolean hasFailed() {
+        return failed;
+    }
+
+    @Override
+    public List<Roster> rosters() {
+        return rosters;
+    }
+
+    @Override
+    public boolean dependsOnExecHook() {
+        return execHook;
+    }
+
+    @Override
+    public void resetChecks(boolean progressOnly) {
+        resets.add(progressOnly ? "progress" : "all");
+    }
+
+    @Override
+    public void podTerminates() {}
+}
