@@ -99,7 +99,7 @@ func (g *group) roster(epoch int) {
 
 // burnt waits until that member is told that the epoch is over.
 func (g *group) burnt(i, epoch int) {
-	g.t.Logf("epoch %d: %s", epoch, g.client(i).Watch(g.t.Context(), "team/trainer", int64(epoch), func(string) {}))
+	g.t.Logf("epoch %d: %s", epoch, g.client(i).Watch(g.t.Context(), "team/trainer", int64(epoch), func(string) {}).Reason)
 }
 
 func (g *group) client(i int) agent.Client {

@@ -60,12 +60,13 @@ func run() int {
 		Group:    group,
 		Command:  command{process.NewHost(), file, o.Command, o.Dialects, o.Grace},
 		Signals:  process.PassedOn(),
+		Lifeline: client.Hold(),
 		Restarts: o.Restarts,
 		Log:      log,
 	}).Run()
 }
 
-// command is what was asked for, for any world.
+// command is the user's command line, which can be started in any epoch.
 type command struct {
 	*process.Host
 	file     string

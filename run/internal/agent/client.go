@@ -1,4 +1,4 @@
-// Package agent speaks the local API of the agent beside this program.
+// Package agent is a client for the local API of this pod's agent.
 package agent
 
 import (
@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net"
 	"net/url"
 	"time"
@@ -15,6 +16,8 @@ import (
 // Client asks the agent at one address. Each call has a deadline and a connection of its own.
 type Client struct {
 	address string
+	// process identifies this process to the agent, so that its leave applies to its own lifeline.
+	process string
 	// patience is the time within which the agent connects and begins to answer.
 	patience time.Duration
 }
@@ -39,14 +42,22 @@ type Member struct {
 	JoinedRevision int64 `json:"joinedRevision"`
 }
 
-// Groups is the answer to what there is.
+// Groups is the state of all groups of this pod.
 type Groups struct {
 	Groups []Group `json:"groups"`
-	// Leaving is whether this pod took its leave. It does so once.
+	// Leaving is whether this member has left, or its pod terminates.
 	Leaving bool `json:"leaving"`
+	// Removed lists the groups that this member was removed from.
+	Removed []Removal `json:"removed"`
 }
 
-// Refusal is an answer with an error's status.
+// Removal says that this member was removed from a group.
+type Removal struct {
+	Group  string `json:"group"`
+	Reason string `json:"reason"`
+}
+
+// Refusal is a response with an error status.
 type Refusal struct {
 	Status int
 	Reason string
@@ -54,7 +65,7 @@ type Refusal struct {
 
 func (r Refusal) Error() string { return r.Reason }
 
-// At is a client for an endpoint such as http://127.0.0.1:7117.
+// At returns a client for an endpoint such as http://127.0.0.1:7117.
 func At(endpoint string) (Client, error) {
 	parsed, err := url.Parse(endpoint)
 	if err != nil || parsed.Scheme != "http" || parsed.Hostname() == "" || (parsed.Path != "" && parsed.Path != "/") {
@@ -64,7 +75,7 @@ func At(endpoint string) (Client, error) {
 	if port == "" {
 		port = "80"
 	}
-	return Client{address: net.JoinHostPort(parsed.Hostname(), port), patience: 5 * time.Second}, nil
+	return Client{address: net.JoinHostPort(parsed.Hostname(), port), process: fmt.Sprintf("%x", rand.Uint64()), patience: 5 * time.Second}, nil
 }
 
 // Groups says which groups this pod is in.
@@ -73,7 +84,7 @@ func (c Client) Groups(ctx context.Context) (groups Groups, err error) {
 	return groups, err
 }
 
-// Await waits for the group to be whole under that epoch or a later one; a Refusal with status 504 says that it was not in time.
+// Await waits until the group is intact in that epoch or a later one. A timeout is a Refusal with status 504.
 func (c Client) Await(ctx context.Context, group string, epoch int64, patience time.Duration) (whole Group, err error) {
 	path := fmt.Sprintf("/v1/groups/%s/await?epoch=%d&timeoutMilliseconds=%d",
 		url.PathEscape(group), epoch, max(1, patience.Milliseconds()))
@@ -88,8 +99,8 @@ func (c Client) Await(ctx context.Context, group string, epoch int64, patience t
 	return whole, err
 }
 
-// Burn burns the group's fuse under that epoch, and returns when that is certain. The cause is another where it had burnt before. A Refusal
-// with status 409 says that there is nothing to burn.
+// Burn burns the fuse of that epoch, and returns the cause, which is an earlier one if the fuse had burnt before. A Refusal
+// with status 409 means that there is nothing to burn.
 func (c Client) Burn(ctx context.Context, group string, epoch int64, reason string) (Cause, error) {
 	body, err := json.Marshal(map[string]any{"reason": reason, "epoch": epoch})
 	if err != nil {
@@ -138,7 +149,7 @@ func (c Client) ask(ctx context.Context, method, path, body string, patience tim
 	return nil
 }
 
-// IsFinal is whether it is of no use to ask again.
+// IsFinal returns whether a retry cannot help.
 func IsFinal(err error) bool {
 	var refusal Refusal
 	if errors.As(err, &refusal) {

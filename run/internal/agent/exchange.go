@@ -19,7 +19,7 @@ const (
 	maxBodyBytes = 4 << 20
 )
 
-// errRubbish is wrapped by whatever no agent would answer: to ask again does not help.
+// errRubbish marks a response that cannot come from an agent. A retry does not help.
 var errRubbish = errors.New("this is no Fusebox agent")
 
 // answer is an HTTP/1.1 response whose body is still to be read.
@@ -27,12 +27,12 @@ type answer struct {
 	status int
 	body   io.Reader
 	conn   net.Conn
-	// close returns when the connection is closed to the agent, too, whoever began that.
+	// close returns once the connection is closed, also if the context has begun to close it.
 	close func()
 }
 
-// exchange sends one request on a connection of its own, and reads the answer's head. It has the patience, and ends with the context,
-// as does the reading of the body. A client of our own, since net/http would more than double the program.
+// exchange sends one request on its own connection, and reads the response headers. The timeout and the context also apply
+// to the body. net/http is not used because it would more than double the program's size.
 func (c Client) exchange(ctx context.Context, method, path, body string, patience time.Duration) (answer, error) {
 	deadline := time.Now().Add(patience)
 	dialer := net.Dialer{Timeout: c.patience}
@@ -53,8 +53,8 @@ func (c Client) exchange(ctx context.Context, method, path, body string, patienc
 		}
 	}}
 	conn.SetDeadline(deadline)
-	request := fmt.Sprintf("%s %s HTTP/1.1\r\nHost: %s\r\nFusebox-Client: run\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s",
-		method, path, c.address, len(body), body)
+	request := fmt.Sprintf("%s %s HTTP/1.1\r\nHost: %s\r\nFusebox-Client: run\r\nFusebox-Process: %s\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s",
+		method, path, c.address, c.process, len(body), body)
 	if _, err = io.WriteString(conn, request); err == nil {
 		err = a.readHead(bufio.NewReaderSize(conn, maxLineBytes))
 	}
@@ -146,7 +146,7 @@ func (c *chunks) Read(into []byte) (int, error) {
 	return n, unexpected(err)
 }
 
-// unexpected is for an end where more has to come.
+// unexpected turns an end of file into an error.
 func unexpected(err error) error {
 	if err == io.EOF {
 		return io.ErrUnexpectedEOF

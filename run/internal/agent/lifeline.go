@@ -2,64 +2,88 @@ package agent
 
 import (
 	"context"
+	"errors"
 	"io"
+	"net"
 	"sync"
 	"time"
 
 	"fusebox.dev/run/internal/backoff"
 )
 
-// settled is longer than an agent takes a closed lifeline for a mistake, which is 100 ms.
-const settled = 250 * time.Millisecond
+// shortTimeout limits the calls that delay the end of a command.
+const shortTimeout = time.Second
 
-// Lifeline is a stream that tells the agent that the application lives. When it closes without a leave, the application failed.
+// Lifeline is a connection that stays open while the application runs. If it closes without a leave, the application has failed.
 type Lifeline struct {
+	client Client
 	cancel context.CancelFunc
 	held   sync.WaitGroup
 }
 
-// Hold holds a lifeline, and opens it again whenever the agent was away.
-//
-// On a busy host an agent may hear of the end of an earlier lifeline after the beginning of the next, and takes the application for dead
-// from then on. So there are two: the second says a little later once more that it lives.
+// Hold opens a lifeline, and reopens it whenever the agent was away. It returns after the first attempt: a leave must not overtake
+// its lifeline.
 func (c Client) Hold() *Lifeline {
-	ctx, cancel := context.WithCancel(context.Background())
-	l := &Lifeline{cancel: cancel}
-	for _, delay := range []time.Duration{0, settled} {
-		l.held.Go(func() {
-			select {
-			case <-ctx.Done():
-				return
-			case <-time.After(delay):
-			}
-			pause := reconnecting()
-			for c.hold(ctx, pause); pause.Rest(ctx); {
-				c.hold(ctx, pause)
-			}
-		})
-	}
+	l := &Lifeline{client: c}
+	l.open()
 	return l
 }
 
-// Close returns when the connections are closed: a lifeline that is opened next is a new life to the agent.
+// Restarting announces that the command is about to be ended, so that the end of its own lifelines is no failure. An agent that
+// misses this burns one more epoch at worst.
+func (l *Lifeline) Restarting() {
+	l.client.ask(context.Background(), "POST", "/v1/restarting", "", shortTimeout, nil)
+}
+
+// Restarted announces that the command has ended and will start again. Older agents learn that only from a new lifeline.
+func (l *Lifeline) Restarted() {
+	err := l.client.ask(context.Background(), "POST", "/v1/restarted", "", l.client.patience, nil)
+	var refusal Refusal
+	if errors.As(err, &refusal) {
+		l.Close()
+		l.open()
+	}
+}
+
+// Close returns once the agent has closed its side too, so that it sees this end before the next lifeline.
 func (l *Lifeline) Close() {
 	l.cancel()
 	l.held.Wait()
 }
 
-// hold has no deadline once the agent has answered: only the end of this connection means anything, and if the agent dies, the
-// operating system ends it.
-func (c Client) hold(ctx context.Context, pause *backoff.Backoff) {
-	a, err := c.exchange(ctx, "GET", "/v1/lifeline", "", c.patience)
+func (l *Lifeline) open() {
+	ctx, cancel := context.WithCancel(context.Background())
+	l.cancel = cancel
+	attempted := make(chan struct{})
+	onAttempt := sync.OnceFunc(func() { close(attempted) })
+	l.held.Go(func() {
+		pause := reconnecting()
+		for l.hold(ctx, pause, onAttempt); pause.Rest(ctx) && ctx.Err() == nil; {
+			l.hold(ctx, pause, onAttempt)
+		}
+	})
+	<-attempted
+}
+
+// hold has no deadline once the agent has answered: if the agent dies, the operating system ends the connection.
+func (l *Lifeline) hold(ctx context.Context, pause *backoff.Backoff, onAttempt func()) {
+	a, err := l.client.exchange(context.WithoutCancel(ctx), "GET", "/v1/lifeline", "", l.client.patience)
+	onAttempt()
 	if err != nil {
 		return
 	}
 	defer a.close()
-	if a.status == 200 {
-		a.conn.SetDeadline(time.Time{})
-		pause.Reset()
-		io.Copy(io.Discard, a.body)
+	if a.status != 200 {
+		return
 	}
+	a.conn.SetDeadline(time.Time{})
+	pause.Reset()
+	stop := context.AfterFunc(ctx, func() {
+		a.conn.(*net.TCPConn).CloseWrite()
+		a.conn.SetDeadline(time.Now().Add(shortTimeout))
+	})
+	defer stop()
+	io.Copy(io.Discard, a.body)
 }
 
 func reconnecting() *backoff.Backoff {

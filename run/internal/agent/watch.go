@@ -12,24 +12,31 @@ import (
 // beatPatience is longer than two of the agent's beats, one every 10 s.
 const beatPatience = 25 * time.Second
 
-// Watch returns when that epoch of the group is over, and says why; or when the context ends. While the agent is away nothing is over.
-// Each stream begins with all that holds now, so that nothing is lost between two.
-func (c Client) Watch(ctx context.Context, group string, epoch int64, log func(string)) string {
+// EpochEnd says why an epoch is over for this member. The zero value means that it is not over.
+type EpochEnd struct {
+	Reason string
+	// Removed is whether this member was removed from the group.
+	Removed bool
+}
+
+// Watch returns when that epoch of the group is over, or the context ends. An absent agent does not end the epoch. Each stream
+// begins with a snapshot, so nothing is lost between two streams.
+func (c Client) Watch(ctx context.Context, group string, epoch int64, log func(string)) EpochEnd {
 	pause := reconnecting()
 	away := false
 	for {
-		reason, err := c.follow(ctx, group, epoch, func() {
+		end, err := c.follow(ctx, group, epoch, func() {
 			pause.Reset()
 			if away {
 				away = false
 				log("the agent is back")
 			}
 		})
-		if reason != "" || ctx.Err() != nil {
-			return reason
+		if end != (EpochEnd{}) || ctx.Err() != nil {
+			return end
 		}
 		if !pause.Rest(ctx) {
-			return ""
+			return EpochEnd{}
 		}
 		if !away {
 			away = true
@@ -39,14 +46,14 @@ func (c Client) Watch(ctx context.Context, group string, epoch int64, log func(s
 }
 
 // follow reads one stream of events until the epoch is over or the stream is.
-func (c Client) follow(ctx context.Context, group string, epoch int64, heard func()) (string, error) {
+func (c Client) follow(ctx context.Context, group string, epoch int64, heard func()) (EpochEnd, error) {
 	a, err := c.exchange(ctx, "GET", "/v1/events", "", c.patience)
 	if err != nil {
-		return "", err
+		return EpochEnd{}, err
 	}
 	defer a.close()
 	if a.status != 200 {
-		return "", fmt.Errorf("events: status %d", a.status)
+		return EpochEnd{}, fmt.Errorf("events: status %d", a.status)
 	}
 	lines := bufio.NewScanner(a.body)
 	lines.Buffer(nil, maxBodyBytes)
@@ -59,26 +66,41 @@ func (c Client) follow(ctx context.Context, group string, epoch int64, heard fun
 			name = value
 		case "data":
 			heard()
-			for _, now := range told(name, value) {
-				if now.Name == group && now.Epoch > epoch {
-					return fmt.Sprintf("epoch %d has begun", now.Epoch), nil
-				}
-				if now.Name == group && now.Epoch == epoch && now.Fuse == "Burnt" {
-					return now.Cause.String(), nil
-				}
+			if end := endIn(stateIn(name, value), group, epoch); end != (EpochEnd{}) {
+				return end, nil
 			}
 		}
 	}
-	return "", unexpected(lines.Err())
+	return EpochEnd{}, unexpected(lines.Err())
 }
 
-// told is what an event says of fuses.
-func told(event, data string) []Group {
+func endIn(state Groups, group string, epoch int64) EpochEnd {
+	for _, removal := range state.Removed {
+		if removal.Group == group {
+			return EpochEnd{Reason: removal.Reason, Removed: true}
+		}
+	}
+	for _, now := range state.Groups {
+		if now.Name == group && now.Epoch > epoch {
+			return EpochEnd{Reason: fmt.Sprintf("epoch %d has begun", now.Epoch)}
+		}
+		if now.Name == group && now.Epoch == epoch && now.Fuse == "Burnt" {
+			return EpochEnd{Reason: now.Cause.String()}
+		}
+	}
+	return EpochEnd{}
+}
+
+// stateIn returns what an event says about fuses and removals.
+func stateIn(event, data string) Groups {
 	var groups Groups
 	var group Group
 	switch event {
 	case "snapshot":
 		json.Unmarshal([]byte(data), &groups)
+	case "group-removed":
+		groups.Removed = make([]Removal, 1)
+		json.Unmarshal([]byte(data), &groups.Removed[0])
 	case "fuse-burnt", "fuse-intact":
 		json.Unmarshal([]byte(data), &group)
 		groups.Groups = []Group{group}
@@ -86,5 +108,5 @@ func told(event, data string) []Group {
 			groups.Groups[0].Fuse = "Burnt"
 		}
 	}
-	return groups.Groups
+	return groups
 }

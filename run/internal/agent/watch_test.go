@@ -22,6 +22,11 @@ func TestAnEpochIsOver(t *testing.T) {
 			"event: snapshot\n" + `data: {"groups":[{"group":"team/g","epoch":4,"fuse":"Burnt","cause":{"kind":"Signal","subjects":[{"id":"a"}],"detail":"NaN\nin step 7"}}]}` + "\n\n",
 			"Signal a: NaN in step 7",
 		},
+		"when this member is removed": {
+			`event: group-removed` + "\n" + `data: {"group":"team/x","reason":"NotSelected"}` + "\n\n" +
+				`event: group-removed` + "\n" + `data: {"group":"team/g","reason":"PodDeleted"}` + "\n\n",
+			"PodDeleted",
+		},
 		"when the next one has begun": {
 			"event: snapshot\n" + intact + `event: fuse-intact` + "\n" + `data: {"group":"team/g","epoch":5}` + "\n\n",
 			"epoch 5 has begun",
@@ -29,7 +34,7 @@ func TestAnEpochIsOver(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			log := func(line string) { t.Error(line) }
-			if reason := client(t, saying(t, head+story.stream)).Watch(t.Context(), "team/g", 4, log); reason != story.reason {
+			if reason := client(t, saying(t, head+story.stream)).Watch(t.Context(), "team/g", 4, log).Reason; reason != story.reason {
 				t.Fatal(reason)
 			}
 		})
@@ -49,19 +54,11 @@ func TestNothingIsOverWhileTheAgentIsAway(t *testing.T) {
 	}
 	beside.GoAway()
 
-	reason := client(t, beside.Endpoint).Watch(t.Context(), "team/trainer", 4, log)
+	reason := client(t, beside.Endpoint).Watch(t.Context(), "team/trainer", 4, log).Reason
 
 	if reason != "Unreachable" || len(said) != 2 || !slices.Contains(said, "the agent is back") {
 		t.Fatalf("%s, %q", reason, said)
 	}
-}
-
-func TestTheAgentHearsTwiceThatTheApplicationLives(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-
-	defer client(t, beside.Endpoint).Hold().Close()
-
-	beside.UntilTimes(t, "lifeline opened", 2)
 }
 
 func TestALifelineIsOpenedAgainWhenTheAgentWasAway(t *testing.T) {

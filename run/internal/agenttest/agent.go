@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -25,6 +26,7 @@ type Agent struct {
 	groups  agent.Groups
 	away    bool
 	story   []string
+	old     atomic.Bool
 }
 
 // Start listens on a free port of 127.0.0.1 until the test ends.
@@ -67,8 +69,18 @@ func Trio(epoch int64) agent.Group {
 
 // Become is what the group is from now on.
 func (a *Agent) Become(group agent.Group) {
-	a.change("", func() { a.groups.Groups = []agent.Group{group} })
+	a.change("", func() { a.groups.Groups, a.groups.Removed = []agent.Group{group}, nil })
 }
+
+// Remove removes the member from its group.
+func (a *Agent) Remove() {
+	a.change("", func() {
+		a.groups = agent.Groups{Removed: []agent.Removal{{Group: a.groups.Groups[0].Name, Reason: "deleted"}}}
+	})
+}
+
+// Downgrade makes the agent one of a release that does not know of a command's restarts.
+func (a *Agent) Downgrade() { a.old.Store(true) }
 
 // Reform begins the next epoch whenever one has burnt, as the operator does.
 func (a *Agent) Reform(t testing.TB) {
@@ -175,6 +187,16 @@ func (a *Agent) handler() http.Handler {
 		a.change("left", func() { a.groups.Leaving = true })
 		w.WriteHeader(204)
 	})
+	for _, step := range []string{"restarting", "restarted"} {
+		routes.HandleFunc("POST /v1/"+step, func(w http.ResponseWriter, _ *http.Request) {
+			if a.old.Load() {
+				http.Error(w, `{"error":"nothing is here"}`, 404)
+				return
+			}
+			a.change(step, func() {})
+			w.WriteHeader(204)
+		})
+	}
 	routes.HandleFunc("POST /v1/terminating", func(w http.ResponseWriter, _ *http.Request) {
 		a.change("terminating", func() {})
 		w.WriteHeader(204)

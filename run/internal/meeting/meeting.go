@@ -13,23 +13,23 @@ import (
 	"fusebox.dev/run/internal/ranks"
 )
 
-// roundPatience is how long one call waits for the group. An agent that starts anew may overlook who asked before it knew its groups.
+// roundPatience is how long one call waits for the group. A restarted agent may miss a call that came before it knew its groups.
 const roundPatience = 5 * time.Second
 
-// Group is this pod's group, as its agent tells of it.
+// Group is this pod's group, as its agent reports it.
 type Group struct {
 	Client agent.Client
 	// Name may be empty where the pod is in one group only.
 	Name string
-	// Patience is for the group to be whole.
+	// Patience is how long to wait until the group is intact.
 	Patience time.Duration
-	// ContactPatience is for the agent to answer for the first time. In a pod it is up before the application, or starts anew.
+	// ContactPatience is how long to wait for the agent's first answer, and how long to wait for a group without a log line.
 	ContactPatience time.Duration
 	// TakesJoiners is whether commands that run go on when a member joins them.
 	TakesJoiners bool
 	Log          func(string)
 
-	// again is whether a command of this pod has had its planned end before, in an earlier life of this program.
+	// again is whether this member had left before this program started.
 	again bool
 }
 
@@ -46,6 +46,7 @@ func (g *Group) Begin(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, g.Patience, fmt.Errorf("this pod was in no group for %v: does a FailureGroup select it?", g.Patience))
 	defer cancel()
 	contact := time.Now().Add(g.ContactPatience)
+	quietUntil, logged := contact, false
 	for {
 		known, err := g.Client.Groups(ctx)
 		switch {
@@ -62,6 +63,10 @@ func (g *Group) Begin(ctx context.Context) error {
 			if len(known.Groups) > 1 {
 				return fmt.Errorf("this pod is in several groups, name one with --group: %s", names(known.Groups))
 			}
+			if !logged && !time.Now().Before(quietUntil) {
+				logged = true
+				g.Log(fmt.Sprintf("this pod is in no group yet, waiting up to %v: check that a FailureGroup selects it and has minMembers pods", g.Patience))
+			}
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case agent.IsFinal(err):
@@ -75,7 +80,7 @@ func (g *Group) Begin(ctx context.Context) error {
 	}
 }
 
-// Meet returns when the group is whole under that epoch or a later one.
+// Meet returns when the group is intact in that epoch or a later one.
 func (g *Group) Meet(ctx context.Context, epoch int64) (ranks.World, error) {
 	state := "the agent did not say why"
 	deadline := time.Now().Add(g.Patience)
@@ -96,7 +101,7 @@ func (g *Group) Meet(ctx context.Context, epoch int64) (ranks.World, error) {
 			if _, err := g.Burn(ctx, whole.Epoch, "a member joined"); err != nil {
 				return ranks.World{}, err
 			}
-			// Where nothing burns, the same epoch is all there is.
+			// Under fate None no later epoch comes.
 			epoch, settled = whole.Epoch, whole.Epoch
 			continue
 		case err == nil:
@@ -123,7 +128,7 @@ func (g *Group) isLate(whole agent.Group) bool {
 	return late && !g.TakesJoiners
 }
 
-// Burn tells all members that this epoch is over, unless the group's fate is None. It is not the first if something else burnt it before.
+// Burn burns the fuse of the epoch, unless the group's fate is None. first is false if the fuse had burnt before.
 func (g *Group) Burn(ctx context.Context, epoch int64, reason string) (first bool, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, g.Patience, errors.New("the agent stays away"))
 	defer cancel()
@@ -143,17 +148,14 @@ func (g *Group) Burn(ctx context.Context, epoch int64, reason string) (first boo
 }
 
 // Watch returns when that epoch is over, with the reason, or when the context ends.
-func (g *Group) Watch(ctx context.Context, epoch int64) string {
+func (g *Group) Watch(ctx context.Context, epoch int64) agent.EpochEnd {
 	return g.Client.Watch(ctx, g.Name, epoch, g.Log)
 }
-
-// Hold holds the lifeline until it is closed.
-func (g *Group) Hold() func() { return g.Client.Hold().Close }
 
 // Leave says that this pod's work is done.
 func (g *Group) Leave(ctx context.Context) error { return g.Client.Leave(ctx) }
 
-// AwaitPlan returns when the agent has heard that this pod ends as planned, or when the context ends.
+// AwaitPlan returns when the agent knows that this pod terminates as planned, or when the context ends.
 func (g *Group) AwaitPlan(ctx context.Context) {
 	for pause := asking(); ; {
 		known, err := g.Client.Groups(ctx)

@@ -79,6 +79,21 @@ func TestNothingIsWaitedForWithoutLimit(t *testing.T) {
 	}
 }
 
+func TestAPodInNoGroupSaysSoWhileItWaits(t *testing.T) {
+	beside := agenttest.Start(t)
+	ours := group(t, beside.Endpoint)
+	ours.ContactPatience = 0
+	var said []string
+	ours.Log = func(line string) {
+		said = append(said, line)
+		beside.Become(agenttest.Trio(1))
+	}
+
+	if err := ours.Begin(t.Context()); err != nil || len(said) != 1 || !strings.Contains(said[0], "in no group") {
+		t.Fatalf("%v, %q", err, said)
+	}
+}
+
 func TestWhatIsNoAgentIsNotAskedAgain(t *testing.T) {
 	other := httptest.NewServer(http.NotFoundHandler())
 	defer other.Close()

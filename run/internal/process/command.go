@@ -1,4 +1,4 @@
-// Package process runs one command at a time, and ends it whole: its process group, and whoever left that.
+// Package process runs one command at a time, and ends all its processes, also those that left its process group.
 package process
 
 import (
@@ -27,7 +27,7 @@ type Host struct {
 	pid    int
 	ended  chan int
 	reaped chan struct{}
-	// spared were here before, as where a shell script ran exec to become this process.
+	// spared are the processes that ran before, as when a shell script became this process by exec.
 	spared map[int]bool
 	// terminal is whether commands read from a terminal: then they stay in this process group, and the terminal's keys reach both.
 	terminal bool
@@ -100,7 +100,7 @@ func (h *Host) End(grace time.Duration) error {
 	return nil
 }
 
-// kill looks again and again: a process may start others while it is being killed.
+// kill repeats SIGKILL, because a process may start others while it is being killed.
 func (h *Host) kill() error {
 	for begun := time.Now(); h.isAnyLeft(); {
 		if time.Since(begun) > killPatience {
@@ -114,6 +114,9 @@ func (h *Host) kill() error {
 	}
 	return nil
 }
+
+// Running returns the number of the command's processes that have not ended.
+func (h *Host) Running() int { return len(h.left()) }
 
 func (h *Host) isAnyLeft() bool {
 	return len(h.left()) > 0

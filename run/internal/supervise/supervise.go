@@ -1,4 +1,4 @@
-// Package supervise is the life of a command: begun when its group is whole, ended when the fuse burns, begun again in the next epoch.
+// Package supervise starts a command when its group is intact, ends it when the fuse burns, and starts it again in the next epoch.
 package supervise
 
 import (
@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"time"
 
+	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/backoff"
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
@@ -21,39 +22,47 @@ const (
 	steady = 10 * time.Minute
 	// leavePatience keeps an agent that is away from holding up the end.
 	leavePatience = 2 * time.Second
-	// planPatience is for the kubelet: on a busy node it tells the agent that the pod ends some time after it has told the command. Without
-	// that the end of the command is a failure to the others.
+	// planPatience is how long to wait for the preStop hook, which a busy kubelet runs some time after it has sent SIGTERM.
 	planPatience = time.Second
+	// interruptDelay is how much later than the command this program may see a Ctrl-C, which a terminal sends to both.
+	interruptDelay = 100 * time.Millisecond
 )
 
-// Group is where the members meet.
+// Group is this pod's group.
 type Group interface {
-	Hold() (release func())
 	Meet(ctx context.Context, epoch int64) (ranks.World, error)
-	Watch(ctx context.Context, epoch int64) (reason string)
+	Watch(ctx context.Context, epoch int64) agent.EpochEnd
 	Burn(ctx context.Context, epoch int64, reason string) (first bool, err error)
 	Leave(ctx context.Context) error
 	AwaitPlan(ctx context.Context)
+}
+
+// Lifeline is held for as long as the supervisor runs.
+type Lifeline interface {
+	Restarting()
+	Restarted()
+	Close()
 }
 
 // Command can run once at a time.
 type Command interface {
 	Start(world ranks.World) (exitCode <-chan int, err error)
 	Signal(os.Signal)
+	Running() int
 	End() error
 }
 
 // Supervisor runs a command for as long as its group does.
 type Supervisor struct {
-	Group   Group
-	Command Command
+	Group    Group
+	Lifeline Lifeline
+	Command  Command
 	// Signals are those that the command shall get.
 	Signals <-chan os.Signal
 	// Restarts is how many failures of the command itself are followed by another try.
 	Restarts int
 	Log      func(string)
 
-	release func()
 	// terminated is whether SIGTERM came, as from a kubelet.
 	terminated bool
 	failures   int
@@ -63,7 +72,6 @@ type Supervisor struct {
 // Run returns the exit code.
 func (s *Supervisor) Run() int {
 	s.pause = backoff.Backoff{First: time.Second, Most: 30 * time.Second}
-	s.release = s.Group.Hold()
 	code := ExitOwn
 	for epoch := int64(0); ; {
 		world, err := unlessTold(s, func(ctx context.Context) (ranks.World, error) { return s.Group.Meet(ctx, epoch) })
@@ -76,17 +84,19 @@ func (s *Supervisor) Run() int {
 			return life.code
 		}
 		code, epoch = life.code, world.Epoch+1
+		if life.removed {
+			// The pod may rejoin the same epoch, and a new group of the same name counts from 1.
+			epoch = 0
+		}
 		own := false
 		if life.failed {
-			// Where no fuse burns, the same epoch is all there is.
+			// Under fate None no later epoch comes.
 			epoch = world.Epoch
 			if own, err = s.fail(world, code); err != nil {
 				return s.cannot(err, code)
 			}
 		}
-		// A new lifeline tells the agent that the application is back, whatever lifelines the command held itself.
-		s.release()
-		s.release = s.Group.Hold()
+		s.Lifeline.Restarted()
 		if own {
 			if _, err = unlessTold(s, func(ctx context.Context) (bool, error) { return s.pause.Rest(ctx), nil }); err != nil {
 				return s.cannot(err, code)
@@ -100,6 +110,8 @@ type life struct {
 	code int
 	// failed is whether it ended by itself; final, whether it is not begun again.
 	failed, final bool
+	// removed is whether it was ended because this member was removed from the group.
+	removed bool
 }
 
 func (s *Supervisor) live(world ranks.World) life {
@@ -109,38 +121,68 @@ func (s *Supervisor) live(world ranks.World) life {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	over := make(chan string, 1)
+	over := make(chan agent.EpochEnd, 1)
 	go func() { over <- s.Group.Watch(ctx, world.Epoch) }()
 	begun, told := time.Now(), false
 	for {
 		select {
 		case received := <-s.Signals:
-			s.Command.Signal(received)
-			s.terminated = s.terminated || received == syscall.SIGTERM
-			told = told || isEnd(received)
+			told = s.forward(received) || told
 		case code := <-exited:
 			s.forgive(begun)
 			return s.ended(code, told)
-		case reason := <-over:
+		case end := <-over:
+			if end.Removed && s.terminated {
+				// A terminating pod keeps its grace period.
+				continue
+			}
 			s.forgive(begun)
 			select {
 			case code := <-exited:
 				return s.ended(code, told)
 			default:
 			}
-			s.Log(fmt.Sprintf("epoch %d is over (%s): ending the command", world.Epoch, reason))
-			if err := s.Command.End(); err != nil {
-				return life{code: s.cannot(err, ExitOwn), final: true}
-			}
-			if code := <-exited; told {
-				return life{code: code, final: true}
-			}
-			return life{code: ExitOwn}
+			return s.stop(world, end, exited, told)
 		}
 	}
 }
 
-// forgive forgets failures before a long life.
+// forward passes a signal on to the command, and returns whether it asks for the end.
+func (s *Supervisor) forward(received os.Signal) bool {
+	s.Command.Signal(received)
+	s.terminated = s.terminated || received == syscall.SIGTERM
+	return isEnd(received)
+}
+
+// stop ends the command because its epoch is over.
+func (s *Supervisor) stop(world ranks.World, end agent.EpochEnd, exited <-chan int, told bool) life {
+	if end.Removed {
+		s.Log(fmt.Sprintf("this pod was removed from %s (%s): ending the command; it starts again if a FailureGroup of that name selects the pod",
+			world.Group, end.Reason))
+	} else {
+		s.Log(fmt.Sprintf("epoch %d is over (%s): ending the command", world.Epoch, end.Reason))
+	}
+	s.Lifeline.Restarting()
+	if err := s.Command.End(); err != nil {
+		return life{code: s.cannot(err, ExitOwn), final: true}
+	}
+	if code := <-exited; told {
+		return life{code: code, final: true}
+	}
+	return life{code: ExitOwn, removed: end.Removed}
+}
+
+// awaitInterrupt returns whether the signal that ended the command reaches this program too.
+func (s *Supervisor) awaitInterrupt() bool {
+	select {
+	case received := <-s.Signals:
+		return s.forward(received)
+	case <-time.After(interruptDelay):
+		return false
+	}
+}
+
+// forgive resets the failure count after a long run.
 func (s *Supervisor) forgive(begun time.Time) {
 	if time.Since(begun) >= steady {
 		s.failures = 0
@@ -148,11 +190,10 @@ func (s *Supervisor) forgive(begun time.Time) {
 	}
 }
 
-// ended is for a command that ended by itself, or because it was told to.
+// ended handles a command that exited by itself, or after a forwarded signal.
 func (s *Supervisor) ended(code int, told bool) life {
 	switch {
-	// The keys of a terminal reach the command by themselves.
-	case told, code == 128+int(syscall.SIGINT):
+	case told, code == 128+int(syscall.SIGINT) && s.awaitInterrupt():
 		if s.terminated {
 			ctx, cancel := context.WithTimeout(context.Background(), planPatience)
 			defer cancel()
@@ -164,21 +205,23 @@ func (s *Supervisor) ended(code int, told bool) life {
 		if err := s.Group.Leave(ctx); err != nil {
 			s.Log(fmt.Sprintf("the work is done, but the agent was not told, and will call it a failure: %v", err))
 		}
+		if running := s.Command.Running(); running > 0 {
+			s.Log(fmt.Sprintf("the command is done, but %d of its processes still run: ending them; for a service, keep the command in the foreground", running))
+		}
 	case s.failures < s.Restarts:
 		return life{code: code, failed: true}
 	case s.Restarts > 0:
 		s.Log(fmt.Sprintf("the command ended with exit code %d, after %d restarts: giving up", code, s.Restarts))
 	}
-	// Without a leave this is a failure to the others, and they hear it before what is left here has ended.
-	s.release()
+	// Close first, so that a failure is notified before the remaining processes have ended.
+	s.Lifeline.Close()
 	if err := s.Command.End(); err != nil {
 		s.Log(err.Error())
 	}
 	return life{code: code, final: true}
 }
 
-// fail makes the others begin again, too, and ends what is left of the command. It says whether the failure is this command's own: many
-// commands fail because another member did.
+// fail burns the fuse and ends the command's remaining processes. own is false if another member had failed first.
 func (s *Supervisor) fail(world ranks.World, code int) (own bool, err error) {
 	own, err = unlessTold(s, func(ctx context.Context) (bool, error) {
 		return s.Group.Burn(ctx, world.Epoch, fmt.Sprintf("rank %d ended with exit code %d", world.Rank, code))
@@ -192,10 +235,11 @@ func (s *Supervisor) fail(world ranks.World, code int) (own bool, err error) {
 	} else {
 		s.Log(fmt.Sprintf("the command ended with exit code %d after the fuse had burnt: it begins again with the group", code))
 	}
+	s.Lifeline.Restarting()
 	return own, s.Command.End()
 }
 
-// cannot says why there is no command any more, and returns the exit code.
+// cannot logs why no command can run, and returns the exit code.
 func (s *Supervisor) cannot(err error, otherwise int) int {
 	var told toldToEnd
 	if !errors.As(err, &told) {
@@ -207,7 +251,7 @@ func (s *Supervisor) cannot(err error, otherwise int) int {
 	return otherwise
 }
 
-// ExitCode is what a shell would say, or ExitOwn.
+// ExitCode returns the code that a shell would use for the error, or ExitOwn.
 func ExitCode(err error) int {
 	var told toldToEnd
 	var start process.StartError

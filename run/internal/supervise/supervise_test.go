@@ -12,6 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
 )
@@ -27,6 +28,8 @@ type world struct {
 	// never is whether the group is never whole; fateless, whether its fuse never burns.
 	never, fateless bool
 	burnt           int64
+	// removes turns the burns into removals; drains is whether the command runs on after SIGTERM.
+	removes, drains bool
 	// second is whether another member failed before.
 	second     bool
 	startError error
@@ -42,10 +45,13 @@ func (w *world) say(format string, values ...any) {
 	w.story = append(w.story, fmt.Sprintf("%d ", time.Since(w.begun).Round(time.Second)/time.Second)+fmt.Sprintf(format, values...))
 }
 
-func (w *world) Hold() func() {
-	w.say("hold")
-	return func() { w.say("release") }
-}
+func (w *world) Restarting() { w.say("restarting") }
+
+func (w *world) Restarted() { w.say("restarted") }
+
+func (w *world) Close() { w.say("release") }
+
+func (w *world) Running() int { return 0 }
 
 func (w *world) Meet(ctx context.Context, epoch int64) (ranks.World, error) {
 	if w.never {
@@ -55,17 +61,17 @@ func (w *world) Meet(ctx context.Context, epoch int64) (ranks.World, error) {
 	return ranks.World{Group: "g", Epoch: max(epoch, w.burnt+1), Hosts: []string{"a"}}, nil
 }
 
-func (w *world) Watch(ctx context.Context, _ int64) string {
+func (w *world) Watch(ctx context.Context, _ int64) agent.EpochEnd {
 	if len(w.burns) == 0 {
 		<-ctx.Done()
-		return ""
+		return agent.EpochEnd{}
 	}
 	select {
 	case <-ctx.Done():
-		return ""
+		return agent.EpochEnd{}
 	case <-time.After(w.burns[0] - time.Since(w.begun)):
 		w.burns = w.burns[1:]
-		return "Unreachable b"
+		return agent.EpochEnd{Reason: "Unreachable b", Removed: w.removes}
 	}
 }
 
@@ -111,7 +117,7 @@ func exit(exited chan int, code int) {
 
 func (w *world) Signal(received os.Signal) {
 	w.say("signal %v", received)
-	if received == syscall.SIGTERM {
+	if received == syscall.SIGTERM && !w.drains {
 		exit(w.exited, 143)
 	}
 }
@@ -132,7 +138,7 @@ func (w *world) play(t *testing.T, restarts int) (code int) {
 			signals <- syscall.SIGUSR1
 			signals <- syscall.SIGTERM
 		})
-		supervisor := Supervisor{Group: w, Command: w, Signals: signals, Restarts: restarts, Log: func(string) {}}
+		supervisor := Supervisor{Group: w, Lifeline: w, Command: w, Signals: signals, Restarts: restarts, Log: func(string) {}}
 		code = supervisor.Run()
 	})
 	return code
@@ -150,28 +156,28 @@ func (w *world) check(t *testing.T, restarts, code int, story string) {
 
 func TestWorkThatIsDoneIsAPlannedEnd(t *testing.T) {
 	w := world{lives: []lifetime{{5 * time.Second, 0}}}
-	w.check(t, 3, 0, "0 hold; 0 start 1; 5 leave; 5 release; 5 end")
+	w.check(t, 3, 0, "0 start 1; 5 leave; 5 release; 5 end")
 }
 
 func TestABurntFuseEndsTheCommandAndTheNextEpochBeginsItAgain(t *testing.T) {
 	w := world{burns: []time.Duration{7 * time.Second, 9 * time.Second}}
-	w.check(t, 0, 143, "0 hold; 0 start 1; 7 end; 7 release; 7 hold; 7 start 2; 9 end; 9 release; 9 hold; 9 start 3; "+
+	w.check(t, 0, 143, "0 start 1; 7 restarting; 7 end; 7 restarted; 7 start 2; 9 restarting; 9 end; 9 restarted; 9 start 3; "+
 		"3600 signal user defined signal 1; 3600 signal terminated; 3601 no plan; 3601 release; 3601 end")
 }
 
 func TestAFailureMakesTheOthersBeginAgainToo(t *testing.T) {
 	w := world{lives: []lifetime{{5 * time.Second, 3}, {5 * time.Second, 0}}}
-	w.check(t, 3, 0, "0 hold; 0 start 1; 5 burn 1; 5 end; 5 release; 5 hold; 6 start 2; 11 leave; 11 release; 11 end")
+	w.check(t, 3, 0, "0 start 1; 5 burn 1; 5 restarting; 5 end; 5 restarted; 6 start 2; 11 leave; 11 release; 11 end")
 }
 
 func TestWhereNoFuseBurnsItBeginsAgainAlone(t *testing.T) {
 	w := world{fateless: true, lives: []lifetime{{5 * time.Second, 3}, {5 * time.Second, 0}}}
-	w.check(t, 3, 0, "0 hold; 0 start 1; 5 burn 1; 5 end; 5 release; 5 hold; 6 start 1; 11 leave; 11 release; 11 end")
+	w.check(t, 3, 0, "0 start 1; 5 burn 1; 5 restarting; 5 end; 5 restarted; 6 start 1; 11 leave; 11 release; 11 end")
 }
 
 func TestRestartsAreLimitedAndTheCodeIsTheCommandsOwn(t *testing.T) {
 	w := world{lives: slices.Repeat([]lifetime{{0, 42}}, 9)}
-	w.check(t, 1, 42, "0 hold; 0 start 1; 0 burn 1; 0 end; 0 release; 0 hold; 1 start 2; 1 release; 1 end")
+	w.check(t, 1, 42, "0 start 1; 0 burn 1; 0 restarting; 0 end; 0 restarted; 1 start 2; 1 release; 1 end")
 }
 
 func TestAFailureThatFollowsAnotherMembersIsNotCounted(t *testing.T) {
@@ -179,7 +185,7 @@ func TestAFailureThatFollowsAnotherMembersIsNotCounted(t *testing.T) {
 
 	code := w.play(t, 1)
 
-	if starts := strings.Count(strings.Join(w.story, " "), "start"); code != 0 || starts != 4 {
+	if starts := strings.Count(strings.Join(w.story, " "), " start "); code != 0 || starts != 4 {
 		t.Errorf("exit code %d after %d starts: %q", code, starts, w.story)
 	}
 }
@@ -189,19 +195,24 @@ func TestALongLifeForgetsEarlierFailures(t *testing.T) {
 
 	code := w.play(t, 1)
 
-	if starts := strings.Count(strings.Join(w.story, " "), "start"); code != 1 || starts != 4 {
+	if starts := strings.Count(strings.Join(w.story, " "), " start "); code != 1 || starts != 4 {
 		t.Errorf("exit code %d after %d starts: %q", code, starts, w.story)
 	}
 }
 
 func TestASignalEndsAlsoTheWaitForAGroup(t *testing.T) {
 	w := world{never: true}
-	w.check(t, 3, 143, "0 hold")
+	w.check(t, 3, 143, "")
 }
 
 func TestWhatCannotBeStartedIsNotTriedAgain(t *testing.T) {
 	w := world{startError: process.StartError{Code: 126, Reason: "x"}}
-	w.check(t, 3, 126, "0 hold")
+	w.check(t, 3, 126, "")
 	w = world{startError: errors.New("x")}
-	w.check(t, 3, ExitOwn, "0 hold")
+	w.check(t, 3, ExitOwn, "")
+}
+
+func TestATerminatingPodKeepsItsGracePeriodWhenItIsRemoved(t *testing.T) {
+	w := world{removes: true, drains: true, burns: []time.Duration{time.Hour + time.Second}, lives: []lifetime{{time.Hour + time.Minute, 0}}}
+	w.check(t, 3, 0, "0 start 1; 3600 signal user defined signal 1; 3600 signal terminated; 3661 no plan; 3661 release; 3661 end")
 }

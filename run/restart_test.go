@@ -1,0 +1,76 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"fusebox.dev/run/internal/agenttest"
+)
+
+// untilEpoch starts a command that ends with 0 in that epoch, and runs on in any other. It returns the first command's pid.
+func untilEpoch(t *testing.T, beside *agenttest.Agent, epoch string) (*running, string) {
+	out := filepath.Join(t.TempDir(), "out")
+	r := prepare(t, beside.Endpoint, "sh", "-c", "echo $$ >>"+out+"; [ $FUSEBOX_EPOCH = "+epoch+" ] || exec sleep 1000").start(t)
+	return r, lines(t, out, 1)[0]
+}
+
+func TestOneLifelineLastsAcrossRestarts(t *testing.T) {
+	beside := agenttest.Start(t, agenttest.Trio(4))
+	checkRestart(t, beside, "lifeline opened", "restarting", "restarted", "left")
+}
+
+func TestAnOlderAgentGetsANewLifelineAfterItSawTheFirstClose(t *testing.T) {
+	beside := agenttest.Start(t, agenttest.Trio(4))
+	beside.Downgrade()
+	checkRestart(t, beside, "lifeline opened", "lifeline closed", "lifeline opened", "left")
+}
+
+func checkRestart(t *testing.T, beside *agenttest.Agent, expected ...string) {
+	beside.Reform(t)
+	r, _ := untilEpoch(t, beside, "5")
+
+	beside.Burn("Unreachable")
+
+	code, story := r.code(t), beside.Story()
+	if code != 0 || !slices.Equal(story[:slices.Index(story, "left")+1], expected) {
+		t.Errorf("%d, %q", code, story)
+	}
+}
+
+func TestARemovedMemberEndsItsCommandAndWaitsForTheGroup(t *testing.T) {
+	beside := agenttest.Start(t, agenttest.Trio(4))
+	r, pid := untilEpoch(t, beside, "1")
+
+	beside.Remove()
+
+	eventually(t, "the command has ended", func() bool {
+		_, err := os.Stat("/proc/" + pid)
+		return err != nil
+	})
+	beside.Become(agenttest.Trio(1))
+	if code := r.code(t); code != 0 || !strings.Contains(r.err.String(), "removed from team/trainer (deleted)") {
+		t.Errorf("%d, %s", code, r.err.String())
+	}
+}
+
+func TestExitCode130WithoutASignalIsAFailure(t *testing.T) {
+	beside := agenttest.Start(t, agenttest.Trio(4))
+	beside.Reform(t)
+
+	r := prepare(t, beside.Endpoint, "sh", "-c", `[ $FUSEBOX_EPOCH = 5 ] || exit 130`).start(t)
+
+	if code := r.code(t); code != 0 {
+		t.Errorf("%d, %s", code, r.err.String())
+	}
+}
+
+func TestProcessesInTheBackgroundAreNotEndedSilently(t *testing.T) {
+	r := prepare(t, agenttest.Start(t, agenttest.Trio(4)).Endpoint, "sh", "-c", "sleep 1000 &").start(t)
+
+	if code := r.code(t); code != 0 || !strings.Contains(r.err.String(), "keep the command in the foreground") {
+		t.Errorf("%d, %s", code, r.err.String())
+	}
+}
