@@ -43,7 +43,7 @@ class RealAgents:
                 {"id": str(place), "address": f"127.0.0.1:{free_port()}", "node": f"node{place}"}
                 for place in range(len(self.clients))
             ]
-            roster = folder / "roster.json"
+            roster = self._roster = folder / "roster.json"
             roster.write_text(json.dumps({"group": "lab/trainer", "epoch": 1, "members": members}))
             for place, client in enumerate(self.clients):
                 # What else this machine does is not what is tested here.
@@ -56,6 +56,11 @@ class RealAgents:
                 _await_whole(client)
             self._held = held.pop_all()
         return self
+
+    def begin_epoch(self, epoch: int) -> None:
+        following = self._roster.with_name("next")
+        following.write_text(json.dumps({**json.loads(self._roster.read_text()), "epoch": epoch}))
+        following.replace(self._roster)
 
     def __exit__(self, *_: Any) -> None:
         self._held.close()

@@ -43,6 +43,16 @@ class AgentTest(unittest.TestCase):
             self.assertEqual('POST /v1/groups/demo%2Ftrainer/signal {"reason": "bad loss"}', agent.next_request())
             self.assertEqual("GET /v1/groups/a%20b%2Bc", agent.next_request())
 
+    def test_a_long_reason_is_cut_between_two_characters(self) -> None:
+        with TestingAgent(answers.json(200, TRAINER)) as agent:
+            agent.client().signal("g", "x" * 255 + "\N{FIRE}" * 2000)
+            self.assertEqual(f'POST /v1/groups/g/signal {{"reason": "{"x" * 255}"}}', agent.next_request())
+
+    def test_a_signal_may_name_its_epoch(self) -> None:
+        with TestingAgent(answers.json(200, TRAINER)) as agent:
+            agent.client().signal("g", "late", epoch=3)
+            self.assertEqual('POST /v1/groups/g/signal {"reason": "late", "epoch": 3}', agent.next_request())
+
     def test_awaits_for_longer_than_the_agent_lets_anybody_wait(self) -> None:
         with TestingAgent(answers.json(504, '{"error":"not yet"}'), answers.json(200, TRAINER)) as agent:
             self.assertEqual(3, agent.client().await_("trainer", epoch=3, timeout=3600).epoch)

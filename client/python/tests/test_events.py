@@ -54,6 +54,13 @@ class EventsTest(unittest.TestCase):
                         next(events)
                     self.assertEqual("fuse-burnt g 3", _next(events))
 
+    def test_a_missed_removal_is_delivered_once_and_a_new_group_of_that_name_starts_over(self) -> None:
+        removed = 'event: snapshot\ndata: {"groups":[],"removed":[{"group":"g","epoch":3}]}\n\n'
+        stream = answers.stream(_event(1, "fuse-burnt", 3), removed, removed, _snapshot(2, ("g", 1, "Burnt")))
+        with TestingAgent(stream) as agent, agent.client().events() as events:
+            for expected in ("fuse-burnt g 3", "group-removed g 3 late", "snapshot g 1", "fuse-burnt g 1 late"):
+                self.assertEqual(expected, _next(events))
+
     def test_a_loop_ends_when_the_events_are_closed(self) -> None:
         with TestingAgent(answers.held(answers.stream(_event(1, "fuse-intact", 1)))) as agent:
             events = agent.client().events()

@@ -7,6 +7,7 @@ import unittest
 from pathlib import Path
 
 import fusebox
+import fusebox.torch
 from tests import real_agents
 from tests.real_agents import RealAgents
 
@@ -41,6 +42,19 @@ class RealAgentTest(unittest.TestCase):
                 self.assertEqual("Intact", a.group("trainer").fuse)
                 self.assertEqual("Burnt", a.signal("trainer", "enough").fuse)
                 self.assertEqual(1, next(event for event in events if event.name == "fuse-burnt").epoch)
+
+    def test_a_guarded_function_that_raised_runs_again_in_the_next_epoch(self) -> None:
+        with RealAgents(2) as agents, agents.clients[1].events() as events:
+            a, b = agents.clients
+            with self.assertRaises(ValueError), fusebox.torch.guard(a):
+                raise ValueError("a bad batch")
+            burn = next(event for event in events if event.name == "fuse-burnt")
+            agents.begin_epoch(2)
+            a.await_("trainer", epoch=2)
+            with fusebox.torch.guard(a):
+                self.assertEqual("Intact", b.await_("trainer", epoch=2).fuse)
+            self.assertEqual(2, next(event for event in events if event.name == "member-left").epoch)
+            self.assertEqual("ValueError: a bad batch", burn.data["cause"]["detail"])
 
     def test_the_example_of_the_readme_runs(self) -> None:
         readme = (Path(__file__).parents[1] / "README.md").read_text()

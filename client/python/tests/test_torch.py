@@ -55,6 +55,15 @@ def main():
 (fusebox.torch.guard()(main) if os.environ["RANK"] == "0" else main)()
 """
 
+NCCL = """
+import sys, types
+import fusebox.torch
+
+sys.modules["torch.distributed"] = types.SimpleNamespace(is_initialized=lambda: True, get_backend=lambda: "nccl")
+with fusebox.torch.guard():
+    pass
+"""
+
 LOCK = "import fcntl; fcntl.lockf(0, fcntl.LOCK_EX | fcntl.LOCK_NB)"
 
 
@@ -93,15 +102,14 @@ class GuardTest(unittest.TestCase):
     def setUp(self) -> None:
         self.burn = threading.Event()
 
-    def agent(self) -> TestingAgent:
+    def agent(self, event: str = BURN % (4, MEMBER), host: str = "127.0.0.1") -> TestingAgent:
         """Answer as a guard asks: the groups, the events, the lifeline, and the groups again at each event."""
-        group = GROUP % (3, "Burnt")
+        group = GROUP.replace("127.0.0.1", host) % (3, "Burnt")
 
         def events(connection: socket.socket) -> None:
             answers.stream(f'event: snapshot\ndata: {{"groups":[{group}]}}\n\n')(connection)
             self.burn.wait(answers.GUARD)
-            told = BURN % (4, MEMBER)
-            connection.sendall(f"{len(told):x}\r\n{told}\r\n".encode())
+            connection.sendall(f"{len(event):x}\r\n{event}\r\n".encode())
             answers.held(answers.text(""))(connection)
 
         now = answers.json(200, f'{{"groups":[{group}]}}')
@@ -116,6 +124,38 @@ class GuardTest(unittest.TestCase):
         self.assertIn("ValueError: the peer is gone", said)
         burnt = "the fuse of trainer burnt in epoch 4: Unreachable trainer-1"
         self.assertEqual(f"fusebox.torch.FuseBurntError: {burnt}", said.strip().splitlines()[-1])
+
+    def errors_after_the_event(self, agent: TestingAgent, **environment: str) -> str:
+        with socket.create_server(("127.0.0.1", 0)) as peer, agent:
+            with _python(sys.executable, CALLER, agent, str(peer.getsockname()[1]), **environment) as caller:
+                self.assertEqual("guarded", _line(caller))
+                self.burn.set()
+                return caller.communicate(timeout=answers.GUARD)[1]
+
+    def test_raises_when_the_member_is_removed_from_its_group(self) -> None:
+        removal = 'event: group-removed\ndata: {"group":"trainer","epoch":4,"reason":"deleted"}\n\n'
+        said = self.errors_after_the_event(self.agent(removal))
+        self.assertIn("GroupRemovedError: this pod was removed from trainer in epoch 4: deleted", said)
+
+    def test_ends_connections_on_the_second_network_of_gloo(self) -> None:
+        said = self.errors_after_the_event(self.agent(host="127.0.0.9"), GLOO_SOCKET_IFNAME="lo")
+        self.assertIn("connections ended: 1", said)
+        self.assertIn("FuseBurntError", said)
+
+    def test_warns_if_it_finds_no_connection_to_end(self) -> None:
+        with socket.create_server(("127.0.0.1", 0)) as peer, self.agent(host="127.0.0.9") as agent:
+            with _python(sys.executable, CALLER, agent, str(peer.getsockname()[1]), GLOO_SOCKET_IFNAME="") as caller:
+                self.assertEqual("guarded", _line(caller))
+                self.burn.set()
+                assert caller.stderr
+                self.assertIn("found no connection", caller.stderr.readline())
+
+    def test_warns_if_the_watchdog_of_nccl_would_end_the_process_first(self) -> None:
+        for value, warns in (("3", True), ("0", False)):
+            with self.subTest(value), self.agent() as agent:
+                with _python(sys.executable, NCCL, agent, TORCH_NCCL_ASYNC_ERROR_HANDLING=value) as caller:
+                    said = caller.communicate(timeout=answers.GUARD)[1]
+                self.assertEqual(warns, "set TORCH_NCCL_ASYNC_ERROR_HANDLING=0" in said)
 
     def test_a_fuse_that_was_burnt_before_is_no_news_and_who_returns_takes_leave(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as peer, self.agent() as agent:

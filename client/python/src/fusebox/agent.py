@@ -19,14 +19,17 @@ from fusebox.lines import SILENCE, Lines, explained
 DEFAULT_ENDPOINT = "http://127.0.0.1:7117"
 
 _LONGEST_WAIT = 300.0
-"""The agent lets nobody wait for longer at once."""
+"""The longest wait that the agent allows in one request."""
+
+_LONGEST_REASON = 256
+"""The agent's limit, in UTF-16 code units."""
 
 
 class Agent:
     """Every call ends in time: with its answer, or with an `AgentError`. May be shared by threads."""
 
     def __init__(self, endpoint: str | None = None, timeout: float = 5.0) -> None:
-        """Take the agent at that address; nothing is asked yet.
+        """Create a client for the endpoint, without connecting.
 
         :param endpoint: by default the environment's `FUSEBOX_ENDPOINT`, else http://127.0.0.1:7117
         :param timeout: of a single answer, in seconds
@@ -36,7 +39,7 @@ class Agent:
         self.address = _parse(self.endpoint)
 
     def groups(self) -> list[Group]:
-        """Tell all groups of this pod, with their members, as they are now."""
+        """Return the current state of all groups of this pod, with their members."""
         answer = self._ask("GET", "/v1/groups")
         try:
             return [group_of(group) for group in answer["groups"]]
@@ -44,11 +47,11 @@ class Agent:
             raise NotUnderstoodError(f"what answers is no agent: {wrong!r}") from wrong
 
     def group(self, name: str) -> Group:
-        """Tell how one group is now, by its whole name or the last part of it."""
+        """Return the current state of one group, given its full name or the last part of it."""
         return group_of(self._ask("GET", _path(name)))
 
     def await_(self, group: str, epoch: int = 0, timeout: float = 30.0) -> Group:
-        """Wait until the group is whole under that epoch or a later one.
+        """Wait until the group is intact in that epoch or a later one.
 
         All members get the same members in the same order. Raises `NotWholeError` if it takes longer than `timeout`
         seconds; the message says how the group stands.
@@ -64,24 +67,30 @@ class Agent:
                 if left == seconds:
                     raise
 
-    def signal(self, group: str, reason: str = "") -> Group:
-        """Burn the group's fuse: every member is told. Returns when that can no longer be lost."""
-        return group_of(self._ask("POST", _path(group) + "/signal", json.dumps({"reason": reason})))
+    def signal(self, group: str, reason: str = "", epoch: int | None = None) -> Group:
+        """Burn the group's fuse, which notifies every member. Returns once the burn can no longer be lost.
+
+        With `epoch`, raises `RefusedError` instead of burning any other epoch. A long reason is cut.
+        """
+        body: dict[str, str | int] = {"reason": _cut(reason)}
+        if epoch is not None:
+            body["epoch"] = epoch
+        return group_of(self._ask("POST", _path(group) + "/signal", json.dumps(body)))
 
     def progress(self) -> None:
-        """Say that the application gets on."""
+        """Report that the application is making progress."""
         self._ask("POST", "/v1/progress")
 
     def leave(self, reason: str = "") -> None:
-        """Say that the application ends as planned: whatever ends in this pod from now on is no failure."""
-        self._ask("POST", "/v1/leave", json.dumps({"reason": reason}))
+        """Announce a planned exit: the lifelines that this process holds now may close without a failure."""
+        self._ask("POST", "/v1/leave", json.dumps({"reason": _cut(reason)}))
 
     def lifeline(self) -> Lifeline:
         """Hold the lifeline from now on: see `Lifeline`."""
         return Lifeline(Lines(lambda: self._stream("/v1/lifeline", {})))
 
     def events(self) -> Events:
-        """Tell what happens to the groups from now on; first how they stand."""
+        """Subscribe to the events of this pod's groups, starting with a snapshot."""
         return Events(lambda last_id: self._stream("/v1/events", {"Last-Event-ID": last_id} if last_id else {}))
 
     def _stream(self, path: str, headers: dict[str, str]) -> Exchange:
@@ -129,6 +138,10 @@ def _refusal(path: str, status: int, body: str) -> AgentError:
         asked = path.partition("?")[0]
         return NotUnderstoodError(f"status {status} for {asked}: an agent older than this client, or none")
     return {404: NoSuchGroupError, 504: NotWholeError}.get(status, RefusedError)(said)
+
+
+def _cut(reason: str) -> str:
+    return reason.encode("utf-16-le", "replace")[: 2 * _LONGEST_REASON].decode("utf-16-le", "ignore")
 
 
 def _path(group: str) -> str:

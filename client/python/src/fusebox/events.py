@@ -19,11 +19,12 @@ class Event:
 
     name: str
     """`fuse-intact`, `fuse-burnt`, `member-suspected`, `member-refuted`, `member-failed`, `member-left`,
-    `member-recovered`, `members-reported`, `link-degraded`; `snapshot`: how it stands when the agent begins to tell."""
+    `member-recovered`, `members-reported`, `link-degraded`, `group-removed`; or `snapshot`, the group's state at the
+    start of a stream."""
     data: dict[str, Any]
     """All that the agent says about it."""
     late: bool = False
-    """A fuse that burnt or became intact while nobody listened: a snapshot showed it, and `data` is the group."""
+    """Whether it happened while this client was not connected. It is then derived from a snapshot."""
     heard: float = 0.0
     """`time.monotonic()` when it had been read."""
 
@@ -34,7 +35,7 @@ class Event:
 
     @property
     def epoch(self) -> int:
-        """Under which it happened."""
+        """The epoch in which it happened."""
         return int(self.data.get("epoch", 0))
 
 
@@ -63,9 +64,8 @@ class EventReader:
 class Events:
     """Each event once, in order, for as long as the loop over it goes on. For one thread; others may close it.
 
-    After a lost connection it goes on behind the last event that was heard; where the agent has forgotten that place,
-    or was restarted, it sends a snapshot, and what that shows of a fuse that nobody told here follows as an event of
-    its own: who waits for `fuse-burnt` does not miss it.
+    After a lost connection the stream resumes after the last event received. If the agent no longer has that position,
+    or was restarted, it sends a snapshot. A missed change of a fuse, or a missed removal, follows as a separate event.
     """
 
     def __init__(self, open_stream: Callable[[str], Exchange]) -> None:
@@ -75,7 +75,8 @@ class Events:
         self._last_id = ""
         self._heard: deque[Event] = deque()
         self._newest: dict[tuple[str, str], int] = {}
-        self._read()  # How things stand: nothing that happens from then on is missed.
+        self._removed: set[str] = set()
+        self._read()  # Wait for the snapshot, so that no later event is missed.
 
     def __iter__(self) -> Events:
         return self
@@ -90,7 +91,7 @@ class Events:
         return self._heard.popleft()
 
     def close(self) -> None:
-        """End it, also under another thread that waits."""
+        """Close the stream, even while another thread waits."""
         self._lines.close()
 
     def __enter__(self) -> Events:
@@ -120,6 +121,8 @@ class Events:
             if name == "snapshot":
                 for group in data["groups"]:
                     self._snapshot(group, heard)
+                for removal in data.get("removed", []):
+                    self._catch_up(Event("group-removed", dict(removal), late=True, heard=heard))
             else:
                 event = Event(name, dict(data), heard=heard)
                 self._remember(event)
@@ -130,12 +133,21 @@ class Events:
     def _snapshot(self, group: dict[str, Any], heard: float) -> None:
         self._heard.append(Event("snapshot", group, heard=heard))
         name = {"Burnt": "fuse-burnt", "Intact": "fuse-intact"}.get(group["fuse"], "")
-        late = Event(name, group, late=True, heard=heard)
+        self._catch_up(Event(name, group, late=True, heard=heard))
+
+    def _catch_up(self, late: Event) -> None:
         if self._remember(late):
             self._heard.append(late)
 
     def _remember(self, event: Event) -> bool:
-        """Whether this was news; only what happens to a fuse is remembered."""
+        """Record a fuse event or a removal, and return whether it is new. Returns False for other events."""
+        if event.name == "group-removed":
+            # A new group of the same name counts its epochs from 1.
+            self._newest = {key: epoch for key, epoch in self._newest.items() if key[1] != event.group}
+            news = event.group not in self._removed
+            self._removed.add(event.group)
+            return news
+        self._removed.discard(event.group)
         if event.name not in ("fuse-burnt", "fuse-intact"):
             return False
         key = (event.name, event.group)

@@ -16,11 +16,14 @@ if TYPE_CHECKING:
 MAX_BYTES = 16 * 1024 * 1024
 """More than a group of ten thousand members needs."""
 
+_PROCESS = os.urandom(8).hex()
+"""Identifies this process to the agent. The pid alone is not unique among the containers of a pod."""
+
 
 class _Connection(socket.socket):
     """Reads until a deadline, however little comes at a time.
 
-    A socket's own timeout is for a single read: whoever answers a byte now and then would hold the application.
+    A socket's own timeout is for a single read: a server that trickles bytes would block the application.
     """
 
     _open: ClassVar[weakref.WeakSet[_Connection]] = weakref.WeakSet()
@@ -32,7 +35,7 @@ class _Connection(socket.socket):
         self._open.add(self)
 
     def limit(self, seconds: float) -> None:
-        """From now on, what is read must be there in that time."""
+        """Set the deadline for all further reads."""
         self._deadline = time.monotonic() + seconds
 
     def recv_into(self, buffer: WriteableBuffer, nbytes: int = 0, flags: int = 0) -> int:
@@ -44,7 +47,7 @@ class _Connection(socket.socket):
 
     @classmethod
     def forget_all(cls) -> None:
-        """Close them here, and leave them to the process that opened them."""
+        """Close a forked child's copies of all connections."""
         for connection in list(cls._open):
             descriptor = connection.detach()
             if descriptor >= 0:  # The traceback of an error may keep a connection that is closed already.
@@ -66,7 +69,8 @@ class Exchange:
         try:
             client = http.client.HTTPConnection(host, port)
             client.sock = self._connection
-            client.request(method, path, body.encode(), {"Fusebox-Client": "python", **headers})
+            caller = {"Fusebox-Client": "python", "Fusebox-Process": f"{_PROCESS}-{os.getpid()}"}
+            client.request(method, path, body.encode(), {**caller, **headers})
             self._response = client.getresponse()
         except BaseException:
             self._connection.close()
@@ -86,7 +90,7 @@ class Exchange:
         return line.decode().rstrip("\r\n")
 
     def close(self) -> None:
-        """End it, also under another thread that reads."""
+        """Close the connection, even while another thread reads."""
         with contextlib.suppress(OSError):  # It may have ended already.
             self._connection.shutdown(socket.SHUT_RDWR)
         self._connection.close()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import atexit
 import contextlib
 import errno
 import ipaddress
@@ -18,83 +19,159 @@ from fusebox.agent import Agent
 from fusebox.errors import AgentError
 from fusebox.events import Event
 from fusebox.groups import Group
+from fusebox.lifeline import Lifeline
 
 LOG = logging.getLogger("fusebox")
 
-_NEWS_SECONDS = 1.0
-"""So long the news of a dead pod takes at most."""
+_NOTIFICATION_SECONDS = 1.0
+"""How long the agent may take to notify this process of a dead pod."""
+
+_SIOCGIFADDR = 0x8915
+
+_lifelines: dict[tuple[int, str], Lifeline] = {}
+"""By pid and endpoint: the lifelines of guards that raised. They stay open, because the process may go on."""
 
 
 class FuseBurntError(RuntimeError):
-    """The group's fuse burnt: its collectives were ended. The message says who failed."""
+    """The group's fuse burnt, and its collectives were ended. The message says which member failed."""
+
+
+class GroupRemovedError(FuseBurntError):
+    """The pod was removed from its group, and its collectives were ended. The message says why."""
 
 
 class guard(contextlib.ContextDecorator):  # noqa: N801 - used as a decorator
-    """A fuse that burns while the guarded function runs ends its collectives: they raise, and so do all later ones.
+    """Makes the collectives of the guarded function raise when a fuse burns, or this pod is removed from a group.
 
-    The function then ends with `FuseBurntError`. The guard holds the lifeline, too: when the function raises or the
-    process dies, the others are told at once; when it returns, this member takes leave. `fusebox-run` does both itself.
+    The function then ends with `FuseBurntError`. The guard also holds a lifeline, burns the fuse when the function
+    raises, and leaves when it returns. Under `fusebox-run` it only ends collectives.
     """
 
     def __init__(self, agent: Agent | None = None) -> None:
         self._agent = agent or Agent()
 
     def __enter__(self) -> guard:
-        self._hosts: set[str] = set()
-        self._burnt = ""
-        self._told = threading.Event()
-        self._ended = threading.Event()
-        old = {(group.name, group.epoch) for group in self._see_members() if group.fuse == "Burnt"}
-        self._events = self._agent.events()
-        self._lifeline = None if "FUSEBOX_EPOCH" in os.environ else self._agent.lifeline()
-        threading.Thread(target=self._watch, args=(old,), name="fusebox-guard", daemon=True).start()
+        _check_nccl()
+        self._watch = _Watch(self._agent)
+        self._key = (os.getpid(), self._agent.endpoint)
+        supervised = "FUSEBOX_EPOCH" in os.environ
+        self._lifeline = None if supervised else _lifelines.pop(self._key, None) or self._agent.lifeline()
+        self._watch.start()
         return self
 
     def __exit__(self, kind: Any, error: BaseException | None, traceback: Any) -> None:
         if isinstance(error, Exception):
-            # A peer's end may be felt before it is told. Who failed is known then, if this one has not failed, too.
-            self._told.wait(_NEWS_SECONDS)
-        self._ended.set()
-        self._events.close()
+            # gloo may notice a peer's exit before the agent can say which member failed.
+            self._watch.notified.wait(_NOTIFICATION_SECONDS)
+        self._watch.stop()
+        cause = self._watch.cause
         if self._lifeline:
             if error is None or (isinstance(error, SystemExit) and not error.code):
                 self._leave()
-            self._lifeline.close()
-        if self._burnt and isinstance(error, Exception):
-            raise FuseBurntError(self._burnt) from error
+            if isinstance(error, Exception) and self._signal(error):
+                _lifelines[self._key] = self._lifeline
+            else:
+                self._lifeline.close()
+        if cause and isinstance(error, Exception):
+            raise cause from error
 
     def _leave(self) -> None:
         try:
             self._agent.leave("finished")
         except AgentError as why:
-            LOG.warning("took no leave: %s", why)
+            LOG.warning("the work is done, but the leave failed, and the group may see a failure: %s", why)
 
-    def _watch(self, old: set[tuple[str, int]]) -> None:
+    def _signal(self, error: Exception) -> bool:
+        """Burn the epochs that the function ran in. Returns False if only a closed lifeline can report the failure."""
+        try:
+            for group, epoch in self._watch.epochs.copy().items():
+                self._agent.signal(group, f"{type(error).__name__}: {error}", epoch)
+        except AgentError:
+            return False
+        return True
+
+
+@atexit.register
+def _close_lifelines() -> None:
+    """Report the exit before torch is torn down, which may take until the next epoch has begun."""
+    for lifeline in _lifelines.values():
+        lifeline.close()
+
+
+class _Watch(threading.Thread):
+    """Follows the events during one call of a guarded function, and ends its collectives."""
+
+    def __init__(self, agent: Agent) -> None:
+        super().__init__(name="fusebox-guard", daemon=True)
+        self.cause: FuseBurntError | None = None
+        self.notified = threading.Event()
+        self.epochs: dict[str, int] = {}
+        """The epoch of each group in which the function runs, without the one that `cause` ended."""
+        self._agent = agent
+        self._hosts: set[str] = set()
+        self._ended = threading.Event()
+        self._aborting = threading.Lock()
+        self._burnt_before = {(group.name, group.epoch) for group in self._read_groups() if group.fuse == "Burnt"}
+        self._events = agent.events()
+
+    def run(self) -> None:
         while not self._ended.is_set():
             try:
                 for event in self._events:
-                    if event.name == "fuse-burnt" and (event.group, event.epoch) not in old:
-                        self._burn(event)
+                    self.cause = self._cause_in(event)
+                    if self.cause:
+                        self._end_collectives(event.group)
                         return
-                    self._see_members()
+                    self._read_groups()
             except AgentError as why:
                 LOG.warning("not guarded until the agent is back: %s", why)
 
-    def _burn(self, event: Event) -> None:
-        self._burnt = _reason(event)
-        LOG.warning("%s; ending the collectives", self._burnt)
-        self._told.set()
-        with contextlib.suppress(AgentError):
-            self._see_members()
-        _abort(self._hosts, self._agent.address[1])
-        while not self._ended.wait(1):
-            # Whoever was just connecting would wait all the same.
-            _abort(self._hosts, self._agent.address[1])
+    def stop(self) -> None:
+        """Stop watching. Connections that are opened afterwards are left alone."""
+        with self._aborting:
+            self._ended.set()
+        self._events.close()
 
-    def _see_members(self) -> list[Group]:
-        """Remember all that ever belonged: the one that failed may have been replaced when this hears of it."""
+    def _cause_in(self, event: Event) -> FuseBurntError | None:
+        if event.name == "fuse-burnt" and (event.group, event.epoch) not in self._burnt_before:
+            return FuseBurntError(_reason(event))
+        if event.name == "group-removed" and event.group in self.epochs:
+            reason = event.data.get("reason")
+            return GroupRemovedError(f"this pod was removed from {event.group} in epoch {event.epoch}: {reason}")
+        return None
+
+    def _end_collectives(self, group: str) -> None:
+        self.epochs.pop(group, None)
+        with contextlib.suppress(AgentError):
+            self._read_groups()
+        while True:
+            with self._aborting:
+                if self._ended.is_set():
+                    return
+                ended = _end_connections(self._hosts, self._agent.address[1])
+                if not self.notified.is_set():
+                    self._log(ended)
+                    self.notified.set()
+            _abort_devices()
+            self._ended.wait(1)  # Repeat for a rank that was still connecting.
+
+    def _log(self, ended: int) -> None:
+        if ended:
+            LOG.warning("%s; ending the collectives, connections ended: %d", self.cause, ended)
+        else:
+            LOG.warning(
+                "%s; the guard found no connection to a member and keeps looking."
+                " If a collective hangs on another network, start the program with fusebox-run",
+                self.cause,
+            )
+        _check_nccl()
+
+    def _read_groups(self) -> list[Group]:
+        """Remember the addresses of former members too: a failed one may have been replaced by now."""
         groups = self._agent.groups()
         self._hosts.update(member.host for group in groups for member in group.members)
+        if not self.cause:
+            self.epochs.update({group.name: group.epoch for group in groups})
         return groups
 
 
@@ -105,31 +182,61 @@ def _reason(event: Event) -> str:
     return f"the fuse of {event.group} burnt in epoch {event.epoch}: {what} {who}".rstrip()
 
 
-def _abort(hosts: set[str], agent_port: int) -> None:
-    _end_connections(hosts, agent_port)
+def _backend() -> str:
     distributed: Any = sys.modules.get("torch.distributed")
-    if distributed and distributed.is_initialized() and distributed.get_backend() != "gloo":
-        abort = getattr(distributed.distributed_c10d, "_abort_process_group", None)
-        if abort:
-            abort()
-        else:
-            LOG.warning(
-                "torch %s cannot abort what runs on devices; 2.5 and later can", sys.modules["torch"].__version__
-            )
+    return str(distributed.get_backend()) if distributed and distributed.is_initialized() else ""
 
 
-def _end_connections(hosts: set[str], agent_port: int) -> None:
-    """End this process's connections to these hosts: gloo has no abort, but raises when one closes."""
+def _check_nccl() -> None:
+    setting = os.environ.get("TORCH_NCCL_ASYNC_ERROR_HANDLING", os.environ.get("NCCL_ASYNC_ERROR_HANDLING"))
+    if "nccl" in _backend() and setting != "0":
+        LOG.warning(
+            "NCCL's watchdog may abort this process before the Fusebox guard can raise FuseBurntError:"
+            " set TORCH_NCCL_ASYNC_ERROR_HANDLING=0"
+        )
+
+
+def _abort_devices() -> None:
+    if _backend() in ("", "gloo"):
+        return
+    abort = getattr(sys.modules["torch.distributed"].distributed_c10d, "_abort_process_group", None)
+    if abort:
+        abort()
+    else:
+        LOG.warning("torch %s cannot abort what runs on devices; 2.5 and later can", sys.modules["torch"].__version__)
+
+
+def _end_connections(hosts: set[str], agent_port: int) -> int:
+    """End the connections to these hosts and on gloo's own network, and return their number.
+
+    gloo has no abort, but raises when a connection closes.
+    """
+    second_network = _gloo_addresses() - hosts
+    ended = 0
     for descriptor in Path("/proc/self/fd").iterdir():
         try:
             with _copy_of_socket(int(descriptor.name)) as end:
                 if end.family not in (socket.AF_INET, socket.AF_INET6) or end.type != socket.SOCK_STREAM:
                     continue
                 host, port = end.getpeername()[:2]
-                if _plain(host) in hosts and port != agent_port:
+                if port != agent_port and (_plain(host) in hosts or _plain(end.getsockname()[0]) in second_network):
                     end.shutdown(socket.SHUT_RDWR)
+                    ended += 1
         except OSError:
-            continue  # It is no connection.
+            continue  # Not a connection.
+    return ended
+
+
+def _gloo_addresses() -> set[str]:
+    """Return the IPv4 addresses of the interfaces that GLOO_SOCKET_IFNAME names."""
+    import fcntl  # Not at the top: Windows lacks it.
+
+    addresses = set()
+    for name in filter(None, os.environ.get("GLOO_SOCKET_IFNAME", "").split(",")):
+        with contextlib.suppress(OSError), socket.socket() as any_socket:
+            request = name.encode()[:15].ljust(40, b"\0")
+            addresses.add(socket.inet_ntoa(fcntl.ioctl(any_socket, _SIOCGIFADDR, request)[20:24]))
+    return addresses
 
 
 def _copy_of_socket(descriptor: int) -> socket.socket:

@@ -23,6 +23,9 @@ public final class Agent {
     /** The longest wait that the agent allows in one request. */
     private static final long LONGEST_WAIT_MILLIS = 300_000;
 
+    /** The longest reason that the agent accepts. */
+    private static final int MAX_REASON_LENGTH = 256;
+
     private final URI endpoint;
     private final Duration timeout;
 
@@ -93,9 +96,19 @@ public final class Agent {
         }
     }
 
-    /** Burns the group's fuse, which notifies every member. Returns once the burn can no longer be lost. */
+    /** Burns the group's fuse, which notifies every member. Returns once the burn can no longer be lost. A long reason is cut. */
     public Group signal(String group, String reason) throws AgentException {
-        return Group.of(json(ask("POST", path(group) + "/signal", reason(reason), timeout)));
+        return Group.of(json(ask("POST", path(group) + "/signal", "{" + reason(reason) + "}", timeout)));
+    }
+
+    /**
+     * Burns the fuse of one epoch, so that a late signal does not burn the next.
+     *
+     * @throws AgentException with {@link Reason#REFUSED} if the group is in another epoch
+     */
+    public Group signal(String group, String reason, long epoch) throws AgentException {
+        String body = "{" + reason(reason) + ",\"epoch\":" + epoch + "}";
+        return Group.of(json(ask("POST", path(group) + "/signal", body, timeout)));
     }
 
     /** Reports that the application is making progress. */
@@ -103,9 +116,9 @@ public final class Agent {
         ask("POST", "/v1/progress", "", timeout);
     }
 
-    /** Announces a planned exit: from now on, no exit in this pod counts as a failure. */
+    /** Announces a planned exit: the lifelines that this process holds now may close without a failure. */
     public void leave(String reason) throws AgentException {
-        ask("POST", "/v1/leave", reason(reason), timeout);
+        ask("POST", "/v1/leave", "{" + reason(reason) + "}", timeout);
     }
 
     /** Opens and holds a {@link Lifeline}. */
@@ -139,7 +152,7 @@ public final class Agent {
 
     private Exchange stream(String path, String headers, Duration limit) throws AgentException {
         try {
-            Exchange exchange = new Exchange(endpoint, "GET", path, headers, "", limit);
+            Exchange exchange = Exchange.stream(endpoint, path, headers, limit);
             if (exchange.status() != 200) {
                 try (exchange) {
                     throw refusal(path, exchange.status(), exchange.body());
@@ -152,7 +165,7 @@ public final class Agent {
     }
 
     private String ask(String method, String path, String body, Duration limit) throws AgentException {
-        try (Exchange exchange = new Exchange(endpoint, method, path, "", body, limit)) {
+        try (Exchange exchange = Exchange.call(endpoint, method, path, body, limit)) {
             String answer = exchange.body();
             if (exchange.status() / 100 != 2) {
                 throw refusal(path, exchange.status(), answer);
@@ -199,7 +212,9 @@ public final class Agent {
     }
 
     private static String reason(String text) {
-        return "{\"reason\":" + JsonReader.quoted(text) + "}";
+        int end = Math.min(text.length(), MAX_REASON_LENGTH);
+        boolean splitsPair = end < text.length() && Character.isLowSurrogate(text.charAt(end));
+        return "\"reason\":" + JsonReader.quoted(text.substring(0, splitsPair ? end - 1 : end));
     }
 
     private static URI parse(String endpoint) {

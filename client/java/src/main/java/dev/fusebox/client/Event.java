@@ -3,16 +3,17 @@ package dev.fusebox.client;
 /**
  * An event of a group: {@code fuse-intact}, {@code fuse-burnt}, {@code member-suspected}, {@code member-refuted},
  * {@code member-failed}, {@code member-left}, {@code member-recovered}, {@code members-reported},
- * {@code link-degraded}; or {@code snapshot}, the group's state at the start of a stream.
+ * {@code link-degraded}, {@code group-removed}; or {@code snapshot}, the group's state at the start of a stream.
  *
  * @param data the event's full payload
- * @param late whether the fuse burnt or became intact while this client was not connected; the event is then derived
+ * @param late whether it happened while this client was not connected; the event is then derived
  *     from a snapshot, and {@code data} is the group
  * @param heardNanos {@link System#nanoTime()} when the event was read
  */
 public record Event(String name, Json data, boolean late, long heardNanos) {
     public static final String FUSE_BURNT = "fuse-burnt";
     public static final String FUSE_INTACT = "fuse-intact";
+    public static final String GROUP_REMOVED = "group-removed";
     public static final String SNAPSHOT = "snapshot";
 
     public String group() {

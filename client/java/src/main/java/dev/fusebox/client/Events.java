@@ -6,14 +6,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
  * The events of this pod's groups, in order, each once. After a lost connection the stream resumes after the last event
- * received. If the agent no longer has that position, or was restarted, it sends a snapshot. A missed change of a fuse
+ * received. If the agent no longer has that position, or was restarted, it sends a snapshot. A missed removal or change of a fuse
  * in the snapshot follows as a separate event, so a caller that waits for {@code fuse-burnt} does not miss it. For one
  * reading thread; other threads may call {@link #close}.
  */
@@ -22,6 +24,7 @@ public final class Events implements AutoCloseable {
     private final Queue<Event> heard = new ArrayDeque<>();
     private final Map<String, Long> newestBurntEpoch = new HashMap<>();
     private final Map<String, Long> newestIntactEpoch = new HashMap<>();
+    private final Set<String> removed = new HashSet<>();
     private EventReader reader = new EventReader(System::nanoTime);
     private String lastId = "";
 
@@ -81,6 +84,9 @@ public final class Events implements AutoCloseable {
         }
         if (event.name().equals(Event.SNAPSHOT)) {
             data.field("groups").items().forEach(group -> snapshot(group, event.heardNanos()));
+            data.field("removed")
+                    .items()
+                    .forEach(group -> catchUp(new Event(Event.GROUP_REMOVED, group, true, event.heardNanos())));
         } else {
             Event one = new Event(event.name(), data, false, event.heardNanos());
             remember(one);
@@ -96,14 +102,24 @@ public final class Events implements AutoCloseable {
                     case "Intact" -> Event.FUSE_INTACT;
                     default -> "";
                 };
-        Event late = new Event(name, group, true, heardNanos);
+        catchUp(new Event(name, group, true, heardNanos));
+    }
+
+    private void catchUp(Event late) {
         if (remember(late)) {
             heard.add(late);
         }
     }
 
-    /** Records a fuse event, and returns whether it is new. Returns false for other events. */
+    /** Records a fuse event or a removal, and returns whether it is new. Returns false for other events. */
     private boolean remember(Event event) {
+        if (event.name().equals(Event.GROUP_REMOVED)) {
+            // A new group of the same name counts its epochs from 1.
+            newestBurntEpoch.remove(event.group());
+            newestIntactEpoch.remove(event.group());
+            return removed.add(event.group());
+        }
+        removed.remove(event.group());
         return switch (event.name()) {
             case Event.FUSE_BURNT -> raise(newestBurntEpoch, event);
             case Event.FUSE_INTACT -> raise(newestIntactEpoch, event);

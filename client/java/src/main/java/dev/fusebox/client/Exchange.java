@@ -11,10 +11,12 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,6 +30,10 @@ final class Exchange implements Closeable {
 
     private static final int MAX_HEADERS = 100;
     private static final long UNTIL_CLOSED = Long.MAX_VALUE;
+
+    /** Identifies this process to the agent. The pid is not unique among the containers of a pod. */
+    private static final String PROCESS =
+            Long.toHexString(ThreadLocalRandom.current().nextLong());
 
     private final Socket socket;
     private final InputStream in;
@@ -43,10 +49,11 @@ final class Exchange implements Closeable {
      * @param headers additional header lines, each ending in CRLF
      * @param timeout for connection, request and headers together
      */
-    Exchange(URI endpoint, String method, String path, String headers, String body, Duration timeout)
+    private Exchange(
+            Socket socket, URI endpoint, String method, String path, String headers, String body, Duration timeout)
             throws IOException {
         limit(timeout);
-        socket = new Socket(Proxy.NO_PROXY);
+        this.socket = socket;
         try {
             int port = endpoint.getPort() < 0 ? 80 : endpoint.getPort();
             socket.connect(new InetSocketAddress(endpoint.getHost(), port), leftMillis());
@@ -54,7 +61,8 @@ final class Exchange implements Closeable {
             in = new BufferedInputStream(new Timed(socket.getInputStream()));
             byte[] content = body.getBytes(StandardCharsets.UTF_8);
             String head = method + " " + path + " HTTP/1.1\r\nHost: " + endpoint.getRawAuthority()
-                    + "\r\nFusebox-Client: java\r\nConnection: close\r\nContent-Length: " + content.length + "\r\n"
+                    + "\r\nFusebox-Client: java\r\nFusebox-Process: " + PROCESS
+                    + "\r\nConnection: close\r\nContent-Length: " + content.length + "\r\n"
                     + headers + "\r\n";
             socket.getOutputStream().write((head + body).getBytes(StandardCharsets.UTF_8));
             status = readHead();
@@ -62,6 +70,16 @@ final class Exchange implements Closeable {
             socket.close();
             throw broken;
         }
+    }
+
+    /** Starts a short call. It also works on an interrupted platform thread, which may still have to leave. */
+    static Exchange call(URI endpoint, String method, String path, String body, Duration timeout) throws IOException {
+        return new Exchange(new Socket(Proxy.NO_PROXY), endpoint, method, path, "", body, timeout);
+    }
+
+    /** Opens a stream. An interrupt of the reading thread closes it. */
+    static Exchange stream(URI endpoint, String path, String headers, Duration timeout) throws IOException {
+        return new Exchange(SocketChannel.open().socket(), endpoint, "GET", path, headers, "", timeout);
     }
 
     int status() {

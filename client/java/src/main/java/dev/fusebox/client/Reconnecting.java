@@ -85,6 +85,9 @@ final class Reconnecting implements Closeable {
             } catch (IOException broken) {
                 end(exchange);
                 exchange = Optional.empty();
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
                 if (!closed) {
                     failed(AgentException.of("", broken), failures, time.nanos() - beganNanos);
                 }

@@ -59,6 +59,36 @@ class AgentTest {
     }
 
     @Test
+    void aLongReasonIsCutBetweenTwoCharacters() throws Exception {
+        try (TestingAgent agent = new TestingAgent(TestingAgent.json(200, TRAINER))) {
+            agent.client()
+                    .signal("g", "x".repeat(255) + Character.toString(0x1F525).repeat(2_000));
+
+            assertThat(agent.nextRequest()).endsWith("{\"reason\":\"" + "x".repeat(255) + "\"}");
+        }
+    }
+
+    @Test
+    void aSignalMayNameItsEpoch() throws Exception {
+        try (TestingAgent agent = new TestingAgent(TestingAgent.json(200, TRAINER))) {
+            agent.client().signal("g", "late", 3);
+
+            assertThat(agent.nextRequest()).isEqualTo("POST /v1/groups/g/signal {\"reason\":\"late\",\"epoch\":3}");
+        }
+    }
+
+    @Test
+    void anInterruptedThreadCanStillLeave() throws Exception {
+        try (TestingAgent agent = new TestingAgent(TestingAgent.text("HTTP/1.1 204 No Content\r\n\r\n"))) {
+            Thread.currentThread().interrupt();
+            agent.client().leave("done");
+
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(agent.nextRequest()).startsWith("POST /v1/leave");
+        }
+    }
+
+    @Test
     void awaitsForLongerThanTheAgentLetsAnybodyWait() throws Exception {
         try (TestingAgent agent =
                 new TestingAgent(TestingAgent.json(504, "{\"error\":\"not yet\"}"), TestingAgent.json(200, TRAINER))) {

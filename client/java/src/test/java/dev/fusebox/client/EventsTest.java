@@ -3,6 +3,9 @@ package dev.fusebox.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -62,6 +65,36 @@ class EventsTest {
                     .isThrownBy(events::next)
                     .withMessage("malformed fuse-burnt not JSON: expected more at character 9");
             assertThat(next(events)).isEqualTo("fuse-burnt g 3");
+        }
+    }
+
+    @Test
+    void anInterruptEndsTheWaitOfAPlatformThreadAndTheStreamResumes() throws Exception {
+        try (TestingAgent agent = new TestingAgent(
+                        TestingAgent.held(TestingAgent.stream(event(1, "fuse-intact", 3))),
+                        TestingAgent.stream(event(2, "fuse-burnt", 3)));
+                Events events = agent.client().events(new Connections())) {
+            events.next();
+            FutureTask<Event> waiting = new FutureTask<>(events::next);
+            Thread.ofPlatform().daemon().start(waiting).interrupt();
+
+            assertThatExceptionOfType(ExecutionException.class)
+                    .isThrownBy(() -> waiting.get(10, TimeUnit.SECONDS))
+                    .withCauseInstanceOf(InterruptedException.class);
+            assertThat(next(events)).isEqualTo("fuse-burnt g 3");
+        }
+    }
+
+    @Test
+    void aMissedRemovalIsDeliveredOnceAndANewGroupOfThatNameStartsOver() throws Exception {
+        String removed = "event: snapshot\ndata: {\"groups\":[],\"removed\":[{\"group\":\"g\",\"epoch\":3}]}\n\n";
+        try (TestingAgent agent = new TestingAgent(TestingAgent.stream(
+                        event(1, "fuse-burnt", 3), removed, removed, snapshot(2, group("g", 1, "Burnt"))));
+                Events events = agent.client().events(new Connections())) {
+            assertThat(next(events)).isEqualTo("fuse-burnt g 3");
+            assertThat(next(events)).isEqualTo("group-removed g 3 late");
+            assertThat(next(events)).isEqualTo("snapshot g 1");
+            assertThat(next(events)).isEqualTo("fuse-burnt g 1 late");
         }
     }
 

@@ -86,7 +86,7 @@ final class TestingAgent implements AutoCloseable {
     /** Opens a new connection to this fake. */
     Exchange open() throws IOException {
         URI address = URI.create("http://127.0.0.1:" + server.getLocalPort());
-        return new Exchange(address, "GET", "/", "", "", Duration.ofSeconds(GUARD_SECONDS));
+        return Exchange.stream(address, "/", "", Duration.ofSeconds(GUARD_SECONDS));
     }
 
     /**
