@@ -55,6 +55,7 @@ final class CaseProbeRunner {
                     case Input.FreshProbeAnswered a ->
                         probes.answered(a.subject(), a.reply().nonce(), environment.nowNanos());
                     case Input.FreshProbeRefused r -> probes.refused(r.subject(), r.nonce(), environment.nowNanos());
+                    case Input.FreshProbeNotSent n -> probes.notSent(n.subject(), n.nonce());
                     default -> false;
                 };
         if (mine) {

@@ -92,6 +92,16 @@ final class CaseProbes {
         return onResult(subject, nonce, false, nowNanos);
     }
 
+    /** Cancels a probe that this agent could not send, without a result. Returns whether it matches a probe. */
+    public boolean notSent(MemberId subject, long nonce) {
+        SubjectState probed = subjects.get(subject);
+        if (probed == null || probed.nonce != nonce) {
+            return false;
+        }
+        probed.timeoutNanos = Nanos.NEVER;
+        return true;
+    }
+
     private boolean onResult(MemberId subject, long nonce, boolean answers, long nowNanos) {
         SubjectState probed = subjects.get(subject);
         if (probed == null || probed.nonce != nonce || probed.timeoutNanos == Nanos.NEVER) {

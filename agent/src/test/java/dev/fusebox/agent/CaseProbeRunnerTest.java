@@ -37,10 +37,20 @@ class CaseProbeRunnerTest {
         assertThat(environment.timers()).isEqualTo(1);
     }
 
+    @Test
+    void aProbeThatWasNotSentIsNoEvidence() {
+        cases.watch(List.of(B));
+        cases.consumes(new Input.FreshProbeNotSent(B.member(), environment.lastNonce));
+        environment.run(999);
+
+        assertThat(environment.reports).isZero();
+    }
+
     /** Time passes when the test says so. */
     private static final class VirtualEnvironment implements CaseProbeRunner.Environment {
         private final PriorityQueue<Due> queue = new PriorityQueue<>(Comparator.comparingLong(Due::atNanos));
         private long nowNanos = Nanos.ofMillis(1_000);
+        private int reports;
         private long lastNonce;
 
         private record Due(long atNanos, Runnable action) {}
@@ -75,6 +85,8 @@ class CaseProbeRunnerTest {
         }
 
         @Override
-        public void report(CaseReport report) {}
+        public void report(CaseReport report) {
+            reports++;
+        }
     }
 }
