@@ -65,6 +65,9 @@
     <!-- A module that becomes an image sets these; see the profile "images". -->
     <fusebox.image.skip>true</fusebox.image.skip>
     <fusebox.fuzz.instrumented>false</fusebox.fuzz.instrumented>
+    <fusebox.image.architecture>amd64</fusebox.image.architecture>
+    <!-- Sets the files of a second architecture apart. -->
+    <fusebox.image.suffix/>
     <fusebox.image.name>none</fusebox.image.name>
     <fusebox.image.main>none</fusebox.image.main>
     <fusebox.image.libraries>${project.build.directory}</fusebox.image.libraries>
@@ -527,13 +530,21 @@
       </modules>
     </profile>
 
+    <profile>
+      <id>arm64-host</id>
+      <activation><os><arch>aarch64</arch></os></activation>
+      <properties>
+        <fusebox.image.architecture>arm64</fusebox.image.architecture>
+      </properties>
+    </profile>
+
     <!-- Packs agent, operator and sample as images, target/NAME-image.tar, without a container engine; deploy/image/build runs it. -->
     <profile>
       <id>images</id>
       <properties>
-        <fusebox.image.directory>${project.build.directory}/image</fusebox.image.directory>
+        <fusebox.image.directory>${project.build.directory}/image${fusebox.image.suffix}</fusebox.image.directory>
         <fusebox.image.scripts>${maven.multiModuleProjectDirectory}/deploy/image</fusebox.image.scripts>
-        <fusebox.image.runtime>${maven.multiModuleProjectDirectory}/target/image/runtime</fusebox.image.runtime>
+        <fusebox.image.runtime>${maven.multiModuleProjectDirectory}/target/image/runtime${fusebox.image.suffix}</fusebox.image.runtime>
       </properties>
       <build>
         <plugins>
@@ -573,6 +584,7 @@
                   <executable>${fusebox.image.scripts}/runtime</executable>
                   <arguments>
                     <argument>${fusebox.image.runtime}</argument>
+                    <argument>${fusebox.image.architecture}</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -589,6 +601,7 @@
                     <argument>${fusebox.image.main}</argument>
                     <argument>${project.basedir}/src/main/image</argument>
                     <argument>${fusebox.image.directory}</argument>
+                    <argument>${fusebox.image.architecture}</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -608,12 +621,15 @@
               <skip>${fusebox.image.skip}</skip>
               <from>
                 <image>scratch</image>
+                <platforms>
+                  <platform><os>linux</os><architecture>${fusebox.image.architecture}</architecture></platform>
+                </platforms>
               </from>
               <to>
                 <image>fusebox/${fusebox.image.name}:${fusebox.image.tag}</image>
               </to>
               <outputPaths>
-                <tar>${project.build.directory}/${fusebox.image.name}-image.tar</tar>
+                <tar>${project.build.directory}/${fusebox.image.name}-image${fusebox.image.suffix}.tar</tar>
               </outputPaths>
               <container>
                 <user>65532:65532</user>
@@ -623,7 +639,7 @@
                   <!-- One pool for all threads' native memory: less is left lying about. -->
                   <MALLOC_ARENA_MAX>1</MALLOC_ARENA_MAX>
                 </environment>
-                <entrypoint>/java/bin/java,@/fusebox/java.args</entrypoint>
+                <entrypoint>/fusebox/bin/start</entrypoint>
                 <creationTime>${project.build.outputTimestamp}</creationTime>
               </container>
               <extraDirectories>
