@@ -18,6 +18,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -35,7 +36,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
     private final Predicate<SpiffeId> wanted;
     private final InstantSource clock;
     private final Predicate<SpiffeId> allowExpired;
-    private final Consumer<CertificateRejection> refused;
+    private final BiConsumer<CertificateRejection, X509Certificate> refused;
 
     /**
      * Creates a check against these authorities.
@@ -48,7 +49,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
             Predicate<SpiffeId> wanted,
             InstantSource clock,
             Consumer<CertificateRejection> refused) {
-        this(authorities, wanted, clock, name -> false, refused);
+        this(authorities, wanted, clock, name -> false, (why, certificate) -> refused.accept(why));
     }
 
     /**
@@ -62,7 +63,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
             Predicate<SpiffeId> wanted,
             InstantSource clock,
             Predicate<SpiffeId> allowExpired,
-            Consumer<CertificateRejection> refused) {
+            BiConsumer<CertificateRejection, X509Certificate> refused) {
         this.authorities = List.copyOf(authorities);
         this.wanted = wanted;
         this.clock = clock;
@@ -122,7 +123,7 @@ public final class CertificateCheck extends X509ExtendedTrustManager {
     private void check(X509Certificate[] chain) throws CertificateException {
         Optional<CertificateRejection> refusal = refusal(chain[0]);
         if (refusal.isPresent()) {
-            refused.accept(refusal.get());
+            refused.accept(refusal.get(), chain[0]);
             throw new CertificateException(refusal.get().text());
         }
     }

@@ -81,7 +81,8 @@ class CertificateCheckTest {
     }
 
     private Optional<CertificateRejection> expiredToo(Instant now) {
-        return new CertificateCheck(List.of(ours.certificate()), name -> true, () -> now, AGENT::equals, refused -> {})
+        return new CertificateCheck(
+                        List.of(ours.certificate()), name -> true, () -> now, AGENT::equals, (why, certificate) -> {})
                 .refusal(good);
     }
 

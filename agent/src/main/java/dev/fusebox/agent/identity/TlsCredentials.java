@@ -20,11 +20,14 @@ import java.net.SocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.logging.Logger;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -40,6 +43,7 @@ public final class TlsCredentials {
     private final ProbeSignatures identity;
     private final InstantSource clock;
     private final Consumer<CertificateRejection> refused;
+    private final BackoffLog clockWarnings = new BackoffLog(Logger.getLogger(TlsCredentials.class.getName()));
     private volatile Optional<TlsContexts> secured = Optional.empty();
     private volatile boolean renewalUnavailable;
 
@@ -195,8 +199,24 @@ public final class TlsCredentials {
                 .trustManager(check(authorities, wanted));
     }
 
-    private CertificateCheck check(List<X509Certificate> authorities, Predicate<SpiffeId> wanted) {
-        return new CertificateCheck(authorities, wanted, clock, name -> renewalUnavailable && isAgent(name), refused);
+    CertificateCheck check(List<X509Certificate> authorities, Predicate<SpiffeId> wanted) {
+        return new CertificateCheck(
+                authorities, wanted, clock, name -> renewalUnavailable && isAgent(name), this::onRejected);
+    }
+
+    /** Without this warning, a wrong clock looks like a closed port. */
+    private synchronized void onRejected(CertificateRejection why, X509Certificate certificate) {
+        refused.accept(why);
+        if (why == CertificateRejection.EXPIRED || why == CertificateRejection.NOT_YET_VALID) {
+            Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+            clockWarnings.log(
+                    "validity",
+                    "the certificate of " + SpiffeId.of(certificate).orElseThrow() + " is valid from "
+                            + certificate.getNotBefore().toInstant() + " to "
+                            + certificate.getNotAfter().toInstant() + ", but this node's clock shows " + now
+                            + ". This agent refuses the connection. Check the clocks of this node and of the issuer",
+                    now);
+        }
     }
 
     private static ChannelCredentials channel(Optional<SslContext> tls) {

@@ -12,8 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +55,58 @@ class CertificateFilesTest {
         files.reloadIfChanged();
 
         assertThat(credentials.left().orElseThrow()).isGreaterThan(Duration.ofDays(1));
+    }
+
+    @Test
+    void anotherMembersCertificateOrKeyIsRefused() throws IOException {
+        write(Duration.ofDays(1));
+        assertThatThrownBy(new CertificateFiles(folder, TlsCredentials.insecure(new MemberId("b")))::load)
+                .hasMessageEndingWith("must end with /pod/b");
+
+        Files.writeString(
+                folder.resolve("tls.key"), Pem.encode(Credential.newKeys().getPrivate()));
+        assertThatThrownBy(new CertificateFiles(folder, credentials)::load)
+                .hasMessageEndingWith("tls.key is not the key of tls.crt");
+    }
+
+    @Test
+    void aNearExpiryIsLoggedOnce() throws IOException {
+        write(Duration.ofSeconds(10));
+        assertThat(loggedInTwoRuns(CertificateFiles.class, new CertificateFiles(folder, credentials)::reloadIfChanged))
+                .singleElement()
+                .asString()
+                .contains("valid only until");
+    }
+
+    @Test
+    void aWrongClockIsLoggedOnceWithBothTimes() throws IOException {
+        write(Duration.ofDays(1));
+        new CertificateFiles(folder, credentials).load();
+        Credential peer = credentials.own().orElseThrow();
+        Instant behind = CLOCK.instant().minusSeconds(600).truncatedTo(ChronoUnit.SECONDS);
+        var check = new TlsCredentials(new MemberId("b"), () -> behind, refusal -> {})
+                .check(peer.authorities(), name -> true);
+        Runnable handshake = () -> assertThatThrownBy(
+                        () -> check.checkClientTrusted(new X509Certificate[] {peer.certificate()}, "EC"))
+                .hasMessage("not_yet_valid");
+
+        assertThat(loggedInTwoRuns(TlsCredentials.class, handshake))
+                .singleElement()
+                .asString()
+                .contains("valid from " + peer.begin(), "clock shows " + behind);
+    }
+
+    private static List<String> loggedInTwoRuns(Class<?> source, Runnable action) {
+        List<String> lines = new ArrayList<>();
+        Logger logger = Logger.getLogger(source.getName());
+        logger.setFilter(line -> lines.add(line.getMessage()));
+        try {
+            action.run();
+            action.run();
+        } finally {
+            logger.setFilter(null);
+        }
+        return lines;
     }
 
     @Test
