@@ -79,7 +79,7 @@ final class Stalls {
     private static Optional<Stall> replacement(
             Docket docket, Collection<PodFact> pods, ClusterFacts facts, long nowNanos) {
         return pods.stream()
-                .filter(p -> p.ending() && docket.spec().selects(p))
+                .filter(p -> p.ending() && !p.finished() && docket.spec().selects(p))
                 .filter(p -> WAIT_FOR_THE_END.contains(p.owner().kind()))
                 .filter(p -> facts.leases().freshness(p.node(), nowNanos) == Lease.EXPIRED)
                 .findFirst()

@@ -44,7 +44,10 @@ interface ApiRequests {
                 case HttpURLConnection.HTTP_NOT_FOUND -> Answer.ABSENT;
                 // A JSON patch with a failed test operation is answered with 422.
                 case HttpURLConnection.HTTP_CONFLICT, UNPROCESSABLE -> Answer.CONFLICT;
-                case TOO_MANY_REQUESTS -> Answer.REFUSED;
+                case TOO_MANY_REQUESTS ->
+                    body.at("/details/causes").findValuesAsText("reason").contains("DisruptionBudget")
+                            ? Answer.REFUSED
+                            : Answer.THROTTLED;
                 case HttpURLConnection.HTTP_FORBIDDEN, HttpURLConnection.HTTP_UNAUTHORIZED -> Answer.FORBIDDEN;
                 default -> Answer.UNCERTAIN;
             };

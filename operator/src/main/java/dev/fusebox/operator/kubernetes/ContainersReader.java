@@ -39,7 +39,7 @@ final class ContainersReader {
         boolean comingBack = Stream.concat(
                         pod.getSpec().getContainers().stream(),
                         pod.getSpec().getInitContainers().stream().filter(c -> "Always".equals(c.getRestartPolicy())))
-                .anyMatch(c -> end(c).filter(e -> comesBack(c, exitCode(e))).isPresent());
+                .anyMatch(c -> end(c).filter(e -> comesBack(c, e)).isPresent());
         return new PodFact.Containers(
                 application.flatMap(ContainersReader::end).isPresent(),
                 comingBack,
@@ -56,7 +56,7 @@ final class ContainersReader {
         return phase.equals("Succeeded")
                 || phase.equals("Failed")
                 || !workers.isEmpty()
-                        && workers.stream().allMatch(c -> end(c).filter(e -> !comesBack(c, exitCode(e)))
+                        && workers.stream().allMatch(c -> end(c).filter(e -> !comesBack(c, e))
                                 .isPresent());
     }
 
@@ -98,6 +98,15 @@ final class ContainersReader {
                         container.getState() == null || container.getState().getRunning() == null)
                 .flatMap(s -> Optional.ofNullable(s.getTerminated()).stream())
                 .findFirst();
+    }
+
+    /** Returns whether the kubelet restarts the container. A restart in place overrides every restart policy. */
+    private boolean comesBack(Container container, ContainerStateTerminated end) {
+        return "RestartingAllContainers".equals(end.getReason())
+                || status.stream()
+                        .flatMap(s -> s.getConditions().stream())
+                        .anyMatch(c -> c.getType().equals("AllContainersRestarting") && "True".equals(c.getStatus()))
+                || comesBack(container, exitCode(end));
     }
 
     /** Returns whether the kubelet restarts the container after that exit code. */

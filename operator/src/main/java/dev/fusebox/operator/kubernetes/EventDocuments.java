@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Builds the Kubernetes Event objects for an event: one for the group, and one for the affected pod or node. Pure. */
 final class EventDocuments {
-    private static final int MAX_NOTE = 1_000;
+    private static final int MAX_NOTE_BYTES = 1_000;
 
     /** The API server requires exactly six fractional digits. */
     private static final DateTimeFormatter MICROS = DateTimeFormatter.ofPattern(
@@ -71,8 +73,14 @@ final class EventDocuments {
                 .withAction(event.reason())
                 .withReason(event.reason())
                 .withType(type)
-                .withNote(event.message()
-                        .substring(0, Math.min(MAX_NOTE, event.message().length())))
+                .withNote(note(event.message()))
                 .build();
+    }
+
+    /** Cuts the message after a whole character. The API server's limit counts bytes. */
+    private static String note(String message) {
+        CharBuffer text = CharBuffer.wrap(message);
+        StandardCharsets.UTF_8.newEncoder().encode(text, ByteBuffer.allocate(MAX_NOTE_BYTES), true);
+        return message.substring(0, text.position());
     }
 }

@@ -139,7 +139,7 @@ public final class EventQueue implements AutoCloseable {
     private static boolean isDone(Event event, Reply reply) {
         boolean refused = reply.code() >= HttpURLConnection.HTTP_BAD_REQUEST
                 && reply.code() < HttpURLConnection.HTTP_INTERNAL_ERROR
-                && reply.answer() != Answer.REFUSED;
+                && reply.answer() != Answer.THROTTLED;
         if (refused) {
             LOG.warn(
                     "{}/{} event {} refused: {} {}",

@@ -4,6 +4,7 @@ import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.status.EmptyGroup;
 import dev.fusebox.operator.status.InvalidSpec;
 import dev.fusebox.operator.status.StatusComposer;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -17,6 +18,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -100,7 +102,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
             return UpdateControl.noUpdate();
         }
         return refreshIfStale(copy, context)
-                .flatMap(group -> next(group, context).flatMap(status -> patch(group, status)))
+                .flatMap(group -> next(group, context).map(status -> update(group, status)))
                 .orElseGet(UpdateControl::noUpdate);
     }
 
@@ -171,6 +173,17 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
                 .filter(now ->
                         now.getMetadata().getUid().equals(group.getMetadata().getUid()))
                 .isPresent();
+    }
+
+    /** Returns the patch, if any, and schedules the one change of a status that time alone causes. */
+    private UpdateControl<FailureGroup> update(FailureGroup group, FailureGroupStatus status) {
+        UpdateControl<FailureGroup> update = patch(group, status).orElseGet(UpdateControl::noUpdate);
+        if (update.getScheduleDelay().isEmpty()) {
+            EmptyGroup.readyEndsAt(status.conditions)
+                    .ifPresent(at -> update.rescheduleAfter(
+                            Math.max(1, Duration.between(wall.instant(), at).toMillis() + 1)));
+        }
+        return update;
     }
 
     /** Returns the status patch; empty if the status is up to date or this replica no longer leads. */

@@ -60,7 +60,7 @@ final class NodeRepairLock {
         return switch (answer) {
             case DONE -> NodeLease.HELD;
             case CONFLICT -> NodeLease.HELD_BY_OTHER;
-            case FORBIDDEN, ABSENT, REFUSED, UNCERTAIN -> NodeLease.UNKNOWN;
+            case FORBIDDEN, ABSENT, REFUSED, THROTTLED, UNCERTAIN -> NodeLease.UNKNOWN;
         };
     }
 

@@ -55,7 +55,8 @@ final class PodReader {
                 agent.flatMap(PodReader::peerPort).orElse(PodFact.DEFAULT_PEER_PORT),
                 agent.filter(a -> canHaveCertificate(pod, a)).isPresent(),
                 agent.isPresent(),
-                metadata.getDeletionTimestamp() != null,
+                metadata.getDeletionTimestamp() != null
+                        || status.filter(PodReader::nodeShutsDown).isPresent(),
                 status.filter(PodReader::evicted).isPresent(),
                 containers.finished(),
                 status.map(PodStatus::getPhase).filter("Running"::equals).isPresent(),
@@ -63,11 +64,12 @@ final class PodReader {
                 containers.fact(),
                 owner(metadata),
                 LabelsAndAnnotations.excluded(metadata),
-                agent.filter(PodReader::restartsInPlace).isPresent());
+                agent.filter(PodReader::restartsInPlace).isPresent(),
+                PodDiagnoses.of(pod, agent));
     }
 
-    /** Returns whether the agent has a RestartAllContainers rule. API servers without that feature drop the rule. */
-    private static boolean restartsInPlace(Container agent) {
+    /** Returns whether the agent has a RestartAllContainers rule. */
+    static boolean restartsInPlace(Container agent) {
         return agent.getRestartPolicyRules().stream().anyMatch(rule -> "RestartAllContainers".equals(rule.getAction()));
     }
 
@@ -89,6 +91,12 @@ final class PodReader {
                 .filter(p -> PEER_PORT.equals(p.getName()))
                 .map(ContainerPort::getContainerPort)
                 .findFirst();
+    }
+
+    /** In a graceful node shutdown, the kubelet runs preStop and then marks the pod as Failed without deleting it. */
+    private static boolean nodeShutsDown(PodStatus status) {
+        return "Terminated".equals(status.getReason())
+                && status.getConditions().stream().anyMatch(c -> c.getType().equals("DisruptionTarget"));
     }
 
     private static boolean evicted(PodStatus status) {

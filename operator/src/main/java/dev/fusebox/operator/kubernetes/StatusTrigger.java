@@ -45,6 +45,9 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
                 || !metadata.getUid().equals(before.getMetadata().getUid())) {
             onResourceDeleted(before);
         } else if (leads.getAsBoolean()) {
+            RemovedPauses.between(before, now)
+                    .ifPresent(event ->
+                            events.offer(metadata.getNamespace(), metadata.getName(), metadata.getUid(), event));
             Optional<FailureGroupStatus> old = Optional.ofNullable(before.getStatus());
             Optional.ofNullable(now.getStatus()).stream()
                     // A status without counts was not composed from the hub's state.

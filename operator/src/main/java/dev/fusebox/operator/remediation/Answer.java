@@ -8,8 +8,10 @@ public enum Answer {
     CONFLICT,
     /** Nothing was done: there is no such object. */
     ABSENT,
-    /** Nothing was done: a PodDisruptionBudget or a limit stands against it for now. */
+    /** Nothing was done: a PodDisruptionBudget stands against it for now. */
     REFUSED,
+    /** Nothing was done: the API server is overloaded, or an admission webhook asks for a retry. */
+    THROTTLED,
     /** Nothing was done: the operator lacks the right. */
     FORBIDDEN,
     /** Nobody knows: no answer came, or one that does not say. */

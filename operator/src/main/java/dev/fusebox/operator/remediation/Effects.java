@@ -58,6 +58,8 @@ final class Effects {
             case ABSENT -> new Result(Kind.TARGET_GONE, "it was gone already");
             case CONFLICT -> new Result(Kind.OPEN, "it changed at the last moment");
             case REFUSED -> new Result(Kind.PDB_BLOCKED, "a PodDisruptionBudget refuses the eviction");
+            case THROTTLED ->
+                new Result(Kind.OPEN, "the API server answered 429 Too Many Requests; the operator tries again");
             case FORBIDDEN -> new Result(Kind.FORBIDDEN, right);
             case UNCERTAIN -> new Result(Kind.OPEN, "no answer came");
         };

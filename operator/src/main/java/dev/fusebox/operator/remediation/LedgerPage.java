@@ -49,7 +49,7 @@ final class LedgerPage {
         return switch (answer) {
             case DONE -> Optional.empty();
             case FORBIDDEN -> Optional.of(new Result(Kind.FORBIDDEN, "update configmaps"));
-            case CONFLICT, ABSENT, REFUSED, UNCERTAIN ->
+            case CONFLICT, ABSENT, REFUSED, THROTTLED, UNCERTAIN ->
                 Optional.of(new Result(Kind.OPEN, "nobody knows whether it is paid for"));
         };
     }

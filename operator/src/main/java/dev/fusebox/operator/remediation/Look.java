@@ -113,11 +113,8 @@ record Look(
         if (remediation.found().isPresent()) {
             return Optional.of(new Result(Kind.NOT_ALLOWED, "the node is being remediated already"));
         }
-        if (eviction == Answer.FORBIDDEN) {
-            return Optional.of(new Result(Kind.FORBIDDEN, "create pods/eviction"));
-        }
-        if (eviction == Answer.REFUSED) {
-            return Optional.of(new Result(Kind.PDB_BLOCKED, "a PodDisruptionBudget refuses the eviction"));
+        if (eviction == Answer.FORBIDDEN || eviction == Answer.REFUSED || eviction == Answer.THROTTLED) {
+            return Optional.of(Effects.result(eviction, "create pods/eviction"));
         }
         if (eviction == Answer.UNCERTAIN) {
             return Optional.of(new Result(Kind.OPEN, "it is not known whether the eviction would be refused"));

@@ -1,7 +1,10 @@
 package dev.fusebox.operator.roster;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The fields of a pod that the operator uses.
@@ -10,7 +13,7 @@ import java.util.stream.Collectors;
  * @param peerPort the agent's port for peers: from the container spec, until the agent reports it
  * @param peerTls whether that port accepts TLS: inferred from the pod spec, until the agent reports it
  * @param injected whether it has an agent container
- * @param ending whether its deletion has begun
+ * @param ending whether it ends as planned: its deletion has begun, or its node shuts down gracefully
  * @param evicted whether it is deleted through the Eviction API, as in a node drain
  * @param finished whether all containers except sidecars have ended and none will restart
  * @param running whether its containers have been started
@@ -19,6 +22,7 @@ import java.util.stream.Collectors;
  * @param owner the controller that replaces it
  * @param excluded whether it opted out of remediation
  * @param restartsInPlace whether its spec has the rule by which the agent restarts all containers
+ * @param diagnoses problems with its set-up
  */
 public record PodFact(
         String uid,
@@ -39,7 +43,8 @@ public record PodFact(
         Containers containers,
         Owner owner,
         boolean excluded,
-        boolean restartsInPlace) {
+        boolean restartsInPlace,
+        List<PodDiagnosis> diagnoses) {
     /**
      * The state of a pod's containers.
      *
@@ -68,15 +73,35 @@ public record PodFact(
 
     /** Returns a copy with that zone. */
     public PodFact withZone(String where) {
-        return with(where, address, peerPort, peerTls);
+        return with(where, address, peerPort, peerTls, diagnoses);
     }
 
     /** Returns a copy with that peer endpoint. */
     public PodFact listening(String host, int port, boolean tls) {
-        return with(zone, host, port, tls);
+        return with(zone, host, port, tls, diagnoses);
     }
 
-    private PodFact with(String where, String host, int port, boolean tls) {
+    /** Returns a copy with that diagnosis in place of the one of its kind. An empty text removes the diagnosis. */
+    public PodFact withDiagnosis(PodDiagnosis.Kind kind, Optional<String> text) {
+        if (diagnosis(kind).equals(text)) {
+            return this;
+        }
+        List<PodDiagnosis> all = Stream.concat(
+                        diagnoses.stream().filter(other -> other.kind() != kind),
+                        text.stream().map(t -> new PodDiagnosis(kind, t)))
+                .toList();
+        return with(zone, address, peerPort, peerTls, all);
+    }
+
+    /** Returns the text of the diagnosis of that kind. */
+    public Optional<String> diagnosis(PodDiagnosis.Kind kind) {
+        return diagnoses.stream()
+                .filter(found -> found.kind() == kind)
+                .map(PodDiagnosis::text)
+                .findFirst();
+    }
+
+    private PodFact with(String where, String host, int port, boolean tls, List<PodDiagnosis> problems) {
         return new PodFact(
                 uid,
                 namespace,
@@ -96,7 +121,8 @@ public record PodFact(
                 containers,
                 owner,
                 excluded,
-                restartsInPlace);
+                restartsInPlace,
+                problems);
     }
 
     /** Returns whether the pod is neither terminating nor finished. */

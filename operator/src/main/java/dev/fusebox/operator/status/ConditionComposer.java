@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.MissingMember;
 import dev.fusebox.operator.health.NameList;
 import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -19,14 +20,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Computes the eight conditions of a group. Every status has all of them. */
+/** Computes the eight conditions of a group. Every status has all of them, except that of an {@link EmptyGroup}. */
 final class ConditionComposer {
     private static final int DEFAULT_MIN_MEMBERS = new FailureGroupSpec().minMembers;
+    private static final String NO_PODS = "no running or pending pod of this namespace matches the selector";
 
     private ConditionComposer() {}
 
     static List<Condition> of(GroupState state, List<Condition> before, Instant now) {
-        return conditions(drafts(state), state.generation(), before, now);
+        return EmptyGroup.settle(conditions(drafts(state), state.generation(), before, now), now);
     }
 
     /** Returns all eight conditions, without transition times. */
@@ -86,10 +88,7 @@ final class ConditionComposer {
 
     private static ConditionDraft ready(GroupState state) {
         if (state.selected().isEmpty()) {
-            return ConditionDraft.no(
-                    ConditionReason.READY,
-                    ConditionReason.NO_PODS_SELECTED,
-                    "no pod of this namespace matches the selector");
+            return ConditionDraft.no(ConditionReason.READY, ConditionReason.NO_PODS_SELECTED, NO_PODS);
         }
         return switch (state.fuse()) {
             case INTACT -> intact(state);
@@ -116,7 +115,7 @@ final class ConditionComposer {
         int needed = state.minMembers() > DEFAULT_MIN_MEMBERS ? state.minMembers() : all;
         String message = there >= all
                 ? there + " members watch each other"
-                : there + " of " + all + " members watch each other" + absent(state);
+                : there + " of " + all + " members watch each other" + absent(state) + obstacles(state);
         return there >= needed
                 ? ConditionDraft.yes(ConditionReason.READY, ConditionReason.GROUP_INTACT, message)
                 : ConditionDraft.no(ConditionReason.READY, ConditionReason.MEMBERS_MISSING, message);
@@ -157,25 +156,32 @@ final class ConditionComposer {
     }
 
     private static ConditionDraft injected(GroupState state) {
-        if (!state.withoutAgent().isEmpty()) {
+        List<PodFact> withoutAgent = state.selected().stream()
+                .filter(pod -> !pod.injected() || pod.diagnosis(Kind.NO_AGENT).isPresent())
+                .toList();
+        if (!withoutAgent.isEmpty()) {
             return ConditionDraft.no(
                     ConditionReason.MEMBERS_INJECTED,
                     ConditionReason.AGENT_MISSING,
-                    "no container named fusebox-agent in " + NameList.of(state.withoutAgent()));
+                    "no agent runs in "
+                            + NameList.of(
+                                    withoutAgent.stream().map(PodFact::name).toList())
+                            + DiagnosisText.of(withoutAgent, Kind.NEEDS_AGENT, Kind.NO_AGENT));
         }
         if (!state.missing().isEmpty()) {
             return ConditionDraft.no(
                     ConditionReason.MEMBERS_INJECTED,
                     ConditionReason.MEMBERS_MISSING,
-                    MissingMember.text(state.missing(), state.selected()));
+                    MissingMember.text(state.missing(), state.selected())
+                            + DiagnosisText.of(state.selected(), Kind.WRONG_CLOCK));
         }
         return state.selected().isEmpty()
-                ? ConditionDraft.unknown(
-                        ConditionReason.MEMBERS_INJECTED, ConditionReason.NO_PODS_SELECTED, "no pod to look at")
+                ? ConditionDraft.unknown(ConditionReason.MEMBERS_INJECTED, ConditionReason.NO_PODS_SELECTED, NO_PODS)
                 : ConditionDraft.yes(
                         ConditionReason.MEMBERS_INJECTED,
                         ConditionReason.ALL_INJECTED,
-                        "every pod has an agent" + withoutCertificate(state));
+                        "every pod has an agent" + withoutCertificate(state)
+                                + DiagnosisText.of(state.selected(), Kind.LOWER_QOS_CLASS));
     }
 
     /** Names the pods that lack a certificate during a migration to TLS. Empty if all pods or none have one. */
@@ -230,6 +236,10 @@ final class ConditionComposer {
     }
 
     private static String waiting(GroupState state) {
-        return state.waitingFor().isEmpty() ? "members" : state.waitingFor();
+        return (state.waitingFor().isEmpty() ? "members" : state.waitingFor()) + obstacles(state);
+    }
+
+    private static String obstacles(GroupState state) {
+        return DiagnosisText.of(state.selected(), Kind.WRONG_CLOCK, Kind.UNSCHEDULABLE);
     }
 }

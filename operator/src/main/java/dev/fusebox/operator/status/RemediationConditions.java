@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.health.judgement.Action;
 import dev.fusebox.operator.health.judgement.Decision;
 import dev.fusebox.operator.health.judgement.RuleReason;
+import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import java.util.List;
 import java.util.Map;
@@ -54,16 +55,17 @@ final class RemediationConditions {
         }
         return blocked(state)
                 .or(() -> view.against().stream().findFirst().map(reason -> not(reason.text(), reason.meaning())))
-                .orElseGet(() -> willing(view.policy().mode()));
+                .orElseGet(() -> willing(state));
     }
 
-    private static ConditionDraft willing(Mode mode) {
-        return mode == Mode.DRY_RUN
+    private static ConditionDraft willing(GroupState state) {
+        return state.remediation().policy().mode() == Mode.DRY_RUN
                 ? not(ConditionReason.MODE_DRY_RUN, "mode DryRun: what would be done is told and not done")
                 : ConditionDraft.yes(
                         ConditionReason.REMEDIATION_ALLOWED,
                         ConditionReason.ALLOWED,
-                        "mode Enforce; the rules are asked when a member fails");
+                        "mode Enforce; the rules are asked when a member fails"
+                                + DiagnosisText.of(state.selected(), PodDiagnosis.Kind.COUNTED_RESTARTS));
     }
 
     /** Returns the first rule that blocks the first case with an action; empty if any case may be acted on. */

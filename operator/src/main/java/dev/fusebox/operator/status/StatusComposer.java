@@ -47,12 +47,12 @@ public final class StatusComposer {
         return status;
     }
 
-    /** Returns the conditions by type: 1 for True, 0 for False, -1 for Unknown. */
+    /** Returns the conditions by type: 1 for True, 0 for False, -1 for Unknown and for Ready without pods. */
     public static Map<String, Integer> conditions(GroupState state) {
         return ConditionComposer.drafts(state).stream()
                 .collect(Collectors.toMap(ConditionDraft::type, draft -> switch (draft.status()) {
                     case "True" -> 1;
-                    case "False" -> 0;
+                    case "False" -> draft.reason().equals(ConditionReason.NO_PODS_SELECTED) ? -1 : 0;
                     default -> -1;
                 }));
     }

@@ -169,7 +169,7 @@ final class ApiServerModel implements ApiRequests {
         int allowed = disruptionsAllowed.getOrDefault(namespace, Integer.MAX_VALUE);
         boolean ending = pod.at("/metadata").has("deletionTimestamp");
         if (allowed <= 0 && !ending) {
-            return error(429);
+            return new Reply(429, parse("{\"details\": {\"causes\": [{\"reason\": \"DisruptionBudget\"}]}}"));
         }
         if (!met(options.path("preconditions"), pod)) {
             return error(409);

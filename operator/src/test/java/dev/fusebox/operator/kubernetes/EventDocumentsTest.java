@@ -76,5 +76,7 @@ class EventDocumentsTest {
     void aLongNoteIsCutToWhatTheApiServerTakes() {
         assertThat(of(new GroupEvent(false, "R", "x".repeat(5_000)), NOW).get(0).getNote())
                 .hasSize(1_000);
+        assertThat(of(new GroupEvent(false, "R", "木".repeat(900)), NOW).get(0).getNote())
+                .isEqualTo("木".repeat(333));
     }
 }

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.roster;
 
+import java.util.List;
 import java.util.Map;
 
 /** A pod that runs well in the namespace shop, but for what a test says otherwise. */
@@ -171,6 +172,7 @@ public final class TestingPod {
                 containers,
                 owner,
                 excluded,
-                restartsInPlace);
+                restartsInPlace,
+                List.of());
     }
 }

@@ -38,6 +38,7 @@ class DocumentedTest {
             "NodeUncordoned",
             "BudgetExhausted",
             "StormStarted",
+            "PauseRemoved",
             "ReporterQuarantined");
 
     private static String section(String title) throws IOException {

@@ -15,9 +15,12 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.HealthEvent;
 import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +60,51 @@ class StatusTest {
         assertThat(ready.getStatus()).isEqualTo("False");
         assertThat(ready.getReason()).isEqualTo("NoPodsSelected");
         assertThat(ready.getMessage()).contains("selector");
+    }
+
+    @Test
+    void aGroupThatStaysEmptyHasNoReadyConditionUntilPodsCome() {
+        GroupState empty = state(1, Fuse.NONE, List.of(), List.of());
+        Optional<FailureGroupStatus> emptied = Optional.of(first(empty));
+        assertThat(StatusComposer.compose(empty, emptied, Groups.EARLY.plusSeconds(9)).conditions)
+                .hasSize(8);
+
+        FailureGroupStatus settled = StatusComposer.compose(empty, emptied, Groups.EARLY.plusSeconds(10));
+        assertThat(settled.conditions).extracting(Condition::getType).hasSize(7).doesNotContain("Ready");
+        assertThat(Groups.next(empty, settled).conditions).isEqualTo(settled.conditions);
+        assertThat(EmptyGroup.readyEndsAt(settled.conditions)).isEmpty();
+        assertThat(condition(Groups.next(state(1, Fuse.NONE, List.of(A), List.of()), settled), "Ready")
+                        .getStatus())
+                .isEqualTo("False");
+    }
+
+    @Test
+    void anEmptyGroupHasNoValueThatAnAlertFiresOn() {
+        assertThat(StatusComposer.conditions(state(1, Fuse.NONE, List.of(), List.of())))
+                .containsEntry("Ready", -1)
+                .containsEntry("FuseIntact", -1)
+                .containsEntry("Stalled", 0);
+    }
+
+    @Test
+    void eachDiagnosisAppearsInItsCondition() {
+        Map.of(
+                        Kind.NO_AGENT,
+                        "MembersInjected",
+                        Kind.LOWER_QOS_CLASS,
+                        "MembersInjected",
+                        Kind.UNSCHEDULABLE,
+                        "Ready",
+                        Kind.WRONG_CLOCK,
+                        "Ready",
+                        Kind.COUNTED_RESTARTS,
+                        "RemediationAllowed")
+                .forEach((kind, type) -> {
+                    List<PodFact> pods = List.of(
+                            A.withDiagnosis(kind, Optional.of("why")), B.withDiagnosis(kind, Optional.of("why")));
+                    GroupState state = Groups.state(0, Fuse.NONE, pods, List.of(), Groups.view(Mode.ENFORCE));
+                    assertThat(condition(first(state), type).getMessage()).endsWith(". pod-a, pod-b: why");
+                });
     }
 
     @Test

@@ -163,7 +163,8 @@ final class TestingOperator implements AutoCloseable {
                 PodFact.Containers.RUNNING,
                 Owner.NONE,
                 false,
-                false);
+                false,
+                List.of());
     }
 
     @Override

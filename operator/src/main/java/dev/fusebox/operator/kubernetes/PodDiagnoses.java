@@ -1,0 +1,124 @@
+package dev.fusebox.operator.kubernetes;
+
+import dev.fusebox.operator.roster.PodDiagnosis;
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the problems with a pod's set-up that its spec and status show. Pure. */
+final class PodDiagnoses {
+    /** The annotation in which the chart's injection policy says why it left a pod alone. */
+    private static final String NOT_INJECTED = "fusebox.dev/not-injected";
+
+    private static final int MAX_REASON = 200;
+    private static final Set<String> PULL_ERRORS = Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull");
+
+    private static final PodDiagnosis NOT_ASKED = new PodDiagnosis(
+            Kind.NO_AGENT,
+            "label the pod template or namespace fusebox.dev/inject=true (Kubernetes 1.36 or later) and replace the pod,"
+                    + " or add the snippet from the ConfigMap fusebox-sidecar");
+    private static final PodDiagnosis OPTED_OUT =
+            new PodDiagnosis(Kind.NO_AGENT, "the pod has the label fusebox.dev/inject=false");
+    private static final PodDiagnosis NEEDS_AGENT = new PodDiagnosis(
+            Kind.NEEDS_AGENT,
+            "the command fusebox-run comes with the agent, so the pod cannot start; add the agent, or remove"
+                    + " fusebox-run from the command");
+    private static final PodDiagnosis NO_IMAGE = new PodDiagnosis(
+            Kind.NO_AGENT,
+            "the agent's image cannot be pulled; check the chart's agentImage, and that its imagePullSecrets exist in"
+                    + " this namespace");
+    private static final PodDiagnosis UNSCHEDULABLE = new PodDiagnosis(
+            Kind.UNSCHEDULABLE,
+            "no node fits. The agent's rule RestartAllContainers excludes nodes before Kubernetes 1.36, and keeps the"
+                    + " cluster autoscaler from growing an empty node pool; in either case, label the pod template"
+                    + " fusebox.dev/restart-in-place=false, or remove the rule from the snippet");
+    private static final PodDiagnosis BURSTABLE = new PodDiagnosis(
+            Kind.LOWER_QOS_CLASS,
+            "the agent makes this Guaranteed pod Burstable; use sidecar-guaranteed.yaml from the ConfigMap"
+                    + " fusebox-sidecar, or replace an injected pod");
+    private static final PodDiagnosis COUNTED_RESTARTS = new PodDiagnosis(
+            Kind.COUNTED_RESTARTS,
+            "with restartPolicy OnFailure, a restart in place counts against the Job's backoffLimit once per"
+                    + " container; make sure that the limit is high, such as 2147483647");
+
+    private PodDiagnoses() {}
+
+    static List<PodDiagnosis> of(Pod pod, Optional<Container> agent) {
+        return agent.map(container -> withAgent(pod, container)).orElseGet(() -> withoutAgent(pod));
+    }
+
+    private static List<PodDiagnosis> withoutAgent(Pod pod) {
+        boolean optedOut =
+                "false".equals(LabelsAndAnnotations.labels(pod.getMetadata()).get("fusebox.dev/inject"));
+        PodDiagnosis reason = Optional.ofNullable(
+                        LabelsAndAnnotations.annotations(pod.getMetadata()).get(NOT_INJECTED))
+                .map(text ->
+                        text.substring(0, Math.min(MAX_REASON, text.length())).replaceAll("\\P{Print}", "?"))
+                .map(text -> new PodDiagnosis(Kind.NO_AGENT, text))
+                .orElse(optedOut ? OPTED_OUT : NOT_ASKED);
+        boolean needsAgent = pod.getSpec().getContainers().stream()
+                .flatMap(container -> container.getCommand().stream().limit(1))
+                .anyMatch(command -> command.endsWith("/fusebox/bin/fusebox-run"));
+        return needsAgent ? List.of(reason, NEEDS_AGENT) : List.of(reason);
+    }
+
+    private static List<PodDiagnosis> withAgent(Pod pod, Container agent) {
+        PodStatus status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
+        List<PodDiagnosis> found = new ArrayList<>();
+        if (cannotPullAgent(status)) {
+            found.add(NO_IMAGE);
+        }
+        if (PodReader.restartsInPlace(agent) && isUnschedulable(status)) {
+            found.add(UNSCHEDULABLE);
+        }
+        if (PodReader.restartsInPlace(agent) && jobCountsRestarts(pod)) {
+            found.add(COUNTED_RESTARTS);
+        }
+        if ("Burstable".equals(status.getQosClass()) && isGuaranteedWithoutAgent(pod)) {
+            found.add(BURSTABLE);
+        }
+        return List.copyOf(found);
+    }
+
+    private static boolean cannotPullAgent(PodStatus status) {
+        return status.getInitContainerStatuses().stream()
+                .filter(container -> container.getName().equals(PodReader.AGENT_CONTAINER))
+                .flatMap(container -> Stream.ofNullable(container.getState()))
+                .flatMap(state -> Stream.ofNullable(state.getWaiting()))
+                .anyMatch(waiting -> PULL_ERRORS.contains(String.valueOf(waiting.getReason())));
+    }
+
+    private static boolean isUnschedulable(PodStatus status) {
+        return status.getConditions().stream()
+                .anyMatch(c -> c.getType().equals("PodScheduled") && "Unschedulable".equals(c.getReason()));
+    }
+
+    private static boolean jobCountsRestarts(Pod pod) {
+        return "OnFailure".equals(pod.getSpec().getRestartPolicy())
+                && pod.getMetadata().getOwnerReferences().stream().anyMatch(owner -> "Job".equals(owner.getKind()));
+    }
+
+    private static boolean isGuaranteedWithoutAgent(Pod pod) {
+        return pod.getSpec().getResources() == null
+                && Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
+                        .filter(container -> !container.getName().equals(PodReader.AGENT_CONTAINER))
+                        .map(Container::getResources)
+                        .allMatch(resources -> resources != null && requestsEqualLimits(resources));
+    }
+
+    private static boolean requestsEqualLimits(ResourceRequirements resources) {
+        return Stream.of("cpu", "memory")
+                .allMatch(name -> resources.getLimits().containsKey(name)
+                        && Objects.equals(
+                                resources.getLimits().get(name),
+                                resources.getRequests().get(name)));
+    }
+}

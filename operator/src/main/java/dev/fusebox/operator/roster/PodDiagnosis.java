@@ -1,0 +1,24 @@
+package dev.fusebox.operator.roster;
+
+/**
+ * A problem with the set-up of a pod, which the group's conditions name. It decides nothing.
+ *
+ * @param text the cause and its remedy, without the pod's name
+ */
+public record PodDiagnosis(Kind kind, String text) {
+    /** What the problem means for the pod. */
+    public enum Kind {
+        /** The pod has no agent, or its agent cannot run. */
+        NO_AGENT,
+        /** The pod cannot start, because its command is fusebox-run and it has no agent. */
+        NEEDS_AGENT,
+        /** The pod is Pending, possibly because of the agent. */
+        UNSCHEDULABLE,
+        /** The clock of the pod's node is so far off that certificates are rejected. */
+        WRONG_CLOCK,
+        /** The pod would be Guaranteed without the agent. */
+        LOWER_QOS_CLASS,
+        /** Restarts in place count against the backoffLimit of the pod's Job. */
+        COUNTED_RESTARTS
+    }
+}

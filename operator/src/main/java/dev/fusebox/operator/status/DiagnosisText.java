@@ -1,0 +1,29 @@
+package dev.fusebox.operator.status;
+
+import dev.fusebox.operator.health.NameList;
+import dev.fusebox.operator.roster.PodDiagnosis;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Formats the diagnoses of pods for the end of a condition's message. */
+final class DiagnosisText {
+    private DiagnosisText() {}
+
+    /** Returns {@code ". POD, POD: text"} for each distinct diagnosis of those kinds; empty if there is none. */
+    static String of(List<PodFact> pods, PodDiagnosis.Kind... kinds) {
+        Map<String, List<String>> names = new LinkedHashMap<>();
+        for (PodDiagnosis.Kind kind : kinds) {
+            for (PodFact pod : pods) {
+                pod.diagnosis(kind).ifPresent(text -> names.computeIfAbsent(text, key -> new ArrayList<>())
+                        .add(pod.name()));
+            }
+        }
+        return names.entrySet().stream()
+                .map(entry -> ". " + NameList.of(entry.getValue()) + ": " + entry.getKey())
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,99 @@
+package dev.fusebox.operator.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
+import dev.fusebox.operator.roster.PodFact;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import org.junit.jupiter.api.Test;
+
+/** Pods as kubelets and schedulers of real clusters report them. */
+class PodSetUpTest {
+    private static final String APP = "containers: [{name: app}]";
+    private static final String AGENT = ", initContainers: [{name: fusebox-agent, restartPolicy: Always}]";
+    private static final String RESTARTING_AGENT =
+            ", initContainers: [{name: fusebox-agent, restartPolicyRules: [{action: RestartAllContainers}]}]";
+
+    private static PodFact pod(String metadata, String spec, String status) {
+        return PodReader.fact(Serialization.unmarshal(
+                "apiVersion: v1\nkind: Pod\nmetadata: {name: p, namespace: ns, uid: u%s}\nspec: {%s}\nstatus: {%s}"
+                        .formatted(metadata, spec, status),
+                Pod.class));
+    }
+
+    @Test
+    void aRestartInPlaceDoesNotEndAPodWithRestartPolicyNever() {
+        String spec = "restartPolicy: Never, " + APP + RESTARTING_AGENT;
+        String killed = "phase: Running, containerStatuses: [{name: app, state: {waiting: {}},"
+                + " lastState: {terminated: {exitCode: 137, reason: REASON}}}]";
+        String restarting = ", conditions: [{type: AllContainersRestarting, status: 'True'}]";
+        assertThat(pod("", spec, killed.replace("REASON", "RestartingAllContainers"))
+                        .live())
+                .isTrue();
+        assertThat(pod("", spec, killed.replace("REASON", "Error") + restarting).live())
+                .isTrue();
+        assertThat(pod("", spec, killed.replace("REASON", "Error")).failure()).isEqualTo("app Error, exit code 137");
+    }
+
+    @Test
+    void aGracefulNodeShutdownIsPlannedAndAnEvictionUnderPressureIsNot() {
+        String failed = "phase: Failed, conditions: [{type: DisruptionTarget, status: 'True',"
+                + " reason: TerminationByKubelet}], reason: ";
+        assertThat(pod("", APP + AGENT, failed + "Terminated").ending()).isTrue();
+        assertThat(pod("", APP + AGENT, failed + "Evicted").ending()).isFalse();
+    }
+
+    @Test
+    void aPodWithoutAgentHasAReason() {
+        assertThat(pod("", APP, "").diagnosis(Kind.NO_AGENT).orElseThrow()).contains("fusebox.dev/inject=true");
+        assertThat(pod(", labels: {fusebox.dev/inject: 'false'}", APP, "").diagnosis(Kind.NO_AGENT))
+                .hasValue("the pod has the label fusebox.dev/inject=false");
+        assertThat(pod(", annotations: {fusebox.dev/not-injected: \"only\\eLinux\"}", APP, "")
+                        .diagnosis(Kind.NO_AGENT))
+                .hasValue("only?Linux");
+    }
+
+    @Test
+    void fuseboxRunNeedsTheAgent() {
+        String run = "containers: [{name: app, command: [/var/run/fusebox/bin/fusebox-run, train]}]";
+        assertThat(pod("", run, "").diagnosis(Kind.NEEDS_AGENT)).isPresent();
+        assertThat(pod("", APP, "").diagnosis(Kind.NEEDS_AGENT)).isEmpty();
+        assertThat(pod("", run + AGENT, "").diagnoses()).isEmpty();
+    }
+
+    @Test
+    void anAgentImageThatCannotBePulledIsNamed() {
+        String status = "initContainerStatuses: [{name: fusebox-agent, state: {waiting: {reason: ImagePullBackOff}}}]";
+        assertThat(pod("", APP + AGENT, status).diagnosis(Kind.NO_AGENT).orElseThrow())
+                .contains("imagePullSecrets");
+    }
+
+    @Test
+    void theRestartRuleIsNamedOnlyWhileItsPodIsUnschedulable() {
+        String pending = "conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable}]";
+        assertThat(pod("", APP + RESTARTING_AGENT, pending).diagnosis(Kind.UNSCHEDULABLE))
+                .isPresent();
+        assertThat(pod("", APP + RESTARTING_AGENT, "").diagnoses()).isEmpty();
+        assertThat(pod("", APP + AGENT, pending).diagnoses()).isEmpty();
+    }
+
+    @Test
+    void aJobCountsRestartsOnlyUnderOnFailure() {
+        String job = ", ownerReferences: [{apiVersion: batch/v1, kind: Job, name: j, uid: j}]";
+        String spec = APP + RESTARTING_AGENT + ", restartPolicy: ";
+        assertThat(pod(job, spec + "OnFailure", "").diagnosis(Kind.COUNTED_RESTARTS))
+                .isPresent();
+        assertThat(pod(job, spec + "Never", "").diagnoses()).isEmpty();
+    }
+
+    @Test
+    void aSnippetThatLowersTheQosClassIsNamed() {
+        String sized = "containers: [{name: app, resources: {limits: {cpu: '8', memory: 1Gi},"
+                + " requests: {cpu: '8', memory: 1Gi}}}]";
+        assertThat(pod("", sized + AGENT, "qosClass: Burstable").diagnosis(Kind.LOWER_QOS_CLASS))
+                .isPresent();
+        assertThat(pod("", sized + AGENT, "qosClass: Guaranteed").diagnoses()).isEmpty();
+        assertThat(pod("", APP + AGENT, "qosClass: Burstable").diagnoses()).isEmpty();
+    }
+}
