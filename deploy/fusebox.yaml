@@ -31,9 +31,124 @@ metadata:
     app.kubernetes.io/part-of: fusebox
     app.kubernetes.io/version: "0.2.0"
 data:
+  sidecar-guaranteed.yaml: |
+    spec:
+      template:
+        metadata:
+          annotations:
+            cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: fusebox-state,fusebox-files
+        spec:
+          initContainers:
+          - args:
+            - --operator=fusebox-operator.fusebox-system.svc:7443
+            - --state-dir=/var/lib/fusebox
+            - --files-dir=/var/run/fusebox
+            - --restart-in-place
+            - --local-prestop
+            env:
+            - name: FUSEBOX_POD_UID
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.uid
+            - name: FUSEBOX_POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: FUSEBOX_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: FUSEBOX_NODE
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: FUSEBOX_POD_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
+            image: fusebox/agent:0.2.0
+            imagePullPolicy: IfNotPresent
+            lifecycle:
+              preStop:
+                exec:
+                  command:
+                  - /fusebox/bin/fusebox-run
+                  - --prestop
+            name: fusebox-agent
+            ports:
+            - containerPort: 7946
+              name: fusebox-peers
+            - containerPort: 7118
+              name: fusebox-health
+            resources:
+              limits:
+                cpu: 250m
+                memory: 128Mi
+              requests:
+                cpu: 250m
+                memory: 128Mi
+            restartPolicy: Always
+            restartPolicyRules:
+            - action: RestartAllContainers
+              exitCodes:
+                operator: In
+                values:
+                - 88
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                - ALL
+              readOnlyRootFilesystem: true
+              runAsGroup: 65532
+              runAsNonRoot: true
+              runAsUser: 65532
+              seccompProfile:
+                type: RuntimeDefault
+            startupProbe:
+              exec:
+                command:
+                - /fusebox/bin/probe
+                - "7118"
+              failureThreshold: 60
+              periodSeconds: 1
+              timeoutSeconds: 5
+            volumeMounts:
+            - mountPath: /var/lib/fusebox
+              name: fusebox-state
+            - mountPath: /var/run/fusebox
+              name: fusebox-files
+            - mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+              name: fusebox-state
+              readOnly: true
+              subPath: none
+            - mountPath: /var/run/secrets/fusebox.dev
+              name: fusebox-identity
+              readOnly: true
+          volumes:
+          - emptyDir:
+              sizeLimit: 16Mi
+            name: fusebox-state
+          - emptyDir:
+              sizeLimit: 16Mi
+            name: fusebox-files
+          - name: fusebox-identity
+            projected:
+              sources:
+              - serviceAccountToken:
+                  audience: fusebox.dev
+                  expirationSeconds: 3600
+                  path: token
+              - configMap:
+                  name: fusebox-authorities
+                  optional: true
   sidecar.yaml: |
     spec:
       template:
+        metadata:
+          annotations:
+            # The cluster autoscaler may remove the node in spite of these volumes. Keep the names that the workload lists here already.
+            cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: fusebox-state,fusebox-files
         spec:
           initContainers:
           # An init container that keeps running: it is up before the application starts and outlives it.
@@ -65,14 +180,15 @@ data:
             # Asks for local state and the local API, not for operator or peers. There is no liveness or readiness probe: this
             # container shall never decide whether the application runs or is served.
             startupProbe:
-              httpGet: {path: /healthz, port: 7118}
+              exec: {command: [/fusebox/bin/probe, "7118"]}
               periodSeconds: 1
+              timeoutSeconds: 5
               failureThreshold: 60
             # Runs when the pod's termination starts, before the application is stopped: a planned end, no failure.
             lifecycle:
               preStop:
                 exec: {command: [/fusebox/bin/fusebox-run, --prestop]}
-            # No CPU limit: a throttled agent cannot tell its own stall from a silent peer.
+            # A Guaranteed pod needs limits equal to requests here: see sidecar-guaranteed.yaml in the ConfigMap fusebox-sidecar.
             resources:
               limits:
                 memory: 128Mi
@@ -81,14 +197,15 @@ data:
                 memory: 96Mi
             securityContext:
               runAsNonRoot: true
-              runAsUser: 65532
-              runAsGroup: 65532
               allowPrivilegeEscalation: false
               readOnlyRootFilesystem: true
               capabilities:
                 drop: [ALL]
               seccompProfile:
                 type: RuntimeDefault
+              # For pods that run as root. On OpenShift, leave out both.
+              runAsUser: 65532
+              runAsGroup: 65532
             volumeMounts:
             - {name: fusebox-state, mountPath: /var/lib/fusebox}
             - {name: fusebox-files, mountPath: /var/run/fusebox}
@@ -1381,8 +1498,6 @@ spec:
             memory: 192Mi
         securityContext:
           runAsNonRoot: true
-          runAsUser: 65532
-          runAsGroup: 65532
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
           capabilities:
@@ -1398,3 +1513,29 @@ spec:
           matchLabels:
             app.kubernetes.io/name: fusebox-operator
             app.kubernetes.io/instance: fusebox
+      nodeSelector:
+        kubernetes.io/os: linux
+---
+# The operator renews its Lease at the priority of Kubernetes' own controllers, so that an overloaded API server does not end its leadership.
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: FlowSchema
+metadata:
+  name: fusebox-operator-fusebox-system-leader-election
+  labels:
+    app.kubernetes.io/name: fusebox-operator
+    app.kubernetes.io/instance: fusebox
+    app.kubernetes.io/part-of: fusebox
+    app.kubernetes.io/version: "0.2.0"
+spec:
+  priorityLevelConfiguration: {name: leader-election}
+  matchingPrecedence: 200
+  distinguisherMethod: {type: ByUser}
+  rules:
+  - subjects:
+    - kind: ServiceAccount
+      serviceAccount: {name: fusebox-operator, namespace: fusebox-system}
+    resourceRules:
+    - apiGroups: [coordination.k8s.io]
+      resources: [leases]
+      namespaces: [fusebox-system]
+      verbs: [get, create, update]

@@ -1,9 +1,13 @@
 # The agent as a sidecar, written by deploy/generate from the chart. It is a patch for a workload's pod template:
 #   kubectl patch deployment NAME --patch-file deploy/sidecar-snippet.yaml
-# In a manifest of your own (the only way for a Job): copy the parts below spec.template.spec. The application finds the
+# In a manifest of your own (the only way for a Job): copy the parts below spec.template. The application finds the
 # agent at http://127.0.0.1:7117, and its group's state as files where it mounts the volume fusebox-files.
 spec:
   template:
+    metadata:
+      annotations:
+        # The cluster autoscaler may remove the node in spite of these volumes. Keep the names that the workload lists here already.
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: fusebox-state,fusebox-files
     spec:
       initContainers:
       # An init container that keeps running: it is up before the application starts and outlives it.
@@ -35,14 +39,15 @@ spec:
         # Asks for local state and the local API, not for operator or peers. There is no liveness or readiness probe: this
         # container shall never decide whether the application runs or is served.
         startupProbe:
-          httpGet: {path: /healthz, port: 7118}
+          exec: {command: [/fusebox/bin/probe, "7118"]}
           periodSeconds: 1
+          timeoutSeconds: 5
           failureThreshold: 60
         # Runs when the pod's termination starts, before the application is stopped: a planned end, no failure.
         lifecycle:
           preStop:
             exec: {command: [/fusebox/bin/fusebox-run, --prestop]}
-        # No CPU limit: a throttled agent cannot tell its own stall from a silent peer.
+        # A Guaranteed pod needs limits equal to requests here: see sidecar-guaranteed.yaml in the ConfigMap fusebox-sidecar.
         resources:
           limits:
             memory: 128Mi
@@ -51,14 +56,15 @@ spec:
             memory: 96Mi
         securityContext:
           runAsNonRoot: true
-          runAsUser: 65532
-          runAsGroup: 65532
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
           capabilities:
             drop: [ALL]
           seccompProfile:
             type: RuntimeDefault
+          # For pods that run as root. On OpenShift, leave out both.
+          runAsUser: 65532
+          runAsGroup: 65532
         volumeMounts:
         - {name: fusebox-state, mountPath: /var/lib/fusebox}
         - {name: fusebox-files, mountPath: /var/run/fusebox}

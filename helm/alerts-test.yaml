@@ -26,6 +26,16 @@ tests:
   - {eval_time: 90m, alertname: FuseboxCertificateAgeing, exp_alerts: []}
   - {eval_time: 90m, alertname: FuseboxNodeHeld, exp_alerts: []}
   - {eval_time: 90m, alertname: FuseboxBreakerOpen, exp_alerts: []}
+- name: a scrape without honor_labels
+  interval: 1m
+  input_series:
+  - {series: 'fusebox_failuregroup_condition{namespace="fusebox-system",exported_namespace="team",group="trainer",condition="Stalled"}', values: "1x9"}
+  alert_rule_test:
+  - eval_time: 5m
+    alertname: FuseboxGroupStalled
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: team, exported_namespace: team, group: trainer, condition: Stalled}
+      exp_annotations: {summary: "team/trainer waits for a person"}
 - name: no operator runs at all
   interval: 1m
   input_series: []

@@ -44,4 +44,4 @@ spec:
     minIntervalSeconds: 60
     stormCooldownSeconds: 60
     healthyDelaySeconds: 30
-    pauseRequests: []                        # reasons; any of them stops new actions
+    # Do not list pauses in a manifest, not even as an empty list: each apply would undo `kubectl fusebox pause`.

@@ -80,7 +80,7 @@ spec:
   completionMode: Indexed
   completions: 4
   parallelism: 4
-  backoffLimit: 100
+  backoffLimit: 2147483647   # a restart in place counts once for each container of each pod
   template:
     metadata:
       labels:

@@ -39,6 +39,7 @@ spec:
         app: trainer
       annotations:
         kubectl.kubernetes.io/default-container: app
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: fusebox-state,fusebox-files
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -61,8 +62,6 @@ spec:
           limits: {memory: 96Mi}
         securityContext:
           runAsNonRoot: true
-          runAsUser: 65532
-          runAsGroup: 65532
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
           capabilities:
@@ -96,14 +95,15 @@ spec:
         # Asks for local state and the local API, not for operator or peers. There is no liveness or readiness probe: this
         # container shall never decide whether the application runs or is served.
         startupProbe:
-          httpGet: {path: /healthz, port: 7118}
+          exec: {command: [/fusebox/bin/probe, "7118"]}
           periodSeconds: 1
+          timeoutSeconds: 5
           failureThreshold: 60
         # Runs when the pod's termination starts, before the application is stopped: a planned end, no failure.
         lifecycle:
           preStop:
             exec: {command: [/fusebox/bin/fusebox-run, --prestop]}
-        # No CPU limit: a throttled agent cannot tell its own stall from a silent peer.
+        # A Guaranteed pod needs limits equal to requests here: see sidecar-guaranteed.yaml in the ConfigMap fusebox-sidecar.
         resources:
           limits:
             memory: 128Mi
@@ -112,8 +112,6 @@ spec:
             memory: 96Mi
         securityContext:
           runAsNonRoot: true
-          runAsUser: 65532
-          runAsGroup: 65532
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
           capabilities:

@@ -6,6 +6,10 @@ replicas: 2
 # Whether replicas elect a leader, by a Lease in this namespace. Only a single replica can do without.
 leaderElection: true
 
+# Whether a FlowSchema gives that Lease priority on an overloaded API server.
+flowSchema:
+  enabled: true
+
 # Whether evictions leave one replica running.
 podDisruptionBudget:
   enabled: false
@@ -68,7 +72,8 @@ agent:
   # Where agents listen for each other. Another one where something else in the pod, or on the host's network, has 7946.
   peerPort: 7946
   # Whether its exit code may restart all containers of the pod in place. auto: where the API server is of Kubernetes 1.36 or later.
-  # Say false while nodes are older than that: they take no pod with such a rule.
+  # Say false while nodes are older than that: they take no pod with such a rule. The same if beta features are switched off.
+  # For single pods or namespaces: the label fusebox.dev/restart-in-place=false.
   restartInPlace: auto
   # Whether the agent refuses requests of the application that lack the header Fusebox-Client. fusebox-run and the clients send it; a page or a
   # preview that the application is made to fetch does not. Clients of the first releases do not send it either.
@@ -80,12 +85,17 @@ agent:
       memory: 96Mi
     limits:
       memory: 128Mi
+  # The CPU limit of an injected agent if all other containers of its pod have one. In a Guaranteed pod it is the agent's request too.
+  cpuLimit: 250m
+
+# Whether the ConfigMap's sidecar leaves out its user ID, as OpenShift demands. auto: where the API server is OpenShift's.
+openShift: auto
 
 # Whether pods with the label fusebox.dev/inject: "true", or in a namespace with it, are given the agent's container as they are created.
 # auto: where the API server can do that by itself, from Kubernetes 1.36 on. on, off.
 injection: auto
 
-# Names of Secrets with registry credentials, for the operator: [{name: my-registry}].
+# Names of Secrets with registry credentials, for the operator and for injected pods: [{name: my-registry}]. Each namespace needs its own copy.
 imagePullSecrets: []
 
 # Namespaces whose FailureGroups are looked after; empty means all. Rights are given in these namespaces only.
@@ -122,7 +132,8 @@ resources:
   limits:
     memory: 384Mi
 
-nodeSelector: {}
+nodeSelector:
+  kubernetes.io/os: linux
 tolerations: []
 affinity: {}
 

@@ -1,23 +1,24 @@
 # Alerts of Fusebox, for Prometheus; the chart wraps them with monitoring.rules. What each means and what to do: docs/runbooks.md.
+# Without honor_labels, Prometheus moves a group's namespace to exported_namespace; label_replace moves it back.
 groups:
 - name: fusebox
   rules:
   - alert: FuseboxGroupBurnt
-    expr: fusebox_failuregroup_condition{condition="FuseIntact"} == 0
+    expr: label_replace(fusebox_failuregroup_condition{condition="FuseIntact"} == 0, "namespace", "$1", "exported_namespace", "(.+)")
     for: 2m
     labels: {severity: warning}
     annotations: {summary: "{{ $labels.namespace }}/{{ $labels.group }} burnt or never formed, and is not whole again"}
   - alert: FuseboxGroupBurnsAgainAndAgain
-    expr: changes(fusebox_failuregroup_epoch[1h]) > 3
+    expr: label_replace(changes(fusebox_failuregroup_epoch[1h]) > 3, "namespace", "$1", "exported_namespace", "(.+)")
     labels: {severity: warning}
     annotations: {summary: "{{ $labels.namespace }}/{{ $labels.group }} has begun {{ $value }} epochs in an hour"}
   - alert: FuseboxMembersMissing
-    expr: fusebox_failuregroup_condition{condition="Ready"} == 0
+    expr: label_replace(fusebox_failuregroup_condition{condition="Ready"} == 0, "namespace", "$1", "exported_namespace", "(.+)")
     for: 10m
     labels: {severity: warning}
     annotations: {summary: "{{ $labels.namespace }}/{{ $labels.group }} has been without enough members for ten minutes"}
   - alert: FuseboxGroupStalled
-    expr: fusebox_failuregroup_condition{condition="Stalled"} == 1
+    expr: label_replace(fusebox_failuregroup_condition{condition="Stalled"} == 1, "namespace", "$1", "exported_namespace", "(.+)")
     for: 1m
     labels: {severity: warning}
     annotations: {summary: "{{ $labels.namespace }}/{{ $labels.group }} waits for a person"}

@@ -27,11 +27,9 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
 {{- if .image.digest }}@{{ .image.digest }}{{ else }}:{{ .image.tag | default .root.Chart.AppVersion }}{{ end }}
 {{- end }}
 
-{{/* What Pod Security "restricted" asks of a container, and a root file system that nobody can write. */}}
+{{/* What Pod Security "restricted" asks of a container, and a read-only root file system. The images name their user, so OpenShift can choose another. */}}
 {{- define "fusebox.restricted" -}}
 runAsNonRoot: true
-runAsUser: 65532
-runAsGroup: 65532
 allowPrivilegeEscalation: false
 readOnlyRootFilesystem: true
 capabilities:

@@ -5,10 +5,31 @@
 {{- if or (eq $wanted "true") (and $known (ne $wanted "false")) }}true{{ end }}
 {{- end }}
 
+{{/* Not empty where the cluster assigns user IDs, and refuses others. */}}
+{{- define "fusebox.openShift" -}}
+{{- $wanted := toString .Values.openShift }}
+{{- if or (eq $wanted "true") (and (.Capabilities.APIVersions.Has "security.openshift.io/v1") (ne $wanted "false")) }}true{{ end }}
+{{- end }}
+
+{{/* The agent's resources in a Guaranteed pod. */}}
+{{- define "fusebox.guaranteedResources" -}}
+{{- $requests := (.Values.agent.resources).requests | default dict }}
+{{- $limits := deepCopy ((.Values.agent.resources).limits | default dict) }}
+{{- if or (not $limits.cpu) (ne (toString $limits.cpu) (toString $requests.cpu)) }}
+{{- $_ := set $limits "cpu" (.Values.agent.cpuLimit | default "250m") }}
+{{- end }}
+{{- $limits = merge $limits $requests (dict "memory" "128Mi") }}
+{{- toYaml (dict "requests" $limits "limits" $limits) }}
+{{- end }}
+
 {{- define "fusebox.sidecar" -}}
 {{- $agent := required "the value agent is missing: upgrade with --reset-then-reuse-values instead of --reuse-values" .Values.agent -}}
 spec:
   template:
+    metadata:
+      annotations:
+        # The cluster autoscaler may remove the node in spite of these volumes. Keep the names that the workload lists here already.
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: fusebox-state,fusebox-files
     spec:
       initContainers:
       # An init container that keeps running: it is up before the application starts and outlives it.
@@ -53,18 +74,24 @@ spec:
         # Asks for local state and the local API, not for operator or peers. There is no liveness or readiness probe: this
         # container shall never decide whether the application runs or is served.
         startupProbe:
-          httpGet: {path: /healthz, port: 7118}
+          exec: {command: [/fusebox/bin/probe, "7118"]}
           periodSeconds: 1
+          timeoutSeconds: 5
           failureThreshold: 60
         # Runs when the pod's termination starts, before the application is stopped: a planned end, no failure.
         lifecycle:
           preStop:
             exec: {command: [/fusebox/bin/fusebox-run, --prestop]}
-        # No CPU limit: a throttled agent cannot tell its own stall from a silent peer.
+        # A Guaranteed pod needs limits equal to requests here: see sidecar-guaranteed.yaml in the ConfigMap {{ .Release.Name }}-sidecar.
         resources:
           {{- toYaml $agent.resources | nindent 10 }}
         securityContext:
           {{- include "fusebox.restricted" . | nindent 10 }}
+          {{- if not (include "fusebox.openShift" .) }}
+          # For pods that run as root. On OpenShift, leave out both.
+          runAsUser: 65532
+          runAsGroup: 65532
+          {{- end }}
         volumeMounts:
         - {name: fusebox-state, mountPath: /var/lib/fusebox}
         - {name: fusebox-files, mountPath: /var/run/fusebox}

@@ -1,18 +1,14 @@
-{{- define "fusebox.cel" -}}
-{{- $value := . }}
-{{- if kindIs "map" $value -}}
-{ {{- range $i, $key := keys $value | sortAlpha }}{{ if $i }}, {{ end }}{{ $key | quote }}: dyn({{ include "fusebox.cel" (index $value $key) }}){{ end -}} }
-{{- else if kindIs "slice" $value -}}
-[ {{- range $i, $item := $value }}{{ if $i }}, {{ end }}dyn({{ include "fusebox.cel" $item }}){{ end -}} ]
-{{- else -}}
-{{ toJson $value }}
-{{- end }}
-{{- end }}
 {{- $wanted := toString (.Values.injection | default "auto") }}
 {{- $known := and (semverCompare ">=1.36.0-0" .Capabilities.KubeVersion.Version) (include "fusebox.inCluster" .) }}
 {{- if or (has $wanted (list "on" "true")) (and $known (eq $wanted "auto")) }}
 {{- $name := printf "%s-injection" (include "fusebox.clusterwide" .) }}
 {{- $pod := (fromYaml (include "fusebox.sidecar" .)).spec.template.spec }}
+{{- $agent := omit (first $pod.initContainers) "resources" "restartPolicyRules" }}
+{{- $_ := set $agent "args" (without $agent.args "--restart-in-place") }}
+{{- $_ := set $agent "securityContext" (fromYaml (include "fusebox.restricted" .)) }}
+{{- $resources := .Values.agent.resources | default dict }}
+{{- $guaranteed := fromYaml (include "fusebox.guaranteedResources" .) }}
+{{- $limited := merge (deepCopy $resources) (dict "limits" (dict "cpu" $guaranteed.limits.cpu)) }}
 {{- $inbound := printf "'%d,7118'" (int .Values.agent.peerPort) }}
 {{- $outbound := printf "'%d,7443'" (int .Values.agent.peerPort) }}
 {{- $mount := dict "name" "fusebox-files" "mountPath" "/var/run/fusebox" "readOnly" true }}
@@ -40,18 +36,6 @@ spec:
   matchConditions:
   - name: has-no-agent
     expression: "!(object.spec.containers + object.spec.?initContainers.orValue([])).exists(c, c.name == 'fusebox-agent')"
-  # The API server refuses the agent's user ID on Windows pods, and its token on the kubelet's copies of static pods.
-  - name: runs-on-linux
-    expression: >-
-      object.spec.?os.?name.orValue('') != 'windows' &&
-      object.spec.?nodeSelector[?'kubernetes.io/os'].orValue('') != 'windows'
-  - name: is-no-mirror-pod
-    expression: "!object.metadata.?annotations[?'kubernetes.io/config.mirror'].hasValue()"
-  # Two agents on a node's own network want the same ports, and the second pod stays Pending: only for those that ask for it themselves.
-  - name: has-its-own-network-or-label
-    expression: >-
-      !has(object.spec.hostNetwork) || !object.spec.hostNetwork ||
-      (has(object.metadata.labels) && 'fusebox.dev/inject' in object.metadata.labels && object.metadata.labels['fusebox.dev/inject'] == 'true')
   - name: does-not-refuse
     expression: "!has(object.metadata.labels) || !('fusebox.dev/inject' in object.metadata.labels) || object.metadata.labels['fusebox.dev/inject'] != 'false'"
   variables:
@@ -59,47 +43,89 @@ spec:
     expression: "has(object.metadata.annotations) ? object.metadata.annotations : {}"
   - name: labels
     expression: "has(object.metadata.labels) ? object.metadata.labels : {}"
-  - name: around
+  - name: namespaceLabels
     expression: "has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels : {}"
   - name: istio
     expression: >-
-      ('istio-injection' in variables.around && variables.around['istio-injection'] == 'enabled') || 'istio.io/rev' in variables.around ||
+      ('istio-injection' in variables.namespaceLabels && variables.namespaceLabels['istio-injection'] == 'enabled') || 'istio.io/rev' in variables.namespaceLabels ||
       'istio.io/rev' in variables.labels || ('sidecar.istio.io/inject' in variables.labels && variables.labels['sidecar.istio.io/inject'] == 'true')
   - name: linkerd
     expression: >-
       'linkerd.io/inject' in variables.annotations ||
       (has(namespaceObject.metadata.annotations) && 'linkerd.io/inject' in namespaceObject.metadata.annotations)
-  # A mesh's proxy starts after the agent, for which it would have to answer the kubelet; and it answers for peers that do not.
-  - name: outsideOfMesh
+  - name: containers
+    expression: "object.spec.containers + object.spec.?initContainers.orValue([])"
+  - name: nodeTerms
+    expression: "object.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([])"
+  - name: podLimits
+    expression: "object.spec.?resources.?limits.orValue({})"
+  - name: skipReason
     expression: >-
-      variables.istio ? {
-        'traffic.sidecar.istio.io/excludeInboundPorts': {{ $inbound }}, 'traffic.sidecar.istio.io/excludeOutboundPorts': {{ $outbound }}
-      } : variables.linkerd ? {
-        'config.linkerd.io/skip-inbound-ports': {{ $inbound }}, 'config.linkerd.io/skip-outbound-ports': {{ $outbound }}
-      } : {}
-  # A pod may have volumes and mounts of an earlier snippet: names and paths must not repeat. Where a pod has resources as a whole, the agent
-  # has none of its own: these could exceed the pod's.
+      {{- include "fusebox.skipReason" . | nindent 6 }}
+  # Annotations that hold lists, and what to append. A mesh's proxy would accept connections for dead peers.
+  - name: appended
+    expression: >-
+      [['cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes', 'fusebox-state,fusebox-files']] +
+      (variables.istio ? [['traffic.sidecar.istio.io/excludeInboundPorts', {{ $inbound }}], ['traffic.sidecar.istio.io/excludeOutboundPorts', {{ $outbound }}]] : []) +
+      (variables.linkerd ? [['config.linkerd.io/skip-inbound-ports', {{ $inbound }}], ['config.linkerd.io/skip-outbound-ports', {{ $outbound }}]] : [])
+  - name: guaranteed
+    expression: >-
+      variables.containers.all(c, ['cpu', 'memory'].all(r, c.?resources.?limits[?r].hasValue() &&
+        quantity(string(c.resources.limits[r])) == quantity(string(c.resources.?requests[?r].orValue(c.resources.limits[r])))))
+  # The agent's resources follow the pod's. With spec.resources it shares those, because its own could exceed them. A Guaranteed pod stays
+  # Guaranteed. If every container has a CPU limit, a quota or policy may demand one of the agent too.
+  - name: resources
+    expression: >-
+      size(variables.podLimits) + size(object.spec.?resources.?requests.orValue({})) > 0 ? {} :
+      variables.guaranteed ? {{ include "fusebox.cel" $guaranteed }} :
+      variables.containers.all(c, c.?resources.?limits[?'cpu'].hasValue()) &&
+        !quantity('{{ $limited.limits.cpu }}').isLessThan(quantity('{{ ($limited.requests).cpu | default 0 }}')) ? {{ include "fusebox.cel" $limited }} :
+      {{ include "fusebox.cel" $resources }}
+  # The application's user ID is one that the cluster's policies allow. 0 leaves the choice to the pod or the image; the agent never runs as root.
+  - name: user
+    expression: >-
+      object.spec.containers[0].?securityContext.?runAsUser.orValue(0) != 0 ? object.spec.containers[0].securityContext.runAsUser :
+      object.spec.?securityContext.?runAsUser.orValue(1) == 0 ? 65532 : 0
+  - name: group
+    expression: "object.spec.containers[0].?securityContext.?runAsGroup.orValue(0)"
+  - name: agentPath
+    expression: "'/spec/initContainers/' + string(size(object.spec.?initContainers.orValue([])))"
+  # A pod may have kept volumes and mounts of the snippet: names and paths must not repeat. Nothing can be mounted below a read-only /var/run.
   mutations:
   - patchType: JSONPatch
     jsonPatch:
       expression: >-
-        (has(object.spec.initContainers) ? [] : [JSONPatch{op: "add", path: "/spec/initContainers", value: []}]) +
-        (variables.outsideOfMesh.size() == 0 || has(object.metadata.annotations) ? [] : [JSONPatch{op: "add", path: "/metadata/annotations", value: {}}]) +
-        variables.outsideOfMesh.map(key, JSONPatch{
+        (has(object.metadata.annotations) ? [] : [JSONPatch{op: "add", path: "/metadata/annotations", value: {}}]) +
+        (variables.skipReason != '' ? [JSONPatch{op: "add", path: "/metadata/annotations/fusebox.dev~1not-injected", value: variables.skipReason}] :
+        variables.appended.map(a, JSONPatch{
           op: "add",
-          path: "/metadata/annotations/" + jsonpatch.escapeKey(key),
-          value: (key in variables.annotations ? variables.annotations[key] + "," : "") + variables.outsideOfMesh[key]
+          path: "/metadata/annotations/" + jsonpatch.escapeKey(a[0]),
+          value: (variables.annotations[?a[0]].orValue('').split(',').filter(old, old != '' && !(old in a[1].split(','))) + [a[1]]).join(',')
         }) +
         (has(object.spec.volumes) ? [] : [JSONPatch{op: "add", path: "/spec/volumes", value: []}]) +
         {{ include "fusebox.cel" $pod.volumes }}.filter(v, !object.spec.?volumes.orValue([]).exists(o, o.name == v.name)).map(v,
           JSONPatch{op: "add", path: "/spec/volumes/-", value: v}) +
-        [JSONPatch{op: "add", path: "/spec/initContainers/-", value: {{ include "fusebox.cel" (index $pod.initContainers 0) }}}] +
-        (has(object.spec.resources) ? [JSONPatch{op: "remove", path: "/spec/initContainers/" + string(size(object.spec.?initContainers.orValue([]))) + "/resources"}] : []) +
-        [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15].filter(i, i < size(object.spec.containers) &&
-          !object.spec.containers[i].?volumeMounts.orValue([]).exists(m, m.mountPath == {{ $mount.mountPath | quote }})).map(i,
+        {{- with .Values.imagePullSecrets }}
+        (has(object.spec.imagePullSecrets) ? [] : [JSONPatch{op: "add", path: "/spec/imagePullSecrets", value: []}]) +
+        {{ include "fusebox.cel" . }}.filter(s, !object.spec.?imagePullSecrets.orValue([]).exists(o, o.?name.orValue('') == s.name)).map(s,
+          JSONPatch{op: "add", path: "/spec/imagePullSecrets/-", value: s}) +
+        {{- end }}
+        (has(object.spec.initContainers) ? [] : [JSONPatch{op: "add", path: "/spec/initContainers", value: []}]) +
+        [JSONPatch{op: "add", path: "/spec/initContainers/-", value: {{ include "fusebox.cel" $agent }}},
+         JSONPatch{op: "add", path: variables.agentPath + "/resources", value: variables.resources}] +
+        (variables.user == 0 ? [] : [JSONPatch{op: "add", path: variables.agentPath + "/securityContext/runAsUser", value: variables.user}]) +
+        (variables.group == 0 ? [] : [JSONPatch{op: "add", path: variables.agentPath + "/securityContext/runAsGroup", value: variables.group}]) +
+        {{- with (first $pod.initContainers).restartPolicyRules }}
+        (variables.labels[?'fusebox.dev/restart-in-place'].or(variables.namespaceLabels[?'fusebox.dev/restart-in-place']).orValue('') == 'false' ? [] :
+          [JSONPatch{op: "add", path: variables.agentPath + "/restartPolicyRules", value: {{ include "fusebox.cel" . }}},
+           JSONPatch{op: "add", path: variables.agentPath + "/args/-", value: "--restart-in-place"}]) +
+        {{- end }}
+        {{ until 16 | toJson }}.filter(i, i < size(object.spec.containers) &&
+          !object.spec.containers[i].?volumeMounts.orValue([]).exists(m,
+            m.mountPath.matches('^/var/run/fusebox/?$') || m.?readOnly.orValue(false) && m.mountPath.matches('^(/var|/run|/var/run)/?$'))).map(i,
           has(object.spec.containers[i].volumeMounts)
             ? JSONPatch{op: "add", path: "/spec/containers/" + string(i) + "/volumeMounts/-", value: {{ include "fusebox.cel" $mount }}}
-            : JSONPatch{op: "add", path: "/spec/containers/" + string(i) + "/volumeMounts", value: [{{ include "fusebox.cel" $mount }}]})
+            : JSONPatch{op: "add", path: "/spec/containers/" + string(i) + "/volumeMounts", value: [{{ include "fusebox.cel" $mount }}]}))
 {{- range $by, $selector := dict "pod" "objectSelector" "namespace" "namespaceSelector" }}
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -6,5 +6,9 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels: {{- include "fusebox.labels" . | nindent 4 }}
 data:
+  {{- $guaranteed := fromYaml (include "fusebox.sidecar" .) }}
+  {{- $_ := set (first $guaranteed.spec.template.spec.initContainers) "resources" (fromYaml (include "fusebox.guaranteedResources" .)) }}
+  sidecar-guaranteed.yaml: |
+    {{- toYaml $guaranteed | nindent 4 }}
   sidecar.yaml: |
     {{- include "fusebox.sidecar" . | nindent 4 }}

@@ -35,6 +35,8 @@ class SampleTest {
         collect("", spec, expected);
         collect("", sample(), spec, shown);
         expected.removeIf(path -> ALTERNATIVES.stream().anyMatch(a -> path.equals(a) || path.startsWith(a + ".")));
+        // Applying a manifest with this list would remove every pause.
+        expected.remove("remediation.pauseRequests");
         assertThat(shown).isEqualTo(expected);
     }
 

@@ -45,6 +45,9 @@ final class BusyCommand implements Callable<Integer> {
             description = "CPU that the agents request, such as 20m,100m: a row for each; else what the sample says")
     private List<String> agentCpu = List.of();
 
+    @Option(names = "--guaranteed", description = "make the pods Guaranteed: an agent's CPU request is its limit too")
+    private boolean guaranteed;
+
     @Override
     public Integer call() {
         Setting.within("--minutes", minutes, 1, 600);
@@ -66,7 +69,9 @@ final class BusyCommand implements Callable<Integer> {
     private BusyRow row(Ground ground, String cpu) {
         String shown = cpu.isEmpty() ? "sample's" : cpu;
         try (SampleGroup group = new SampleGroup(ground, SampleWorkload.Owner.DEPLOYMENT)) {
-            group.start(setting.members(), SampleGroup.agentCpu(cpu));
+            group.start(
+                    setting.members(),
+                    SampleGroup.agentCpu(cpu).andThen(guaranteed ? SampleGroup::guarantee : item -> {}));
             if (group.whole(setting.members(), WHOLE).isEmpty()) {
                 throw new CommandFailure(
                         "the group was not whole after " + WHOLE.toSeconds() + " s, before any neighbour");

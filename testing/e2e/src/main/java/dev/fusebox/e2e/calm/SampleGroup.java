@@ -8,11 +8,13 @@ import dev.fusebox.e2e.observe.GroupState;
 import dev.fusebox.e2e.observe.GroupWatch;
 import dev.fusebox.e2e.observe.MemberView;
 import dev.fusebox.e2e.observe.Trouble;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LimitRange;
 import io.fabric8.kubernetes.api.model.LimitRangeBuilder;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The sample's group in a namespace of its own, watched from before its first pod; the namespace goes when this is closed. */
 final class SampleGroup implements AutoCloseable {
@@ -89,6 +92,21 @@ final class SampleGroup implements AutoCloseable {
                                 container.getResources().getRequests().put("cpu", new Quantity(cpu)));
             }
         };
+    }
+
+    /** Makes the pods Guaranteed: each container's CPU request becomes its limit, and its memory limit its request. */
+    static void guarantee(HasMetadata item) {
+        if (item instanceof Deployment deployment) {
+            PodSpec pod = deployment.getSpec().getTemplate().getSpec();
+            // The application's own request, 10m, is too little to start Java.
+            pod.getContainers().getFirst().getResources().getRequests().put("cpu", new Quantity("100m"));
+            Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
+                    .map(Container::getResources)
+                    .forEach(resources -> {
+                        resources.getLimits().put("cpu", resources.getRequests().get("cpu"));
+                        resources.setRequests(resources.getLimits());
+                    });
+        }
     }
 
     /** The pods that are not being deleted. */

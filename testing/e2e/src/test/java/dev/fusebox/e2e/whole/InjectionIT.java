@@ -146,7 +146,7 @@ class InjectionIT {
                 .containsEntry("config.linkerd.io/skip-inbound-ports", "7946,7118")
                 .containsEntry("config.linkerd.io/skip-outbound-ports", "7946,7443");
         assertThat(created(Map.of(), Map.of(), false).getMetadata().getAnnotations())
-                .isNullOrEmpty();
+                .containsOnlyKeys("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes");
     }
 
     /** A pod as the API server would make it; nothing is made. */

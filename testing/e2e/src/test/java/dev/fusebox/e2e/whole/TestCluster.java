@@ -20,6 +20,9 @@ final class TestCluster implements ParameterResolver {
     /** The order of classes that stop the API server: last, since controllers take up to a minute to catch up. */
     static final int OUTAGES = Order.DEFAULT + 10;
 
+    /** A Secret that the chart names and no namespace has. Pods start without it. */
+    static final String PULL_SECRET = "fusebox-registry";
+
     private static final int NODES = 3;
 
     /** What tests stand on; closed after the last one. */
@@ -56,7 +59,11 @@ final class TestCluster implements ParameterResolver {
         Site site = Site.embedded(root, cluster);
         // Operators that an earlier run left run the image of then, under the same tag.
         site.stopOperators();
-        site.chart().install("podActions.enabled=true", "nodeActions.enabled=true");
+        site.chart()
+                .install(
+                        "podActions.enabled=true",
+                        "nodeActions.enabled=true",
+                        "imagePullSecrets[0].name=" + PULL_SECRET);
         return new Ground(root, cluster, site, ProcessorWaits.ofThisMachine());
     }
 }

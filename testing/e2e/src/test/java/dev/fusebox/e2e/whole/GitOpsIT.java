@@ -1,0 +1,96 @@
+package dev.fusebox.e2e.whole;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.e2e.cluster.Namespaces;
+import dev.fusebox.e2e.cluster.Site;
+import dev.fusebox.e2e.command.Command;
+import dev.fusebox.e2e.command.Patience;
+import dev.fusebox.e2e.observe.GroupEvents;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Groups that helm and kubectl apply manage. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(TestCluster.class)
+@Order(TestCluster.DURING_WARM_UP)
+class GitOpsIT {
+    private static final String NAMESPACE = "e2e-gitops";
+
+    private final Site site;
+    private final Path sample;
+
+    GitOpsIT(TestCluster.Ground ground) {
+        site = ground.site();
+        sample = ground.root().resolve("deploy/samples/failuregroup.yaml");
+        Namespaces.delete(site.client(), NAMESPACE);
+        run("kubectl", "create", "namespace", NAMESPACE);
+    }
+
+    private Command command(String... words) {
+        return new Command(
+                Stream.of(Stream.of("env"), Stream.of(words), Stream.of("--namespace=" + NAMESPACE))
+                        .flatMap(part -> part)
+                        .toList(),
+                site.environment());
+    }
+
+    private String run(String... words) {
+        return command(words).run(TestGroup.PATIENCE);
+    }
+
+    @Test
+    void helmDoesNotWaitForAGroupWithoutPodsButKubectlDoes(@TempDir Path chart) throws IOException {
+        Files.writeString(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: night, version: 1.0.0}");
+        Files.writeString(
+                Files.createDirectory(chart.resolve("templates")).resolve("group.yaml"),
+                Files.readString(sample).replace("trainer", "night"));
+        run("helm", "install", "night", chart.toString());
+        run("kubectl", "wait", "fgrp/night", "--for=condition=MembersInjected=Unknown");
+
+        assertThat(run("helm", "upgrade", "night", chart.toString(), "--wait", "--timeout=45s"))
+                .contains("deployed");
+        assertThat(command("kubectl", "wait", "fgrp/night", "--for=condition=Ready", "--timeout=1s")
+                        .end(TestGroup.PATIENCE)
+                        .succeeded())
+                .isFalse();
+    }
+
+    @Test
+    void aPauseSurvivesAnApplyOrItsRemovalIsReported(@TempDir Path folder) throws IOException {
+        String plugin = site.root().resolve("deploy/kubectl-fusebox").toString();
+        run("kubectl", "apply", "--filename=" + sample);
+        run("kubectl", "wait", "fgrp/trainer", "--for=condition=MembersInjected=Unknown");
+        run(plugin, "pause", "trainer", "--reason=resumed");
+        run(plugin, "resume", "--all");
+        run(plugin, "pause", "trainer", "--reason=incident");
+
+        run("kubectl", "apply", "--filename=" + sample);
+        run("kubectl", "apply", "--server-side", "--force-conflicts", "--field-manager=gitops", "--filename=" + sample);
+        assertThat(run("kubectl", "get", "fgrp/trainer", "--output=jsonpath={.spec.remediation.pauseRequests}"))
+                .contains("incident");
+
+        Path listed =
+                Files.writeString(folder.resolve("group.yaml"), Files.readString(sample) + "    pauseRequests: []\n");
+        run("kubectl", "apply", "--filename=" + listed);
+        GroupEvents events = new GroupEvents(site.client(), NAMESPACE, "trainer");
+        Patience.until("a warning", TestGroup.PATIENCE, Duration.ofMillis(200), () -> events.count("PauseRemoved") > 0);
+        assertThat(events.all())
+                .filteredOn(event -> event.reason().equals("PauseRemoved"))
+                .allMatch(event -> event.note().endsWith("incident"));
+    }
+
+    @AfterAll
+    void remove() {
+        Namespaces.discard(site.client(), NAMESPACE);
+    }
+}
