@@ -206,6 +206,8 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 LOG.warning(pushed.roster().groupEpoch().group() + " does without this pod: it is in "
                         + FuseTable.MAX_ADVERTISED + " groups, and that is the most");
             case OperatorCodec.RosterPushed pushed -> {
+                reports.remember(
+                        pushed.roster().groupEpoch(), message.getRoster().getDetection());
                 // Apply the pod rules first: the roster itself may burn the previous epoch.
                 pod.rules(pushed.rules());
                 inputs.accept(new Input.RosterReceived(pushed.roster()));

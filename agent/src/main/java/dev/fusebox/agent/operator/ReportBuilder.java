@@ -14,6 +14,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.MemberReport;
 import java.util.ArrayList;
@@ -36,10 +37,18 @@ final class ReportBuilder {
     /** The causes of burns. A new leader needs them even for epochs that are no longer current. */
     private final Map<GroupEpoch, BurnCause> causes = new LinkedHashMap<>();
 
+    private final Map<GroupEpoch, Detection> settings = new LinkedHashMap<>();
+
     private record BurnTiming(long atNanos, long detectionNanos) {}
 
     void remember(Notice.FuseBurnt burnt, long nowNanos) {
         putBounded(timings, burnt.groupEpoch(), new BurnTiming(nowNanos, burnt.detectionNanos()));
+    }
+
+    /** Keeps an epoch's settings, for a later leader. */
+    void remember(GroupEpoch groupEpoch, Detection detection) {
+        settings.keySet().removeIf(earlier -> earlier.group().equals(groupEpoch.group()));
+        putBounded(settings, groupEpoch, detection);
     }
 
     private static <V> void putBounded(Map<GroupEpoch, V> newest, GroupEpoch groupEpoch, V value) {
@@ -75,6 +84,7 @@ final class ReportBuilder {
             report.setCause(GroupCodec.encode(cause));
             putBounded(causes, view.groupEpoch(), cause);
         });
+        Optional.ofNullable(settings.get(view.groupEpoch())).ifPresent(report::setDetection);
         ages(report, view.groupEpoch(), nowNanos);
         return report.build();
     }

@@ -5,9 +5,11 @@ import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Input.FactReported.Fact;
+import dev.fusebox.core.member.RemovalReason;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.CaseWatch;
+import dev.fusebox.proto.v1.GroupRemoved;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.ReportedFact;
 import java.util.List;
@@ -56,8 +58,10 @@ public final class OperatorCodec {
                         case ROSTER ->
                             new RosterPushed(RosterCodec.decode(wire.getRoster()), PodCodec.decode(wire.getRoster()));
                         case GROUP_REMOVED ->
-                            new MemberInput(new Input.GroupRemoved(FieldValidator.text(
-                                    "group", wire.getGroupRemoved().getGroup(), GroupEpoch.MAX_NAME_LENGTH)));
+                            new MemberInput(new Input.GroupRemoved(
+                                    FieldValidator.text(
+                                            "group", wire.getGroupRemoved().getGroup(), GroupEpoch.MAX_NAME_LENGTH),
+                                    reason(wire.getGroupRemoved().getReason())));
                         case FACT -> new MemberInput(fact(wire.getFact()));
                         case REFUSAL ->
                             new Refused(
@@ -79,6 +83,14 @@ public final class OperatorCodec {
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
+    }
+
+    private static RemovalReason reason(GroupRemoved.Reason wire) {
+        return switch (wire) {
+            case NOT_SELECTED -> RemovalReason.NOT_SELECTED;
+            case GROUP_DELETED -> RemovalReason.GROUP_DELETED;
+            case REASON_UNSPECIFIED, UNRECOGNIZED -> RemovalReason.UNKNOWN;
+        };
     }
 
     private static WatchCases watching(CaseWatch wire) {

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
+import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
+import dev.fusebox.proto.v1.Detection;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -35,5 +37,16 @@ class ReportBuilderTest {
         Notice notice = new Notice.LinkDegraded(EPOCH, B.id(), blind);
 
         assertThat(ReportBuilder.member(EPOCH, view, false)).isEqualTo(ReportBuilder.member(notice, id -> false));
+    }
+
+    @Test
+    void aGroupReportRepeatsTheSettingsOfItsEpoch() {
+        ReportBuilder reports = new ReportBuilder();
+        Detection settings = Detection.newBuilder().setPhiThresholdMilli(12_345).build();
+        reports.remember(EPOCH, settings);
+
+        assertThat(reports.group(new GroupView(EPOCH, 1, FuseState.INTACT, Optional.empty(), List.of()), 0)
+                        .getDetection())
+                .isEqualTo(settings);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.proto.v1.GroupRemoved;
 import dev.fusebox.proto.v1.OperatorMessage;
 
 /**
@@ -7,4 +8,14 @@ import dev.fusebox.proto.v1.OperatorMessage;
  *
  * @param uid the agent's pod
  */
-public record AgentPush(String uid, OperatorMessage message) {}
+public record AgentPush(String uid, OperatorMessage message) {
+    /** Returns the message that removes the agent from the group. */
+    public static AgentPush dismissal(String uid, String group, GroupRemoved.Reason reason) {
+        return new AgentPush(
+                uid,
+                OperatorMessage.newBuilder()
+                        .setGroupRemoved(
+                                GroupRemoved.newBuilder().setGroup(group).setReason(reason))
+                        .build());
+    }
+}

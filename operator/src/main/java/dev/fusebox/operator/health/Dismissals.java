@@ -3,8 +3,7 @@ package dev.fusebox.operator.health;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.GroupEpoch;
-import dev.fusebox.proto.v1.GroupRemoved;
-import dev.fusebox.proto.v1.OperatorMessage;
+import dev.fusebox.proto.v1.GroupRemoved.Reason;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -77,7 +76,7 @@ final class Dismissals {
             } else if (!late
                     && nowNanos - unknownSinceNanos.getOrDefault(uid, nowNanos) >= PersistedEpoch.WATCH_NANOS) {
                 unknownSinceNanos.remove(uid);
-                pushes.add(dismissal(uid, spec.key()));
+                pushes.add(AgentPush.dismissal(uid, spec.key(), Reason.REASON_UNSPECIFIED));
             }
         }
         for (String uid : List.copyOf(holders.keySet())) {
@@ -91,7 +90,8 @@ final class Dismissals {
                         .facts()
                         .forEach(fact -> pushes.add(new AgentPush(uid, fact.message(groupEpoch))));
             }
-            pushes.add(dismissal(uid, spec.key()));
+            Reason reason = now == PodState.NOT_SELECTED ? Reason.NOT_SELECTED : Reason.REASON_UNSPECIFIED;
+            pushes.add(AgentPush.dismissal(uid, spec.key(), reason));
             if (now == PodState.DELETED) {
                 rememberDeleted(uid);
             }
@@ -102,7 +102,7 @@ final class Dismissals {
     /** Returns the dismissals for a deleted group. */
     List<AgentPush> all(String group) {
         return Stream.concat(holders.keySet().stream(), unknownSinceNanos.keySet().stream())
-                .map(uid -> dismissal(uid, group))
+                .map(uid -> AgentPush.dismissal(uid, group, Reason.GROUP_DELETED))
                 .toList();
     }
 
@@ -122,13 +122,5 @@ final class Dismissals {
         if (deleted.size() > MAX_DELETED) {
             deleted.removeFirst();
         }
-    }
-
-    private static AgentPush dismissal(String uid, String group) {
-        return new AgentPush(
-                uid,
-                OperatorMessage.newBuilder()
-                        .setGroupRemoved(GroupRemoved.newBuilder().setGroup(group))
-                        .build());
     }
 }

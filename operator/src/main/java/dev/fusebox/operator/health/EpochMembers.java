@@ -4,6 +4,7 @@ import dev.fusebox.operator.health.judgement.Judgement;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.OperatorMessage;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The members of one epoch, and the roster revision last sent to each agent. All members of the first revision must
@@ -33,6 +35,7 @@ final class EpochMembers {
     private final Map<String, PodFact> pods = new TreeMap<>();
     private final Map<String, Long> joinedRevision = new HashMap<>();
     private final Map<String, Long> sentRevision = new HashMap<>();
+    private Detection detection;
     private GroupSpec wanted;
     private Set<String> withoutRestart = Set.of();
     private boolean spared;
@@ -47,6 +50,7 @@ final class EpochMembers {
         this.epoch = epoch;
         this.spec = spec;
         this.wanted = spec;
+        this.detection = spec.detection();
     }
 
     /** Creates an epoch with these members in its first revision. */
@@ -67,7 +71,7 @@ final class EpochMembers {
         return restored;
     }
 
-    /** Restores an epoch with those candidates whose agents report it. */
+    /** Restores an epoch with those candidates whose agents report it. Keeps the detection settings that most of them report, because the spec may have changed since the epoch began. */
     static EpochMembers reported(
             long epoch, GroupSpec spec, List<PodFact> candidates, Function<String, Optional<GroupReport>> report) {
         List<PodFact> inEpoch = candidates.stream()
@@ -78,7 +82,17 @@ final class EpochMembers {
                 .mapToLong(GroupReport::getRevision)
                 .max()
                 .orElse(1);
-        return restored(epoch, spec, inEpoch, revision);
+        EpochMembers restored = restored(epoch, spec, inEpoch, revision);
+        inEpoch.stream()
+                .flatMap(p -> report.apply(p.uid()).stream())
+                .filter(GroupReport::hasDetection)
+                .collect(Collectors.groupingBy(GroupReport::getDetection, Collectors.counting()))
+                .forEach((settings, reporters) -> {
+                    if (2 * reporters > candidates.size()) {
+                        restored.detection = settings;
+                    }
+                });
+        return restored;
     }
 
     /** Returns whether too few pods are left out of the next epoch for another leader to begin an epoch of its own. */
@@ -202,7 +216,7 @@ final class EpochMembers {
                 .setGroupEpoch(GroupEpoch.newBuilder().setGroup(spec.key()).setEpoch(epoch))
                 .setRevision(revision)
                 .setProtocolVersion(PROTOCOL_VERSION)
-                .setDetection(spec.detection())
+                .setDetection(detection)
                 .setFate(wanted.fate())
                 .setBurnOnLeave(wanted.burnOnLeave())
                 .setRestartRule(restartRule(wanted.remediation(), receiverExcluded));

@@ -281,6 +281,7 @@ public final class Hub implements AgentListener, AutoCloseable {
             String uid = hello.getMember();
             agentStates.attached(hello, clock.getAsLong());
             groups.markDirty(group -> group.reattached(uid));
+            groups.dismissals(hello).forEach(sender);
             probeAssignments.reattached(uid);
             LOG.debug("agent of {}/{} attached", hello.getNamespace(), hello.getPodName());
         });

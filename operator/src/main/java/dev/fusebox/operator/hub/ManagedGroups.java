@@ -7,7 +7,10 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.proto.v1.AgentHello;
+import dev.fusebox.proto.v1.GroupRemoved;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +33,9 @@ final class ManagedGroups {
     private final Set<ManagedGroup> dirty = new LinkedHashSet<>();
     /** The last epochs of deleted groups. Agents remember these numbers as burnt, so they must not be reused. */
     private final Map<String, Long> floors = new LinkedHashMap<>();
+
+    /** The keys of {@code floors} that were deleted in this term. Another leader may have seen the others recreated. */
+    private final Set<String> deleted = new HashSet<>();
 
     private final AgentStates agentStates;
     private final ClusterFacts facts;
@@ -77,15 +83,28 @@ final class ManagedGroups {
         }
         dirty.remove(group);
         floors.put(key, Math.max(group.controller().epoch(), agentStates.forgetGroup(key)));
+        deleted.add(key);
         if (floors.size() > MAX_FLOORS) {
             floors.remove(floors.keySet().iterator().next());
+            deleted.retainAll(floors.keySet());
         }
         return group.controller().removed();
+    }
+
+    /** Returns the dismissals for an agent that was detached when groups in its hello were deleted. */
+    List<AgentPush> dismissals(AgentHello hello) {
+        return hello.getGroupsList().stream()
+                .map(report -> report.getGroupEpoch().getGroup())
+                .distinct()
+                .filter(key -> deleted.contains(key) && !groups.containsKey(key))
+                .map(key -> AgentPush.dismissal(hello.getMember(), key, GroupRemoved.Reason.GROUP_DELETED))
+                .toList();
     }
 
     /** Forgets all groups without dismissing their members, because another leader may take over. */
     void clear() {
         groups.clear();
+        deleted.clear();
         dirty.clear();
     }
 

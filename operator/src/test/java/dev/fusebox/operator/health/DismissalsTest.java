@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.FuseState;
+import dev.fusebox.proto.v1.GroupRemoved;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.List;
@@ -146,5 +147,17 @@ class DismissalsTest {
         cluster.pod(0, true, true);
         assertThat(sentTo(1)).isEmpty();
         assertThat(cluster.pushes).map(AgentPush::uid).containsExactly(uid(0), uid(2));
+    }
+
+    @Test
+    void aDismissalNamesItsReason() {
+        deselect(1);
+        cluster.run(100);
+        assertThat(cluster.pushes)
+                .map(push -> push.message().getGroupRemoved().getReason())
+                .contains(GroupRemoved.Reason.NOT_SELECTED);
+        assertThat(cluster.controller.removed())
+                .map(push -> push.message().getGroupRemoved().getReason())
+                .containsOnly(GroupRemoved.Reason.GROUP_DELETED);
     }
 }

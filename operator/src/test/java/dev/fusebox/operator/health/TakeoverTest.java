@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.FuseState;
+import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.RosterMember;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a new leader tells the members of an epoch that an earlier one formed. */
 class TakeoverTest {
@@ -36,5 +40,23 @@ class TakeoverTest {
         cluster.attach(2, groupReport(7, 4, FuseState.INTACT));
         cluster.run(100);
         assertThat(cluster.rosters(0).getLast().getMembersList()).allMatch(RosterMember::getTls);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void anEpochKeepsTheSettingsThatMostOfItsAgentsReport(int reporters, boolean kept) {
+        Detection earlier = VirtualCluster.SPEC.detection().toBuilder()
+                .setPhiThresholdMilli(12_345)
+                .build();
+        GroupReport plain = VirtualCluster.groupReport(1, 1, FuseState.INTACT);
+        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.INTACT)).pods(3);
+        for (int i = 0; i < 3; i++) {
+            cluster.attach(
+                    i, i < reporters ? plain.toBuilder().setDetection(earlier).build() : plain);
+        }
+        cluster.run(100);
+
+        assertThat(cluster.rosters(0).getLast().getDetection())
+                .isEqualTo(kept ? earlier : VirtualCluster.SPEC.detection());
     }
 }

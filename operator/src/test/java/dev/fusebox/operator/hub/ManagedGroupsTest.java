@@ -1,0 +1,42 @@
+package dev.fusebox.operator.hub;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.health.AgentPush;
+import dev.fusebox.operator.health.AgentStates;
+import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.Fuse;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.proto.v1.AgentHello;
+import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.GroupRemoved;
+import dev.fusebox.proto.v1.GroupReport;
+import org.junit.jupiter.api.Test;
+
+class ManagedGroupsTest {
+    @Test
+    void anAgentThatAttachesLaterIsDismissedOnlyFromAGroupKnownToBeDeleted() {
+        ManagedGroups groups = new ManagedGroups(new AgentStates(), new ClusterFacts());
+        GroupSpec spec = new TestingSpec().spec();
+        RestoredStatus stored = RestoredStatus.of(new GroupState.EpochState(1, Fuse.INTACT));
+        AgentHello hello = AgentHello.newBuilder()
+                .setMember("a")
+                .addGroups(GroupReport.newBuilder()
+                        .setGroupEpoch(GroupEpoch.newBuilder().setGroup(spec.key())))
+                .build();
+        assertThat(groups.dismissals(hello)).isEmpty();
+
+        groups.put(spec, stored, 0);
+        groups.remove(spec.key());
+        assertThat(groups.dismissals(hello))
+                .containsExactly(AgentPush.dismissal("a", spec.key(), GroupRemoved.Reason.GROUP_DELETED));
+
+        groups.put(spec, stored, 0);
+        assertThat(groups.dismissals(hello)).isEmpty();
+        groups.clear();
+        assertThat(groups.dismissals(hello)).isEmpty();
+    }
+}
