@@ -500,7 +500,9 @@ spec:
                   before the next epoch begins: a burn costs one of maxActions however
                   many pods it replaces, and is as Notify once nothing has moved for
                   90 s. Restarts need remediation.mode Enforce, no pauseRequests,
-                  and a budget in maxActions; without them they are Notify.'
+                  and a budget in maxActions; without them they are Notify. A restart
+                  in place runs init containers again, and under restartPolicy OnFailure
+                  counts against a Job''s backoffLimit once per container.'
                 enum:
                 - None
                 - Notify
@@ -639,7 +641,9 @@ spec:
                     description: 'What may be done to a failed pod: None; Restart
                       lets its own agent restart its containers in place, and means
                       Evict where the agent''s container has no rule for that; Evict
-                      respects PodDisruptionBudgets; Delete does not.'
+                      respects PodDisruptionBudgets; Delete does not. A restart in
+                      place runs init containers again, and under restartPolicy OnFailure
+                      counts against a Job''s backoffLimit once per container.'
                     enum:
                     - Delete
                     - Evict

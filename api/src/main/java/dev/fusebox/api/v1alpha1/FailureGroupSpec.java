@@ -48,7 +48,7 @@ public final class FailureGroupSpec {
 
     @Default("\"Notify\"")
     @JsonPropertyDescription(
-            "What a failure of one member does to the others: None watches and shows; Notify tells every application; RestartContainers also lets every survivor's agent restart its own pod's containers in place; RestartPods also lets the operator evict every survivor's pod, one after the other and as far as PodDisruptionBudgets allow, before the next epoch begins: a burn costs one of maxActions however many pods it replaces, and is as Notify once nothing has moved for 90 s. Restarts need remediation.mode Enforce, no pauseRequests, and a budget in maxActions; without them they are Notify.")
+            "What a failure of one member does to the others: None watches and shows; Notify tells every application; RestartContainers also lets every survivor's agent restart its own pod's containers in place; RestartPods also lets the operator evict every survivor's pod, one after the other and as far as PodDisruptionBudgets allow, before the next epoch begins: a burn costs one of maxActions however many pods it replaces, and is as Notify once nothing has moved for 90 s. Restarts need remediation.mode Enforce, no pauseRequests, and a budget in maxActions; without them they are Notify. A restart in place runs init containers again, and under restartPolicy OnFailure counts against a Job's backoffLimit once per container.")
     public GroupFate fate = GroupFate.Notify;
 
     @Default("\"Automatic\"")

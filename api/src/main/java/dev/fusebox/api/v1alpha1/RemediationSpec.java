@@ -32,7 +32,7 @@ public final class RemediationSpec {
 
     @Default("\"Restart\"")
     @JsonPropertyDescription(
-            "What may be done to a failed pod: None; Restart lets its own agent restart its containers in place, and means Evict where the agent's container has no rule for that; Evict respects PodDisruptionBudgets; Delete does not.")
+            "What may be done to a failed pod: None; Restart lets its own agent restart its containers in place, and means Evict where the agent's container has no rule for that; Evict respects PodDisruptionBudgets; Delete does not. A restart in place runs init containers again, and under restartPolicy OnFailure counts against a Job's backoffLimit once per container.")
     public PodAction podAction = PodAction.Restart;
 
     @Default("\"None\"")

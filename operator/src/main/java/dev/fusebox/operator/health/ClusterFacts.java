@@ -1,6 +1,7 @@
 package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.Collection;
 import java.util.Collections;
@@ -21,6 +22,7 @@ public final class ClusterFacts {
     private final Map<String, PodFact> pods = new LinkedHashMap<>();
     private final Map<String, NodeFact> nodes = new HashMap<>();
     private final Set<String> gone = new HashSet<>();
+    private final Map<String, String> wrongClocks = new HashMap<>();
     private final NodeLeaseTracker leases = new NodeLeaseTracker();
 
     /** Adds or updates a pod. Returns whether anything changed. */
@@ -74,12 +76,22 @@ public final class ClusterFacts {
      */
     public Set<String> nodeGone(String name) {
         nodes.remove(name);
+        wrongClocks.remove(name);
         leases.onDelete(name);
         List<PodFact> on = podsOn(name);
         if (!on.isEmpty()) {
             gone.add(name);
         }
         return on.stream().map(PodFact::namespace).collect(Collectors.toSet());
+    }
+
+    /** Sets or clears the diagnosis of a node's clock, and returns the namespaces in which pods changed. */
+    public Set<String> wrongClock(String node, Optional<String> diagnosis) {
+        if (diagnosis.equals(Optional.ofNullable(wrongClocks.get(node)))) {
+            return Set.of();
+        }
+        diagnosis.ifPresentOrElse(text -> wrongClocks.put(node, text), () -> wrongClocks.remove(node));
+        return podsOn(node).stream().filter(this::pod).map(PodFact::namespace).collect(Collectors.toSet());
     }
 
     /** Returns the node of that name. */
@@ -103,7 +115,12 @@ public final class ClusterFacts {
     }
 
     private PodFact placed(PodFact pod) {
-        return node(pod.node()).map(n -> pod.withZone(n.zone())).orElse(pod);
+        return node(pod.node())
+                .map(n -> pod.withZone(n.zone()))
+                .orElse(pod)
+                .withDiagnosis(
+                        Kind.WRONG_CLOCK,
+                        Optional.ofNullable(wrongClocks.get(pod.node())).filter(text -> pod.peerTls()));
     }
 
     private List<PodFact> podsOn(String node) {

@@ -199,7 +199,7 @@ public final class GroupController {
         }
         waiting.event(spec.detection().getStartupGraceSeconds() * 1_000_000_000L, nowNanos)
                 .ifPresent(events::add);
-        state = Optional.of(describe(selected, suspicions));
+        state = Optional.of(describe(pods, selected, suspicions));
         return List.copyOf(pushes);
     }
 
@@ -465,7 +465,7 @@ public final class GroupController {
         }
     }
 
-    private GroupState describe(List<PodFact> selected, SuspicionAggregator suspicions) {
+    private GroupState describe(Collection<PodFact> pods, List<PodFact> selected, SuspicionAggregator suspicions) {
         return new GroupState(
                 spec.key(),
                 spec.generation(),
@@ -486,7 +486,8 @@ public final class GroupController {
                 // Excludes members that have failed since.
                 replacements.due().stream().filter(c -> !cases.isOpen(c.uid())).toList(),
                 fuse == Fuse.INTACT ? "" : waiting.what(),
-                remediation.under(spec.remediation(), waiting.stall()));
+                remediation.under(spec.remediation(), waiting.stall()),
+                pods.stream().filter(p -> p.failedToStart() && spec.selects(p)).toList());
     }
 
     private GroupEpoch groupEpoch() {

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param replacements one case for each member that must be replaced because the fuse burnt
  * @param waitingFor why no epoch is intact, empty if one is
  * @param remediation what is decided and done about failures
+ * @param failedToStart matching pods that have ended because their command needs the agent
  */
 public record GroupState(
         String key,
@@ -41,15 +43,21 @@ public record GroupState(
         List<Case> cases,
         List<Case> replacements,
         String waitingFor,
-        RemediationView remediation) {
+        RemediationView remediation,
+        List<PodFact> failedToStart) {
     /** Returns all cases that may need a repair: open cases first, then replacements. */
     public List<Case> toJudge() {
         return Stream.concat(cases.stream(), replacements.stream()).toList();
     }
 
-    /** Returns the names of the selected pods that have no agent container. */
-    public List<String> withoutAgent() {
-        return selected.stream().filter(p -> !p.injected()).map(PodFact::name).toList();
+    /** Returns the pods in which no agent runs. Those that failed to start count until other pods take their place. */
+    public List<PodFact> withoutAgent() {
+        return selected.isEmpty()
+                ? failedToStart
+                : selected.stream()
+                        .filter(pod ->
+                                !pod.injected() || pod.diagnosis(Kind.NO_AGENT).isPresent())
+                        .toList();
     }
 
     /** The epoch and its fuse. A change of either is written to the status at once. */

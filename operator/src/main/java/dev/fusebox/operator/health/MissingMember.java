@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,21 +19,23 @@ public record MissingMember(String uid, boolean unconnected) {
     /** Returns a message that names the missing members and the reasons. */
     public static String text(Collection<MissingMember> missing, Collection<PodFact> pods) {
         Map<String, PodFact> byUid = pods.stream().collect(Collectors.toMap(PodFact::uid, Function.identity()));
-        Map<Integer, List<String>> byPort = new TreeMap<>();
+        Map<String, List<String>> byCause = new TreeMap<>();
         List<String> silent = new ArrayList<>();
         for (MissingMember one : missing) {
             PodFact pod = byUid.get(one.uid);
             if (pod == null) {
                 silent.add(one.uid);
             } else if (one.unconnected) {
-                byPort.computeIfAbsent(pod.peerPort(), port -> new ArrayList<>())
-                        .add(pod.name());
+                String cause = pod.diagnosis(Kind.WRONG_CLOCK).isPresent()
+                        ? "on a node with a wrong clock"
+                        : "TCP " + pod.peerPort();
+                byCause.computeIfAbsent(cause, key -> new ArrayList<>()).add(pod.name());
             } else {
                 silent.add(pod.name());
             }
         }
         List<String> sentences = new ArrayList<>();
-        byPort.forEach((port, names) -> sentences.add("no connection to " + NameList.of(names) + ", TCP " + port));
+        byCause.forEach((cause, names) -> sentences.add("no connection to " + NameList.of(names) + ", " + cause));
         if (!silent.isEmpty()) {
             sentences.add("never answered within startupGraceSeconds: " + NameList.of(silent));
         }

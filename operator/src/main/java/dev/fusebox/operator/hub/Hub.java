@@ -208,6 +208,11 @@ public final class Hub implements AgentListener, AutoCloseable {
         inbox.submit(() -> facts.leases().onLease(node, renewed, durationNanos, now));
     }
 
+    /** Sets or clears the diagnosis of a node's clock. */
+    public void wrongClock(String node, Optional<String> diagnosis) {
+        inbox.submit(() -> markNamespacesDirty(facts.wrongClock(node, diagnosis)));
+    }
+
     /** Removes a node's deleted Lease. */
     public void leaseGone(String node) {
         inbox.submit(() -> facts.leases().onDelete(node));
@@ -337,7 +342,9 @@ public final class Hub implements AgentListener, AutoCloseable {
     }
 
     private void markNamespacesDirty(Set<String> namespaces) {
-        groups.markDirty(group -> namespaces.contains(group.spec().namespace()));
+        if (!namespaces.isEmpty()) {
+            groups.markDirty(group -> namespaces.contains(group.spec().namespace()));
+        }
     }
 
     private void run() {

@@ -91,7 +91,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         watched = Optional.of(context);
         return Stream.concat(
                         Stream.of(trigger),
-                        new Watches(context.getClient(), rights, hub)
+                        new Watches(context.getClient(), rights, hub, wall)
                                 .sources(context.getControllerConfiguration().getEffectiveNamespaces()).stream())
                 .toList();
     }

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.dsl.Informable;
 import io.javaoperatorsdk.operator.api.config.informer.InformerConfiguration;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.EventSourceStartPriority;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The watches that feed the hub with pods, nodes and node Leases. */
-record Watches(KubernetesClient client, DeniedPermissions rights, Hub hub) {
+record Watches(KubernetesClient client, DeniedPermissions rights, Hub hub, Clock wall) {
     private static final String LEASES = "kube-node-lease";
 
     /** The kubelet's default Lease duration. */
@@ -71,6 +72,7 @@ record Watches(KubernetesClient client, DeniedPermissions rights, Hub hub) {
 
     /** Watches the node Leases: a second heartbeat, independent of the pod network. */
     private ResilientEventSource<Lease> leases() {
+        NodeClocks clocks = new NodeClocks();
         return new ResilientEventSource<>(
                 Lease.class,
                 client.leases().inNamespace(LEASES),
@@ -78,15 +80,21 @@ record Watches(KubernetesClient client, DeniedPermissions rights, Hub hub) {
                 LEASES,
                 "nobody but the agents tells whether a node lives, and no action is taken",
                 rights,
-                this::renewed,
-                lease -> hub.leaseGone(lease.getMetadata().getName()),
+                lease -> renewed(lease, clocks),
+                lease -> {
+                    clocks.forget(lease.getMetadata().getName());
+                    hub.leaseGone(lease.getMetadata().getName());
+                },
                 hub::leasesWatched);
     }
 
-    private void renewed(Lease lease) {
+    private void renewed(Lease lease, NodeClocks clocks) {
+        String node = lease.getMetadata().getName();
         Optional<LeaseSpec> spec = Optional.ofNullable(lease.getSpec());
         String at = spec.map(s -> Objects.toString(s.getRenewTime(), "")).orElse("");
         int seconds = spec.map(LeaseSpec::getLeaseDurationSeconds).orElse(DEFAULT_DURATION_SECONDS);
-        hub.lease(lease.getMetadata().getName(), at, TimeUnit.SECONDS.toNanos(Math.max(1, seconds)));
+        spec.map(LeaseSpec::getRenewTime)
+                .ifPresent(time -> hub.wrongClock(node, clocks.onLease(node, time.toInstant(), wall.instant())));
+        hub.lease(node, at, TimeUnit.SECONDS.toNanos(Math.max(1, seconds)));
     }
 }

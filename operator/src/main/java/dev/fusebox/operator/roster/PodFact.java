@@ -130,6 +130,11 @@ public record PodFact(
         return !ending && !finished;
     }
 
+    /** Returns whether the pod has ended because its command needs an agent that it lacks. */
+    public boolean failedToStart() {
+        return finished && !ending && diagnosis(PodDiagnosis.Kind.NEEDS_AGENT).isPresent();
+    }
+
     /** Returns why the pod failed; empty if it has not failed. */
     public String failure() {
         return containers.failure();

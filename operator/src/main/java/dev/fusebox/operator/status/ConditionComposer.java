@@ -156,9 +156,7 @@ final class ConditionComposer {
     }
 
     private static ConditionDraft injected(GroupState state) {
-        List<PodFact> withoutAgent = state.selected().stream()
-                .filter(pod -> !pod.injected() || pod.diagnosis(Kind.NO_AGENT).isPresent())
-                .toList();
+        List<PodFact> withoutAgent = state.withoutAgent();
         if (!withoutAgent.isEmpty()) {
             return ConditionDraft.no(
                     ConditionReason.MEMBERS_INJECTED,

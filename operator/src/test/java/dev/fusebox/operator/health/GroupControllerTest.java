@@ -247,7 +247,7 @@ class GroupControllerTest {
         cluster.attachAll();
         cluster.run(100);
         cluster.run(2_100);
-        assertThat(cluster.state().withoutAgent()).containsExactly("cart-2");
+        assertThat(cluster.state().withoutAgent()).extracting(PodFact::name).containsExactly("cart-2");
         assertThat(cluster.state().roster()).containsExactly(uid(0), uid(1));
     }
 

@@ -114,6 +114,7 @@ class GroupStateTest {
                 cases,
                 List.of(),
                 "",
-                RemediationView.EMPTY);
+                RemediationView.EMPTY,
+                List.of());
     }
 }

@@ -61,7 +61,8 @@ class ProbeAssignmentsTest {
                 List.of(open),
                 List.of(),
                 "",
-                RemediationView.EMPTY);
+                RemediationView.EMPTY,
+                List.of());
     }
 
     private List<String> due(Set<String> attached, GroupState... groups) {

@@ -367,7 +367,8 @@ final class JointWorld {
                 List.copyOf(cases.values()),
                 List.of(),
                 "",
-                RemediationView.EMPTY);
+                RemediationView.EMPTY,
+                List.of());
     }
 
     private PodFact pod(String node) {

@@ -64,7 +64,8 @@ class RemediesTest {
             List.of(OPEN),
             List.of(),
             "",
-            RemediationView.EMPTY);
+            RemediationView.EMPTY,
+            List.of());
     private final Remedies remedies = new Remedies(
             facts,
             new AgentStates(),

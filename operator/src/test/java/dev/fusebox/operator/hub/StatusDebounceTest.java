@@ -67,7 +67,8 @@ class StatusDebounceTest {
                 cases,
                 List.of(),
                 "",
-                remediation);
+                remediation,
+                List.of());
     }
 
     /** Returns an intact group in which a member has just been replaced. */

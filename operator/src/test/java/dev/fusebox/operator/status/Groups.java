@@ -62,7 +62,8 @@ final class Groups {
                 open,
                 List.of(),
                 "",
-                view);
+                view,
+                List.of());
     }
 
     /** In that epoch, which burnt because of a. */
@@ -99,7 +100,8 @@ final class Groups {
                 state.cases(),
                 state.replacements(),
                 state.waitingFor(),
-                state.remediation());
+                state.remediation(),
+                List.of());
     }
 
     /** Returns a group that member a burnt in epoch 1, with the case still open. */

@@ -51,7 +51,8 @@ class LedgerTest {
                         List.of(),
                         List.of(),
                         "",
-                        RemediationView.EMPTY),
+                        RemediationView.EMPTY,
+                        List.of()),
                 new CaseFile());
     }
 

@@ -151,7 +151,8 @@ class ReviewTest {
                 cases,
                 fates,
                 "",
-                RemediationView.EMPTY);
+                RemediationView.EMPTY,
+                List.of());
     }
 
     /** A verdict about a member, by all members on other nodes. */

@@ -124,6 +124,30 @@ class InjectionIT {
     }
 
     @Test
+    void aPodThatNeedsFuseboxRunAndGetsNoAgentIsNamedAfterItHasFailed() {
+        Pod pod = PodTemplate.named("memberlist").pod(true);
+        String name = pod.getMetadata().getName();
+        pod.getSpec().setRestartPolicy("Never");
+        pod.getSpec().getContainers().getFirst().setCommand(List.of("/var/run/fusebox/bin/fusebox-run"));
+        var created = site.client().resource(pod).inNamespace(NAMESPACE);
+        created.create();
+        site.client()
+                .resource(GROUP.formatted(name).replace("---", ""))
+                .inNamespace(NAMESPACE)
+                .create();
+        try (GroupWatch watch = new GroupWatch(site.client(), NAMESPACE, name)) {
+            var failed = watch.await(
+                    "explained",
+                    state -> state.condition("Ready").reason().equals("NoPodsSelected")
+                            && state.condition("MembersInjected").status().equals("False"),
+                    TestGroup.PATIENCE);
+            assertThat(failed.condition("MembersInjected").message()).contains(name, "7946", "remove fusebox-run");
+        } finally {
+            created.withGracePeriod(0).delete();
+        }
+    }
+
+    @Test
     void onTheNodesNetworkOnlyWhoAsksForItself() {
         assertThat(created(Map.of(), Map.of(), true).getSpec().getInitContainers())
                 .isEmpty();
