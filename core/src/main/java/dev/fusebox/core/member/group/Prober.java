@@ -62,7 +62,12 @@ record Prober(
     @Override
     public void ask(MemberId helper, MemberId subject, ProbeRound round, long nowNanos) {
         long onTheWay = peers.find(helper).map(Peer::roundTripNanos).orElse(0L);
-        long rest = round.startNanos() + round.lengthNanos() - nowNanos - onTheWay;
+        // An answer counts until the next round has ended.
+        long rest = round.startNanos()
+                + members.roster().detection().intervalNanos()
+                + round.lengthNanos()
+                - nowNanos
+                - onTheWay;
         peers.send(
                 helper,
                 new HelpRequest(

@@ -28,6 +28,9 @@ public final class SubjectMonitor {
     private final Detector detector;
     private final Settings settings;
     private Optional<ProbeRound> round = Optional.empty();
+    /** The last round, if it ended in silence. A helper's late answer to it still proves the subject alive. */
+    private Optional<ProbeRound> unanswered = Optional.empty();
+
     private Optional<Outcome> lastOutcome = Optional.empty();
     private Reachability reachability = Reachability.REACHABLE;
     private long nextRoundNanos;
@@ -67,7 +70,7 @@ public final class SubjectMonitor {
         /** Requests a reply from the subject on a new connection. */
         void probe(MemberId subject, long nonce, long timeoutNanos);
 
-        /** Asks a helper to probe the subject within the rest of the round. */
+        /** Asks a helper to probe the subject. */
         void ask(MemberId helper, MemberId subject, ProbeRound round, long nowNanos);
     }
 
@@ -178,16 +181,27 @@ public final class SubjectMonitor {
         open(nonce).ifPresent(ProbeRound::notSent);
     }
 
-    /** Returns whether the helper belongs to the current round. */
+    /** Returns whether the helper belongs to a round that can still be answered. */
     public boolean wasHelpRequested(MemberId helper, long nonce) {
-        return open(nonce).filter(r -> r.helpers().contains(helper)).isPresent();
+        return open(nonce)
+                .or(() -> unanswered(nonce))
+                .filter(r -> r.helpers().contains(helper))
+                .isPresent();
     }
 
     /** Records a helper's result. Only a reply of the subject counts, since no other result has a proof. */
     public void onHelpResult(HelpResult result) {
         if (result.outcome() == HelpResult.Outcome.ANSWERED) {
             open(result.nonce()).ifPresent(ProbeRound::answeredThroughHelper);
+            unanswered(result.nonce()).ifPresent(late -> {
+                recordAlive(late.startNanos());
+                setReachability(Reachability.INDIRECT_ONLY);
+            });
         }
+    }
+
+    private Optional<ProbeRound> unanswered(long nonce) {
+        return unanswered.filter(r -> r.nonce() == nonce && reachability == Reachability.SILENT);
     }
 
     private Optional<ProbeRound> open(long nonce) {
@@ -247,6 +261,7 @@ public final class SubjectMonitor {
 
     private void conclude(ProbeRound ended, Outcome outcome, long nowNanos) {
         round = Optional.empty();
+        unanswered = outcome == Outcome.SILENT ? Optional.of(ended) : Optional.empty();
         probeRequested = false;
         sameOutcomes = lastOutcome.filter(outcome::equals).isPresent() ? sameOutcomes + 1 : 1;
         lastOutcome = Optional.of(outcome);

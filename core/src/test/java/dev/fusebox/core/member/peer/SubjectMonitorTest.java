@@ -89,6 +89,17 @@ class SubjectMonitorTest {
         }
     }
 
+    @Test
+    void aHelpersAnswerCountsUntilTheNextRoundHasEnded() {
+        until(1_950);
+        assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
+        assertThat(monitor.wasHelpRequested(H1, nonces - 1)).isFalse();
+
+        onHelpResult(H1, Outcome.ANSWERED);
+
+        assertThat(monitor.reachability()).isEqualTo(Reachability.INDIRECT_ONLY);
+    }
+
     // ---- when probes are sent ----
 
     @Test

@@ -35,9 +35,12 @@ class SwarmTest {
                 .isEmpty();
     }
 
-    /** In 954 a lone vote is lost on its way to the other observer. In 1103 the only peer of a suspended host leaves. */
+    /**
+     * In 954 a lone vote is lost on its way to the other observer. In 1103 the only peer of a suspended host leaves. In
+     * 3274 the only helper answers just after the round.
+     */
     @ParameterizedTest
-    @ValueSource(longs = {954, 1103})
+    @ValueSource(longs = {954, 1103, 3274})
     void nothing_is_violated_in_rare_scenarios(long seed) {
         assertThat(ScenarioRun.of(RandomScenario.of(seed), seed).invariantsViolated())
                 .isEmpty();
