@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.e2e.cluster.Namespaces;
 import dev.fusebox.e2e.cluster.Neighbours;
 import dev.fusebox.e2e.cluster.Site;
+import dev.fusebox.e2e.command.Patience;
 import dev.fusebox.e2e.observe.GroupWatch;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -13,6 +14,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -121,6 +123,28 @@ class InjectionIT {
             assertThat(own.getCommand()).isEqualTo(COMMAND);
             assertThat(own.getVolumeMounts()).hasSize(2);
         }
+    }
+
+    @Test
+    void aMemberThatIsRemovedFromItsGroupIsNotified() {
+        apply("removed", STATEFUL_SET, "restartPolicy: Always");
+        try (GroupWatch watch = new GroupWatch(site.client(), NAMESPACE, "removed")) {
+            watch.await("whole", state -> state.isWhole(MEMBERS), TestGroup.PATIENCE);
+        }
+        site.kubectl("-n", NAMESPACE, "label", "pod", "removed-0", "app-").run(TestGroup.PATIENCE);
+        awaitRemoval("removed-0", "NotSelected");
+        site.kubectl("-n", NAMESPACE, "delete", "fgrp", "removed").run(TestGroup.PATIENCE);
+        awaitRemoval("removed-1", "GroupDeleted");
+    }
+
+    private void awaitRemoval(String pod, String reason) {
+        String script =
+                "busybox grep Removed /var/run/fusebox/*/fuse && busybox wget -qO- http://127.0.0.1:7117/v1/groups";
+        Patience.until(pod + " notified of " + reason, TestGroup.PATIENCE, Duration.ofMillis(200), () -> site.kubectl(
+                        "-n", NAMESPACE, "exec", pod, "--", "sh", "-c", script)
+                .end(TestGroup.PATIENCE)
+                .output()
+                .contains(reason));
     }
 
     @Test
