@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /** Computes the eight conditions of a group. Every status has all of them, except that of an {@link EmptyGroup}. */
 final class ConditionComposer {
     private static final int DEFAULT_MIN_MEMBERS = new FailureGroupSpec().minMembers;
-    private static final String NO_PODS = "no running or pending pod of this namespace matches the selector";
+    private static final String NO_PODS = "no pod of this namespace matches the selector, or all have ended";
 
     private ConditionComposer() {}
 
