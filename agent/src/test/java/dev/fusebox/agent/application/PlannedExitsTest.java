@@ -182,7 +182,7 @@ class PlannedExitsTest {
         agent.run(400);
         open();
         agent.run(140);
-        assertThat(reported).as("nobody was told yet").containsExactly("well", "failing");
+        assertThat(reported).as("no peer knows yet").containsExactly("well", "failing");
         health.onNotice(BURNT, 0);
         agent.run(2_000);
         assertThat(reported).containsExactly("well", "failing", "well");
@@ -197,7 +197,7 @@ class PlannedExitsTest {
         open();
         assertThat(reported).containsExactly("well", "failing");
         agent.run(1_000);
-        assertThat(reported).as("a group that forms tells nobody").containsExactly("well", "failing", "well");
+        assertThat(reported).as("no notification while forming").containsExactly("well", "failing", "well");
     }
 
     @Test
