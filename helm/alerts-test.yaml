@@ -36,6 +36,17 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: team, exported_namespace: team, group: trainer, condition: Stalled}
       exp_annotations: {summary: "team/trainer waits for a person"}
+- name: a first checkpoint of a minute, then a hang
+  interval: 1m
+  input_series:
+  - {series: 'fusebox_group_hang_seconds{namespace="team",group="trainer"}', values: "0 60 0 60+60x9"}
+  alert_rule_test:
+  - {eval_time: 1m, alertname: FuseboxMemberHangs, exp_alerts: []}
+  - eval_time: 5m
+    alertname: FuseboxMemberHangs
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: team, group: trainer}
+      exp_annotations: {summary: "team/trainer has waited for a hung member for 3m 0s"}
 - name: no operator runs at all
   interval: 1m
   input_series: []

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/diagnose"
 	"fusebox.dev/run/internal/meeting"
 	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/process"
@@ -56,9 +57,12 @@ func run() int {
 	if err != nil {
 		return failed(err)
 	}
+	host := process.NewHost()
+	host.KeptErrorLines = o.ErrorLines
+	group.Client.OnHang = (&diagnose.Reporter{Client: client, Host: host, OnHang: o.OnHang, Log: log}).Report
 	return (&supervise.Supervisor{
 		Group:    group,
-		Command:  command{process.NewHost(), file, o.Command, o.Dialects, o.Grace},
+		Command:  command{host, file, o.Command, o.Dialects, o.Grace},
 		Signals:  process.PassedOn(),
 		Lifeline: client.Hold(),
 		Restarts: o.Restarts,

@@ -26,6 +26,9 @@ spec:
       periodMilliseconds: 1000
       timeoutMilliseconds: 500
       failureThreshold: 3
+    hang:
+      reportAfterSeconds: 2
+      # burnAfterSeconds: 600                # no default; without it, hangs are only reported
   onLeave: Continue                          # Continue | Burn
   fate: Notify                               # None | Notify | RestartContainers | RestartPods
   reform: Automatic                          # Automatic | Manual

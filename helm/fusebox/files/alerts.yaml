@@ -22,6 +22,10 @@ groups:
     for: 1m
     labels: {severity: warning}
     annotations: {summary: "{{ $labels.namespace }}/{{ $labels.group }} waits for a person"}
+  - alert: FuseboxMemberHangs
+    expr: label_replace(fusebox_group_hang_seconds > 120, "namespace", "$1", "exported_namespace", "(.+)")
+    labels: {severity: warning}
+    annotations: {summary: "{{ $labels.namespace }}/{{ $labels.group }} has waited for a hung member for {{ $value | humanizeDuration }}"}
   - alert: FuseboxAgentWithoutOperator
     expr: fusebox_operator_attached == 0
     for: 10m

@@ -44,6 +44,10 @@ spec:
       name: "Reason"
       priority: 0
       type: "string"
+    - jsonPath: ".status.step"
+      name: "Step"
+      priority: 0
+      type: "integer"
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
       priority: 0
@@ -58,6 +62,10 @@ spec:
       type: "string"
     - jsonPath: ".status.lastAction.action"
       name: "Last-Action"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"ApplicationProgressing\")].reason"
+      name: "Progress"
       priority: 1
       type: "string"
     name: "v1alpha1"
@@ -177,6 +185,27 @@ spec:
                     - "PhiAccrual"
                     - "Ping"
                     type: "string"
+                  hang:
+                    description: "When a job that makes no progress is reported, and\
+                      \ when that burns the fuse. Changes apply at once."
+                    properties:
+                      burnAfterSeconds:
+                        description: "Burns the fuse this long after the last progress,\
+                          \ if a member was reported and the group is not paused.\
+                          \ Choose more than the job's longest pause. Without it,\
+                          \ hangs are only reported. 1 to 86400 s."
+                        maximum: 86400.0
+                        minimum: 1.0
+                        type: "integer"
+                      reportAfterSeconds:
+                        default: 2
+                        description: "No shorter pause is reported. A member that\
+                          \ has paused for longer before gets more time. 1 to 86400\
+                          \ s."
+                        maximum: 86400.0
+                        minimum: 1.0
+                        type: "integer"
+                    type: "object"
                   heartbeatIntervalMilliseconds:
                     default: 200
                     description: "A member sends each of its observers a heartbeat\
@@ -607,6 +636,29 @@ spec:
                 - "Forming"
                 - "Intact"
                 type: "string"
+              hang:
+                description: "Present while the condition ApplicationProgressing is\
+                  \ False."
+                properties:
+                  errorLines:
+                    description: "The last lines of the first pod's standard error,\
+                      \ from fusebox-run."
+                    maxLength: 1024
+                    type: "string"
+                  output:
+                    description: "The beginning of the output of fusebox-run's --on-hang\
+                      \ command in that pod."
+                    maxLength: 2048
+                    type: "string"
+                  pods:
+                    description: "Names of the pods that the others wait for. At most\
+                      \ 8."
+                    items:
+                      maxLength: 253
+                      type: "string"
+                    maxItems: 8
+                    type: "array"
+                type: "object"
               incidents:
                 description: "The newest burns and their causes: the answer to why.\
                   \ At most 10, newest first."
@@ -804,6 +856,12 @@ spec:
                 type: "object"
               observedGeneration:
                 description: "The generation of the spec that this status is about."
+                maximum: 9.007199254740991E15
+                minimum: 0.0
+                type: "integer"
+              step:
+                description: "The lowest step that the members' applications report.\
+                  \ Updated every 30 s."
                 maximum: 9.007199254740991E15
                 minimum: 0.0
                 type: "integer"

@@ -15,6 +15,9 @@ import (
 
 // Client asks the agent at one address. Each call has a deadline and a connection of its own.
 type Client struct {
+	// OnHang, if set, runs in a goroutine of its own when a watched group waits for this member.
+	OnHang func(context.Context, Hang)
+
 	address string
 	// process identifies this process to the agent, so that its leave applies to its own lifeline.
 	process string
@@ -29,6 +32,7 @@ type Group struct {
 	Fuse    string   `json:"fuse"`
 	Cause   Cause    `json:"cause"`
 	Members []Member `json:"members"`
+	Hang    Hang     `json:"hang"`
 }
 
 // Member is one pod of a group.
@@ -44,6 +48,7 @@ type Member struct {
 
 // Groups is the state of all groups of this pod.
 type Groups struct {
+	Self   Member  `json:"self"`
 	Groups []Group `json:"groups"`
 	// Leaving is whether this member has left, or its pod terminates.
 	Leaving bool `json:"leaving"`

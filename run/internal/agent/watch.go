@@ -2,6 +2,7 @@ package agent
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -57,7 +58,7 @@ func (c Client) follow(ctx context.Context, group string, epoch int64, heard fun
 	}
 	lines := bufio.NewScanner(a.body)
 	lines.Buffer(nil, maxBodyBytes)
-	name := ""
+	name, self := "", ""
 	for lines.Scan() {
 		a.conn.SetDeadline(time.Now().Add(beatPatience))
 		field, value, _ := strings.Cut(lines.Text(), ": ")
@@ -66,8 +67,15 @@ func (c Client) follow(ctx context.Context, group string, epoch int64, heard fun
 			name = value
 		case "data":
 			heard()
-			if end := endIn(stateIn(name, value), group, epoch); end != (EpochEnd{}) {
+			state := stateIn(name, value)
+			if end := endIn(state, group, epoch); end != (EpochEnd{}) {
 				return end, nil
+			}
+			self = cmp.Or(state.Self.ID, self)
+			for _, now := range state.Groups {
+				if now.Name == group && now.Hang.names(self) && c.OnHang != nil {
+					go c.OnHang(ctx, now.Hang)
+				}
 			}
 		}
 	}
@@ -91,7 +99,7 @@ func endIn(state Groups, group string, epoch int64) EpochEnd {
 	return EpochEnd{}
 }
 
-// stateIn returns what an event says about fuses and removals.
+// stateIn returns what an event says about fuses, hangs and removals.
 func stateIn(event, data string) Groups {
 	var groups Groups
 	var group Group
@@ -101,7 +109,7 @@ func stateIn(event, data string) Groups {
 	case "group-removed":
 		groups.Removed = make([]Removal, 1)
 		json.Unmarshal([]byte(data), &groups.Removed[0])
-	case "fuse-burnt", "fuse-intact":
+	case "fuse-burnt", "fuse-intact", "hang-detected":
 		json.Unmarshal([]byte(data), &group)
 		groups.Groups = []Group{group}
 		if event == "fuse-burnt" {

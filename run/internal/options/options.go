@@ -21,6 +21,8 @@ type Options struct {
 	Restarts      int
 	TakesJoiners  bool
 	AgentOptional bool
+	OnHang        string
+	ErrorLines    int
 	// PreStop is whether to tell the agent that the pod terminates, and to run no command.
 	PreStop  bool
 	Dialects ranks.Dialects
@@ -40,6 +42,8 @@ Starts the command when its group is whole, ends it when the group's fuse burns,
   --grace TIME       between SIGTERM and SIGKILL when the fuse burns (5s)
   --wait TIME        for the group to be whole, each time (10m)
   --on-join WHAT     a member that joins later: burn, all begin again with it (default); continue, the others go on
+  --on-hang COMMAND  run this shell command when the group waits for this pod; $FUSEBOX_PID is the process that hangs
+  --error-lines N    how many of the last lines of standard error go into the report of a hang; 0 for none (10, at most 1 KiB)
   --agent-optional   without an agent run the command alone
   --prestop          tell the agent that this pod terminates, and end: the preStop hook of the agent's container
 
@@ -64,6 +68,8 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	flags.DurationVar(&o.Wait, "wait", 10*time.Minute, "")
 	onJoin := flags.String("on-join", "burn", "")
 	flags.BoolVar(&o.AgentOptional, "agent-optional", false, "")
+	flags.StringVar(&o.OnHang, "on-hang", "", "")
+	flags.IntVar(&o.ErrorLines, "error-lines", 10, "")
 	flags.BoolVar(&o.PreStop, "prestop", false, "")
 	if err := flags.Parse(words); err != nil {
 		if errors.Is(err, flag.ErrHelp) {
@@ -85,6 +91,8 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 		return o, fmt.Errorf("--master-port must be from 1 to 65535, not %d", o.Dialects.MasterPort)
 	case o.Restarts < 0:
 		return o, fmt.Errorf("--restarts must be at least 0, not %d", o.Restarts)
+	case o.ErrorLines < 0:
+		return o, fmt.Errorf("--error-lines must be at least 0, not %d", o.ErrorLines)
 	case o.Grace < 0:
 		return o, fmt.Errorf("--grace must be at least 0, not %v", o.Grace)
 	case o.Wait <= 0:

@@ -22,6 +22,9 @@ var ErrUnkillable = errors.New("a process of the command hangs in the kernel and
 
 // Host starts commands, and collects every process that ends below this one, as process 1 of a container must.
 type Host struct {
+	// KeptErrorLines is how many lines ErrorLines returns. With 0, or on a terminal, the command writes to standard error itself.
+	KeptErrorLines int
+
 	mutex sync.Mutex
 	// pid is that of the command, until it is collected.
 	pid    int
@@ -31,6 +34,8 @@ type Host struct {
 	spared map[int]bool
 	// terminal is whether commands read from a terminal: then they stay in this process group, and the terminal's keys reach both.
 	terminal bool
+	// tail is nil if standard error is not copied.
+	tail *tail
 }
 
 // NewHost makes this process the parent of all that is orphaned below it.
@@ -55,9 +60,21 @@ func NewHost() *Host {
 func (h *Host) Start(file string, arguments, environment []string) (<-chan int, error) {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
+	files := []uintptr{0, 1, 2}
+	if h.KeptErrorLines > 0 && !isTerminal(2) {
+		// Without a pipe the command still runs.
+		if started, pipe, err := startTail(); err == nil {
+			defer pipe.Close()
+			h.tail, files[2] = started, pipe.Fd()
+			if outputIsMerged() {
+				// One pipe for both keeps their order.
+				files[1] = files[2]
+			}
+		}
+	}
 	pid, err := syscall.ForkExec(file, arguments, &syscall.ProcAttr{
 		Env:   environment,
-		Files: []uintptr{0, 1, 2},
+		Files: files,
 		Sys:   &syscall.SysProcAttr{Setpgid: !h.terminal, Pdeathsig: syscall.SIGKILL},
 	})
 	if err != nil {
@@ -87,6 +104,9 @@ func (h *Host) Signal(received os.Signal) {
 
 // End ends whatever is left of the command: SIGTERM, and after the grace SIGKILL.
 func (h *Host) End(grace time.Duration) error {
+	if h.tail != nil {
+		defer h.tail.drain()
+	}
 	h.signalAll(syscall.SIGTERM)
 	killing := time.After(grace)
 	for h.isAnyLeft() {
@@ -117,6 +137,24 @@ func (h *Host) kill() error {
 
 // Running returns the number of the command's processes that have not ended.
 func (h *Host) Running() int { return len(h.left()) }
+
+// Processes returns the pids of the command's processes, parents first.
+func (h *Host) Processes() (pids []int) {
+	for _, one := range h.left() {
+		pids = append(pids, one.pid)
+	}
+	return pids
+}
+
+// ErrorLines returns the last lines of the command's standard error.
+func (h *Host) ErrorLines() string {
+	h.mutex.Lock()
+	defer h.mutex.Unlock()
+	if h.tail == nil {
+		return ""
+	}
+	return h.tail.lines(h.KeptErrorLines)
+}
 
 func (h *Host) isAnyLeft() bool {
 	return len(h.left()) > 0

@@ -77,9 +77,17 @@ class Agent:
             body["epoch"] = epoch
         return group_of(self._ask("POST", _path(group) + "/signal", json.dumps(body)))
 
-    def progress(self) -> None:
-        """Report that the application is making progress."""
-        self._ask("POST", "/v1/progress")
+    def progress(self, step: int | None = None) -> None:
+        """Report that the application is making progress, and the step that it has reached, from 0.
+
+        If the job stops, a member whose step is behind is named as hung.
+        """
+        if step is None:
+            self._ask("POST", "/v1/progress")
+        elif step < 0:
+            raise ValueError(f"step must be at least 0, not {step}")
+        else:
+            self._ask("POST", "/v1/progress", json.dumps({"step": int(step)}))
 
     def leave(self, reason: str = "") -> None:
         """Announce a planned exit: the lifelines that this process holds now may close without a failure."""

@@ -24,6 +24,7 @@ import dev.fusebox.agent.peer.MemberAddresses;
 import dev.fusebox.agent.peer.PeerTransport;
 import dev.fusebox.agent.roster.RosterWatch;
 import dev.fusebox.agent.roster.TlsPinning;
+import dev.fusebox.agent.sensor.ApplicationSampler;
 import dev.fusebox.agent.state.StateFile;
 import dev.fusebox.agent.wire.PeerAddress;
 import dev.fusebox.core.member.Input;
@@ -199,6 +200,7 @@ final class Agent {
 
         Agent agent = new Agent(eventLoop, loop, local, pod);
         eventLoop.execute(() -> agent.begin(options, handlers, operator));
+        new ApplicationSampler(self, eventLoop, loop, pod.application()::takeStep, random.split()).start();
         // After a crash, the saved state may be newer than the group files that the previous session left.
         eventLoop.execute(() -> files.ifPresent(
                 f -> loop.rosters().forEach(r -> f.changed(r.groupEpoch().group()))));

@@ -6,6 +6,7 @@ import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.operator.AgentInfo;
 import dev.fusebox.agent.wire.GroupCodec;
 import dev.fusebox.agent.wire.RosterCodec;
+import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.message.Evidence;
@@ -17,6 +18,7 @@ import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.IdleSummary;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -101,5 +103,10 @@ final class PodAgentInfo implements AgentInfo {
                 .setOwnStallsTotal(counts.of(MetricCounter.OWN_STALLS))
                 .setApplication(application())
                 .build();
+    }
+
+    @Override
+    public Map<GroupEpoch, Progress> progress() {
+        return loop.progressForOperator();
     }
 }

@@ -150,6 +150,13 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> hub.all().forEach(group -> StatusComposer.conditions(group)
                         .forEach((type, value) -> gauge.call(value, namespace(group), name(group), type))));
         gauge(
+                "fusebox_group_hang_seconds",
+                "Time since the group's last progress while a member hangs; otherwise 0.",
+                List.of("namespace", "group"),
+                gauge -> hub.all()
+                        .forEach(group -> gauge.call(
+                                group.progress().getHangMilliseconds() / 1e3, namespace(group), name(group))));
+        gauge(
                 "fusebox_breaker_state",
                 "The cluster's breaker: 0 closed, 1 half open, 2 open.",
                 List.of(),

@@ -2,6 +2,7 @@ package dev.fusebox.agent.application;
 
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.Roster;
@@ -24,6 +25,7 @@ public final class ApplicationHealth implements NoticeListener {
     private Optional<Caller> exited = Optional.empty();
 
     private long progress;
+    private Optional<Sample.Step> step = Optional.empty();
     private boolean checkFailed;
     private boolean everHeld;
     private boolean left;
@@ -79,6 +81,19 @@ public final class ApplicationHealth implements NoticeListener {
     /** Counts a progress report, for the metrics and for progress checks. */
     public void progressed() {
         progress++;
+    }
+
+    /** Records progress with the application's step number. */
+    public void progressed(long number) {
+        progressed();
+        step = Optional.of(new Sample.Step(number, environment.nowNanos()));
+    }
+
+    /** Returns the latest step, if one was reported since the previous call. */
+    public Optional<Sample.Step> takeStep() {
+        Optional<Sample.Step> taken = step;
+        step = Optional.empty();
+        return taken;
     }
 
     /** Handles a new lifeline, and returns the action to run when it closes. */

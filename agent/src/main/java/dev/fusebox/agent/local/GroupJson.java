@@ -6,6 +6,8 @@ import dev.fusebox.agent.wire.PeerAddress;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.hang.Hang;
+import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.GroupView.MemberState;
 import dev.fusebox.core.member.GroupView.MemberView;
@@ -120,6 +122,34 @@ public final class GroupJson {
         json.writeEndObject();
     }
 
+    /** Writes the fields of a hang into the current object. */
+    static void writeHang(JsonGenerator json, Hang hang, Names names) throws IOException {
+        json.writeNumberField("seconds", Math.round(hang.millis() / 100.0) / 10.0);
+        writeMembers(json, "members", hang.members(), names);
+        json.writeStringField("because", hang.because());
+        if (!hang.diagnosis().errorLines().isEmpty()) {
+            json.writeStringField("errorLines", hang.diagnosis().errorLines());
+        }
+        if (!hang.diagnosis().output().isEmpty()) {
+            json.writeStringField("output", hang.diagnosis().output());
+        }
+    }
+
+    private static void writeProgress(JsonGenerator json, Progress progress, Names names) throws IOException {
+        if (progress.step().isPresent()) {
+            json.writeNumberField("step", progress.step().getAsLong());
+        }
+        if (progress.straggler().isPresent()) {
+            json.writeFieldName("straggler");
+            writeMember(json, progress.straggler().get(), names);
+        }
+        if (progress.hang().isPresent()) {
+            json.writeObjectFieldStart("hang");
+            writeHang(json, progress.hang().get(), names);
+            json.writeEndObject();
+        }
+    }
+
     /** Returns the API name of a fuse state. */
     public static String apiName(FuseState fuse) {
         return switch (fuse) {
@@ -208,6 +238,7 @@ public final class GroupJson {
             json.writeEndObject();
         }
         json.writeEndArray();
+        writeProgress(json, view.progress(), Names.shownIn(List.of(view)));
     }
 
     private static void writeIdentity(JsonGenerator json, MemberId id, String name, String node) throws IOException {

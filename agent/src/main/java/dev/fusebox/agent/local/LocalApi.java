@@ -1,5 +1,6 @@
 package dev.fusebox.agent.local;
 
+import com.google.common.primitives.Longs;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.count.AgentCounters;
@@ -9,6 +10,7 @@ import dev.fusebox.agent.http.Request;
 import dev.fusebox.agent.http.RequestHandler;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.agent.wire.HangCodec;
 import dev.fusebox.agent.wire.PrintableText;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
@@ -23,9 +25,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
 
 /** The HTTP API for the application in this pod. On the loop's thread. */
 public final class LocalApi implements RequestHandler, NoticeListener {
+    private static final Logger LOG = Logger.getLogger(LocalApi.class.getName());
     private static final int MAX_REASON_LENGTH = 256;
     private static final int MAX_REMOVALS = 64;
 
@@ -41,6 +45,8 @@ public final class LocalApi implements RequestHandler, NoticeListener {
 
     /** The latest removal from each group that this member has not rejoined, for clients that missed the event. */
     private final SequencedMap<String, Notice.RemovedFromGroup> removals = new LinkedHashMap<>();
+
+    private boolean badStepLogged;
 
     /**
      * Settings from the command line.
@@ -140,7 +146,9 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         } else if (request.hasPath("v1", "restarted")) {
             post(request, responder, () -> application.restarted(caller(request)));
         } else if (request.hasPath("v1", "progress")) {
-            post(request, responder, application::progressed);
+            post(request, responder, () -> progress(request));
+        } else if (request.hasPath("v1", "diagnosis")) {
+            post(request, responder, () -> diagnosis(request));
         } else if (request.hasPath("v1", "groups", "*", "await")) {
             allow("GET", request, responder, () -> {
                 application.awaitsGroup();
@@ -176,6 +184,30 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             application.leave(caller(request), reason);
             responder.answer(204, "text/plain", "");
         });
+    }
+
+    /** A step that is no whole number in range is ignored: earlier releases accepted any body as a sign of life. */
+    private void progress(Request request) {
+        String text = Json.plainFields(request.body()).orElse(Map.of()).getOrDefault("step", "");
+        Long step = Longs.tryParse(text);
+        if (step != null && step >= 0 && step <= HangCodec.MAX_STEP) {
+            application.progressed(step);
+            return;
+        }
+        application.progressed();
+        if (!text.isEmpty() && !badStepLogged) {
+            badStepLogged = true;
+            LOG.warning("POST /v1/progress has a step that is not a whole number from 0 to " + HangCodec.MAX_STEP
+                    + ": the call counts as a sign of life, but hang detection ignores it");
+        }
+    }
+
+    private void diagnosis(Request request) {
+        Map<String, String> fields = Json.plainFields(request.body()).orElse(Map.of());
+        inputs.accept(new Input.HangDiagnosed(HangCodec.diagnosis(
+                fields.getOrDefault("activity", ""),
+                fields.getOrDefault("errorLines", "").lines(),
+                fields.getOrDefault("output", "").lines())));
     }
 
     private static Caller caller(Request request) {

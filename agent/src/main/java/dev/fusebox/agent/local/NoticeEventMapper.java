@@ -1,6 +1,7 @@
 package dev.fusebox.agent.local;
 
 import dev.fusebox.agent.http.Json;
+import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
@@ -58,6 +59,8 @@ final class NoticeEventMapper {
                     GroupJson.writeCause(json, n.cause(), names);
                     json.writeNumberField("detectionMilliseconds", Nanos.toMillis(n.detectionNanos()));
                 });
+            case Notice.HangDetected n -> hang("hang-detected", n, n.hang(), names);
+            case Notice.HangEnded n -> hang("hang-ended", n, n.hang(), names);
             case Notice.MemberJoined n -> Optional.empty();
             case Notice.MemberMissing n -> Optional.empty();
             case Notice.RosterAcknowledged n -> Optional.empty();
@@ -66,6 +69,16 @@ final class NoticeEventMapper {
                         ? Optional.empty()
                         : Optional.of(new NamedEvent("group-removed", GroupJson.removed(n)));
         };
+    }
+
+    /** Writes the hang's fields beside group and epoch, as in the other events, and as the object that a group has. */
+    private static Optional<NamedEvent> hang(String name, Notice notice, Hang hang, GroupJson.Names names) {
+        return named(name, notice, json -> {
+            GroupJson.writeHang(json, hang, names);
+            json.writeObjectFieldStart("hang");
+            GroupJson.writeHang(json, hang, names);
+            json.writeEndObject();
+        });
     }
 
     private static Optional<NamedEvent> about(String name, Notice notice, MemberId subject, GroupJson.Names names) {

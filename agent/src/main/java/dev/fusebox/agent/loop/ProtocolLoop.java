@@ -1,5 +1,6 @@
 package dev.fusebox.agent.loop;
 
+import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
@@ -7,6 +8,7 @@ import dev.fusebox.core.member.Member;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.message.Evidence;
+import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.time.Nanos;
@@ -15,6 +17,7 @@ import io.netty.util.concurrent.Future;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -115,6 +118,11 @@ public final class ProtocolLoop {
     /** Returns whether this member's attempts to connect to the other one are failing. On the loop's thread. */
     public boolean cannotConnect(MemberId other) {
         return member.cannotConnect(other);
+    }
+
+    /** Returns the progress of the epochs about which this member informs the operator. On the loop's thread. */
+    public Map<GroupEpoch, Progress> progressForOperator() {
+        return member.progressForOperator(clock.getAsLong());
     }
 
     /** Returns this member's own current evidence. On the loop's thread. */

@@ -47,6 +47,8 @@ public final class EventPrinter implements NoticeListener {
             case Notice.MembersReported n -> Optional.empty();
             case Notice.MemberMissing n -> Optional.empty();
             case Notice.LinkDegraded n -> Optional.empty();
+            case Notice.HangDetected n -> Optional.empty();
+            case Notice.HangEnded n -> Optional.empty();
             case Notice.RosterAcknowledged n -> Optional.empty();
             case Notice.RemovedFromGroup n -> Optional.empty();
             case Notice.FuseIntact n -> Optional.empty();

@@ -56,6 +56,10 @@ public final class TransitionLog implements NoticeListener {
                                 ? "links to " + n.subject() + " well again"
                                 : n.subject() + " not seen by " + n.blindObservers());
             case Notice.RosterAcknowledged n -> log(Level.INFO, n, "roster revision " + n.revision() + " in force");
+            case Notice.HangDetected n ->
+                log(Level.WARNING, n, "hang detected. " + n.hang().text());
+            case Notice.HangEnded n ->
+                log(Level.INFO, n, "hang ended after " + n.hang().millis() / 1_000 + " s");
             case Notice.RemovedFromGroup n ->
                 log(
                         n.reason().planned() ? Level.INFO : Level.WARNING,

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.operator;
 
+import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.GroupEpoch;
@@ -8,6 +9,7 @@ import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.IdleSummary;
 import java.util.List;
+import java.util.Map;
 
 /** The current state of this agent, for reports to the operator. On the loop's thread. */
 public interface AgentInfo {
@@ -31,4 +33,9 @@ public interface AgentInfo {
     ApplicationState application();
 
     IdleSummary idle();
+
+    /** Returns the progress of the epochs about which this agent informs the operator. */
+    default Map<GroupEpoch, Progress> progress() {
+        return Map.of();
+    }
 }

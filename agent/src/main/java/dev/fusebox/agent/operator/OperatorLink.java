@@ -49,6 +49,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private final ReconnectBackoff reconnect;
     private final ReportBuilder reports = new ReportBuilder();
     private final ReportQueue queue;
+    private final ProgressReporter progress = new ProgressReporter();
     private @Nullable OperatorStream current;
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
     private boolean outageLogged;
@@ -159,6 +160,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     @Override
     public void attached(OperatorStream stream) {
         reconnect.attached();
+        progress.reset();
         outageLogged = false;
         LOG.info("attached to the operator");
         stream.send(AgentMessage.newBuilder()
@@ -281,7 +283,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
 
     /** Reports a change of the application's state: the pod joins the next epoch only after it has recovered. */
     private void applicationChanged() {
-        if (agent.application() != reportedApplication) {
+        if (agent.application() != reportedApplication || progress.hasChanged(agent.progress())) {
             idle();
         }
     }
@@ -290,7 +292,9 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         reportedApplication = agent.application();
         put(
                 new ReportQueue.Topic.Idle(),
-                AgentMessage.newBuilder().setIdle(agent.idle()).build());
+                AgentMessage.newBuilder()
+                        .setIdle(progress.addTo(agent.idle(), agent.progress()))
+                        .build());
     }
 
     private void put(GroupView view) {

@@ -177,6 +177,8 @@ final class ReportBuilder {
                         .addAllBlindObservers(
                                 n.blindObservers().stream().map(MemberId::value).toList())
                         .build());
+            case Notice.HangDetected n -> Optional.empty();
+            case Notice.HangEnded n -> Optional.empty();
             case Notice.RosterAcknowledged n -> Optional.empty();
             case Notice.RemovedFromGroup n -> Optional.empty();
             case Notice.FuseIntact n -> Optional.empty();

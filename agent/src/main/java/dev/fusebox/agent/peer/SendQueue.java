@@ -62,6 +62,8 @@ final class SendQueue {
             case Message.ProbeReply rest -> bounded(other, rest, MAX_OTHER);
             case Message.HelpRequest rest -> bounded(other, rest, MAX_OTHER);
             case Message.HelpResult rest -> bounded(other, rest, MAX_OTHER);
+            case Message.ProgressStatus rest -> bounded(other, rest, MAX_OTHER);
+            case Message.ActivityReports rest -> bounded(other, rest, MAX_OTHER);
             case Message.PathBeat newest ->
                 add(new CountsKey(newest.groupEpoch(), newest.heartbeat().path()), newest);
             case Message.Gossip newest -> add(new CountsKey(newest.groupEpoch(), List.of()), newest);

@@ -8,6 +8,7 @@ import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.HangSettings;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
@@ -109,6 +110,10 @@ final class RosterFields {
             object.number(key, value -> numbers.put(key, value));
         }
         object.field("detector", j -> detector[0] = choice(j, "detector", DETECTORS))
+                .field("hang", j -> new StrictJsonObject(j, "hang")
+                        .number("reportAfterSeconds", value -> numbers.put("reportAfterSeconds", value))
+                        .number("burnAfterSeconds", value -> numbers.put("burnAfterSeconds", value))
+                        .read())
                 .field(
                         "onLinkFailure",
                         j -> burnOnLinkFailure[0] = choice(j, "onLinkFailure", Map.of("Tolerate", false, "Burn", true)))
@@ -124,8 +129,12 @@ final class RosterFields {
                     numbers.getOrDefault("suspicionTimeoutMilliseconds", defaults.suspicionTimeoutMilliseconds()),
                     numbers.getOrDefault("startupGraceSeconds", defaults.startupGraceSeconds()),
                     burnOnLinkFailure[0],
-                    numbers.getOrDefault(
-                            "unresponsiveTimeoutMilliseconds", defaults.unresponsiveTimeoutMilliseconds()));
+                    numbers.getOrDefault("unresponsiveTimeoutMilliseconds", defaults.unresponsiveTimeoutMilliseconds()),
+                    new HangSettings(
+                            numbers.getOrDefault(
+                                    "reportAfterSeconds", defaults.hang().reportAfterSeconds()),
+                            numbers.getOrDefault(
+                                    "burnAfterSeconds", defaults.hang().burnAfterSeconds())));
         } catch (IllegalArgumentException outOfRange) {
             throw wrong(json, String.valueOf(outOfRange.getMessage()));
         }

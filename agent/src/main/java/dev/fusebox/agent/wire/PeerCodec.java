@@ -45,6 +45,8 @@ public final class PeerCodec {
             case ProbeReply reply -> frame.setProbeReply(ProbeCodec.encode(reply));
             case HelpRequest request -> frame.setHelpRequest(ProbeCodec.encode(request));
             case HelpResult result -> frame.setHelpResult(ProbeCodec.encode(result));
+            case Message.ProgressStatus status -> frame.setProgressStatus(HangCodec.encode(status));
+            case Message.ActivityReports reports -> frame.setActivityReports(HangCodec.encode(reports));
             case PathBeat beat -> frame.setPathBeat(CounterDetectorCodec.encode(beat));
             case Gossip gossip -> frame.setGossip(CounterDetectorCodec.encode(gossip));
         }
@@ -69,6 +71,8 @@ public final class PeerCodec {
                         case HELP_RESULT -> ProbeCodec.decode(frame.getHelpResult());
                         case PATH_BEAT -> CounterDetectorCodec.decode(frame.getPathBeat());
                         case GOSSIP -> CounterDetectorCodec.decode(frame.getGossip());
+                        case PROGRESS_STATUS -> HangCodec.decode(frame.getProgressStatus());
+                        case ACTIVITY_REPORTS -> HangCodec.decode(frame.getActivityReports());
                         case BODY_NOT_SET -> throw FieldValidator.unknown("body");
                     });
         } catch (IllegalArgumentException malformed) {

@@ -3,6 +3,7 @@ package dev.fusebox.agent.wire;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
+import dev.fusebox.core.roster.HangSettings;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import java.util.List;
@@ -96,6 +97,8 @@ public final class RosterCodec {
                 .setStartupGraceSeconds(settings.startupGraceSeconds())
                 .setBurnOnLinkFailure(settings.burnOnLinkFailure())
                 .setUnresponsiveTimeoutMilliseconds(settings.unresponsiveTimeoutMilliseconds())
+                .setHangReportAfterSeconds(settings.hang().reportAfterSeconds())
+                .setHangBurnAfterSeconds(settings.hang().burnAfterSeconds())
                 .build();
     }
 
@@ -123,7 +126,10 @@ public final class RosterCodec {
                 wire.getBurnOnLinkFailure(),
                 wire.hasUnresponsiveTimeoutMilliseconds()
                         ? wire.getUnresponsiveTimeoutMilliseconds()
-                        : defaults.unresponsiveTimeoutMilliseconds());
+                        : defaults.unresponsiveTimeoutMilliseconds(),
+                new HangSettings(
+                        or(wire.getHangReportAfterSeconds(), defaults.hang().reportAfterSeconds()),
+                        wire.getHangBurnAfterSeconds()));
     }
 
     private static int or(int value, int defaultValue) {

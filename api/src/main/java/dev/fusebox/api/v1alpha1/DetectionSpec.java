@@ -84,6 +84,10 @@ public final class DetectionSpec {
             "How each agent looks at the application beside it. Without it only the lifeline tells that an application failed.")
     public ApplicationSpec application;
 
+    @JsonPropertyDescription(
+            "When a job that makes no progress is reported, and when that burns the fuse. Changes apply at once.")
+    public HangSpec hang;
+
     /** Failure detectors. */
     public enum Detector {
         Ping,

@@ -35,6 +35,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
         name = "Reason",
         jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason",
         type = Type.STRING)
+@AdditionalPrinterColumn(name = "Step", jsonPath = ".status.step", type = Type.INTEGER)
+@AdditionalPrinterColumn(
+        name = "Progress",
+        jsonPath = ".status.conditions[?(@.type==\"ApplicationProgressing\")].reason",
+        type = Type.STRING,
+        priority = 1)
 @AdditionalPrinterColumn(name = "Suspected", jsonPath = ".status.members.suspected", type = Type.INTEGER, priority = 1)
 @AdditionalPrinterColumn(
         name = "Allowed",

@@ -39,6 +39,14 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription("How many members there are, by state.")
     public MemberCounts members;
 
+    @Min(0)
+    @Max(9_007_199_254_740_991L)
+    @JsonPropertyDescription("The lowest step that the members' applications report. Updated every 30 s.")
+    public Long step;
+
+    @JsonPropertyDescription("Present while the condition ApplicationProgressing is False.")
+    public HangStatus hang;
+
     @Size(max = 32)
     @JsonPropertyDescription("Members under suspicion or with a verdict. At most 32.")
     public List<SuspectStatus> suspects = new ArrayList<>();

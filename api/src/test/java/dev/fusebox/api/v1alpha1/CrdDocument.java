@@ -32,10 +32,12 @@ final class CrdDocument {
             "Mode",
             "Ready",
             "Reason",
+            "Step",
             "Age",
             "Suspected",
             "Allowed",
-            "Last-Action");
+            "Last-Action",
+            "Progress");
     private static final Map<String, String> KEYS =
             Map.of("conditions", "type", "suspects", "podUID", "incidents", "id");
 

@@ -31,11 +31,11 @@ class CrdTest {
         assertThat(CrdDocument.generated().getSpec().getVersions().get(0).getAdditionalPrinterColumns().stream()
                         .filter(c -> c.getPriority() == 0)
                         .map(CustomResourceColumnDefinition::getName))
-                .containsExactly("Fuse", "Epoch", "Members", "Healthy", "Mode", "Ready", "Reason", "Age");
+                .containsExactly("Fuse", "Epoch", "Members", "Healthy", "Mode", "Ready", "Reason", "Step", "Age");
         assertThat(CrdDocument.generated().getSpec().getVersions().get(0).getAdditionalPrinterColumns().stream()
                         .filter(c -> c.getPriority() == 1)
                         .map(CustomResourceColumnDefinition::getName))
-                .containsExactly("Suspected", "Allowed", "Last-Action");
+                .containsExactly("Suspected", "Allowed", "Last-Action", "Progress");
     }
 
     @Test

@@ -37,6 +37,8 @@ class SampleTest {
         expected.removeIf(path -> ALTERNATIVES.stream().anyMatch(a -> path.equals(a) || path.startsWith(a + ".")));
         // Applying a manifest with this list would remove every pause.
         expected.remove("remediation.pauseRequests");
+        // A copy of the sample must only report hangs.
+        expected.remove("detection.hang.burnAfterSeconds");
         assertThat(shown).isEqualTo(expected);
     }
 

@@ -116,6 +116,14 @@ public final class Agent {
         ask("POST", "/v1/progress", "", timeout);
     }
 
+    /** Reports the step that the application has reached, from 0. If the job stops, a member that is behind is named as hung. */
+    public void progress(long step) throws AgentException {
+        if (step < 0) {
+            throw new IllegalArgumentException("step must be at least 0, not " + step);
+        }
+        ask("POST", "/v1/progress", "{\"step\":" + step + "}", timeout);
+    }
+
     /** Announces a planned exit: the lifelines that this process holds now may close without a failure. */
     public void leave(String reason) throws AgentException {
         ask("POST", "/v1/leave", "{" + reason(reason) + "}", timeout);

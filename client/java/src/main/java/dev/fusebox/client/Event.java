@@ -3,7 +3,8 @@ package dev.fusebox.client;
 /**
  * An event of a group: {@code fuse-intact}, {@code fuse-burnt}, {@code member-suspected}, {@code member-refuted},
  * {@code member-failed}, {@code member-left}, {@code member-recovered}, {@code members-reported},
- * {@code link-degraded}, {@code group-removed}; or {@code snapshot}, the group's state at the start of a stream.
+ * {@code link-degraded}, {@code hang-detected}, {@code hang-ended}, {@code group-removed};
+ * or {@code snapshot}, the group's state at the start of a stream.
  *
  * @param data the event's full payload
  * @param late whether it happened while this client was not connected; the event is then derived
@@ -14,6 +15,8 @@ public record Event(String name, Json data, boolean late, long heardNanos) {
     public static final String FUSE_BURNT = "fuse-burnt";
     public static final String FUSE_INTACT = "fuse-intact";
     public static final String GROUP_REMOVED = "group-removed";
+    public static final String HANG_DETECTED = "hang-detected";
+    public static final String HANG_ENDED = "hang-ended";
     public static final String SNAPSHOT = "snapshot";
 
     public String group() {

@@ -3,6 +3,7 @@ package dev.fusebox.core.member;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
@@ -15,9 +16,25 @@ import java.util.Optional;
  * @param cause present when burnt
  */
 public record GroupView(
-        GroupEpoch groupEpoch, long revision, FuseState fuse, Optional<BurnCause> cause, List<MemberView> members) {
+        GroupEpoch groupEpoch,
+        long revision,
+        FuseState fuse,
+        Optional<BurnCause> cause,
+        List<MemberView> members,
+        Progress progress) {
     public GroupView {
         members = List.copyOf(members);
+    }
+
+    /** Creates a view of a group whose progress is unknown. */
+    public GroupView(
+            GroupEpoch groupEpoch, long revision, FuseState fuse, Optional<BurnCause> cause, List<MemberView> members) {
+        this(groupEpoch, revision, fuse, cause, members, Progress.UNKNOWN);
+    }
+
+    /** Returns a copy with that progress. */
+    public GroupView with(Progress known) {
+        return new GroupView(groupEpoch, revision, fuse, cause, members, known);
     }
 
     /** The state of a member. */

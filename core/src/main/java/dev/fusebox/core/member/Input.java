@@ -1,5 +1,7 @@
 package dev.fusebox.core.member;
 
+import dev.fusebox.core.hang.Diagnosis;
+import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -59,6 +61,12 @@ public sealed interface Input {
             NODE_GONE
         }
     }
+
+    /** The agent sampled the application's connections and step. */
+    record ApplicationSampled(Sample sample) implements Input {}
+
+    /** The application's supervisor found out what it hangs in. */
+    record HangDiagnosed(Diagnosis diagnosis) implements Input {}
 
     /** The application burns the fuse of a group. */
     record Signalled(String group, String reason) implements Input {}

@@ -2,13 +2,16 @@ package dev.fusebox.core.member;
 
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseTable;
+import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.group.GroupProtocol;
 import dev.fusebox.core.member.group.GroupRegistry;
+import dev.fusebox.core.member.group.HangProtocols;
 import dev.fusebox.core.member.peer.HeartbeatSender;
 import dev.fusebox.core.member.peer.IndirectProbes;
 import dev.fusebox.core.member.peer.Peer;
 import dev.fusebox.core.member.peer.PeerConnections;
 import dev.fusebox.core.message.Evidence;
+import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.Session;
@@ -17,6 +20,7 @@ import dev.fusebox.core.time.LoopClock;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -47,6 +51,7 @@ public final class Member {
     private final IndirectProbes indirectProbes;
     private final HeartbeatSender heartbeats;
     private final GroupRegistry groups;
+    private final HangProtocols hangs;
     private final MessageReceiver receiver;
     private final PersistedState kept;
     private long nextDeadlineNanos;
@@ -70,7 +75,8 @@ public final class Member {
         this.indirectProbes = new IndirectProbes(peers);
         this.heartbeats = new HeartbeatSender(self, peers, fuseTable, out);
         this.groups = new GroupRegistry(self, peers, heartbeats, fuseTable, out);
-        this.receiver = new MessageReceiver(self, peers, groups, fuseTable, indirectProbes, out);
+        this.hangs = new HangProtocols(self.id(), groups, peers, clock, out);
+        this.receiver = new MessageReceiver(self, peers, groups, hangs, fuseTable, indirectProbes, out);
     }
 
     /** Returns the effects of starting. Call once, before any input. */
@@ -144,8 +150,7 @@ public final class Member {
 
     /** Returns snapshots of this member's groups, sorted by name. */
     public List<GroupView> views(long atNanos) {
-        long now = clock.at(atNanos);
-        return groups.all().stream().map(g -> g.view(now)).toList();
+        return groups.all().stream().map(g -> view(g, atNanos)).toList();
     }
 
     /** Returns the rosters of this member's groups. */
@@ -155,7 +160,16 @@ public final class Member {
 
     /** Returns a snapshot of one group. */
     public Optional<GroupView> view(String group, long atNanos) {
-        return groups.find(group).map(g -> g.view(clock.at(atNanos)));
+        return groups.find(group).map(g -> view(g, atNanos));
+    }
+
+    private GroupView view(GroupProtocol group, long atNanos) {
+        return group.view(clock.at(atNanos)).with(hangs.progress(group, atNanos));
+    }
+
+    /** Returns the progress of the epochs about which this member informs the operator. */
+    public Map<GroupEpoch, Progress> progressForOperator(long atNanos) {
+        return hangs.forOperator(atNanos);
     }
 
     /** Returns whether this member's attempts to connect to the other member keep failing. */
@@ -194,6 +208,8 @@ public final class Member {
             case Input.RosterReceived received -> groups.rosterReceived(received.roster(), nowNanos);
             case Input.GroupRemoved removed -> groups.removed(removed.group(), removed.reason(), nowNanos);
             case Input.FactReported fact -> factReported(fact, nowNanos);
+            case Input.ApplicationSampled sampled -> hangs.onSample(sampled.sample());
+            case Input.HangDiagnosed diagnosed -> hangs.onDiagnosis(diagnosed.diagnosis());
             case Input.Signalled signal -> signalled(signal.group(), signal.reason(), nowNanos);
             case Input.ApplicationFailing failing ->
                 self.failUnlessLeaving(failing.reason(), nowNanos + OwnState.LIFELINE_GRACE_NANOS);

@@ -3,6 +3,7 @@ package dev.fusebox.core.member;
 import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.group.GroupProtocol;
 import dev.fusebox.core.member.group.GroupRegistry;
+import dev.fusebox.core.member.group.HangProtocols;
 import dev.fusebox.core.member.peer.IndirectProbes;
 import dev.fusebox.core.member.peer.Peer;
 import dev.fusebox.core.member.peer.PeerConnections;
@@ -42,6 +43,7 @@ final class MessageReceiver {
     private final PeerConnections peers;
     private final PeerHandshake handshake;
     private final GroupRegistry groups;
+    private final HangProtocols hangs;
     private final FuseTable fuseTable;
     private final IndirectProbes indirectProbes;
     private final EffectCollector out;
@@ -52,6 +54,7 @@ final class MessageReceiver {
             OwnState self,
             PeerConnections peers,
             GroupRegistry groups,
+            HangProtocols hangs,
             FuseTable fuseTable,
             IndirectProbes indirectProbes,
             EffectCollector out) {
@@ -59,6 +62,7 @@ final class MessageReceiver {
         this.peers = peers;
         this.handshake = new PeerHandshake(self.id(), peers, out);
         this.groups = groups;
+        this.hangs = hangs;
         this.fuseTable = fuseTable;
         this.indirectProbes = indirectProbes;
         this.out = out;
@@ -96,6 +100,10 @@ final class MessageReceiver {
             case ProbeReply reply -> replied(from, reply, nowNanos);
             case HelpRequest request -> help(peer, request, nowNanos);
             case HelpResult result -> groups.all().forEach(g -> g.onHelpResult(from, result));
+            case Message.ProgressStatus status ->
+                inForce(status.groupEpoch()).ifPresent(g -> hangs.onStatus(g, from, status));
+            case Message.ActivityReports reports ->
+                inForce(reports.groupEpoch()).ifPresent(g -> hangs.onReports(g, from, reports.reports()));
             case PathBeat beat ->
                 inForce(beat.groupEpoch()).ifPresent(g -> g.feed().received(from, beat.heartbeat(), nowNanos));
             case Gossip gossip ->

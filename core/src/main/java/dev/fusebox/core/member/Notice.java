@@ -2,6 +2,7 @@ package dev.fusebox.core.member;
 
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import java.util.List;
@@ -50,6 +51,12 @@ public sealed interface Notice {
             blindObservers = List.copyOf(blindObservers);
         }
     }
+
+    /** The job makes no progress, and waits for these members. */
+    record HangDetected(GroupEpoch groupEpoch, Hang hang) implements Notice {}
+
+    /** The hang no longer stands: the job progresses, the epoch is over, or the evidence is gone. */
+    record HangEnded(GroupEpoch groupEpoch, Hang hang) implements Notice {}
 
     /** This member applied and acknowledges a new revision of the roster. */
     record RosterAcknowledged(GroupEpoch groupEpoch, long revision) implements Notice {}

@@ -5,6 +5,9 @@ import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseTable;
+import dev.fusebox.core.hang.Activity;
+import dev.fusebox.core.hang.PauseHistory;
+import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
@@ -25,7 +28,9 @@ public sealed interface Message
                 Message.HelpRequest,
                 Message.HelpResult,
                 Message.PathBeat,
-                Message.Gossip {
+                Message.Gossip,
+                Message.ProgressStatus,
+                Message.ActivityReports {
 
     /**
      * The first message on each stream. Identifies the sender and its session.
@@ -172,4 +177,28 @@ public sealed interface Message
 
     /** The counters of members, for the GossipCounter detector. */
     record Gossip(GroupEpoch groupEpoch, GossipTable table) implements Message {}
+
+    /**
+     * The coordinator's finding about the application's progress.
+     *
+     * @param sequence rises with each status of this coordinator
+     * @param lastRecord the latest pause that set a record
+     */
+    record ProgressStatus(
+            GroupEpoch groupEpoch,
+            MemberId coordinator,
+            long sequence,
+            Progress progress,
+            PauseHistory.Pause lastRecord)
+            implements Message {}
+
+    /** Reports on their way to the coordinator. */
+    record ActivityReports(GroupEpoch groupEpoch, List<Activity> reports) implements Message {
+        /** Fits into a frame. */
+        public static final int MAX_REPORTS = 128;
+
+        public ActivityReports {
+            reports = List.copyOf(reports);
+        }
+    }
 }

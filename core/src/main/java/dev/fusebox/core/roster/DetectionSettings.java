@@ -18,6 +18,7 @@ import dev.fusebox.core.time.Nanos;
  * @param burnOnLinkFailure whether the fuse burns if only some observers reach a member
  * @param unresponsiveTimeoutMilliseconds how long a member's process may be silent (starved of CPU or frozen) while its
  *     host accepts connections, 0 to 60000
+ * @param hang when a hang of the application is reported, and when it burns the fuse
  */
 public record DetectionSettings(
         DetectorKind detector,
@@ -29,7 +30,8 @@ public record DetectionSettings(
         int suspicionTimeoutMilliseconds,
         int startupGraceSeconds,
         boolean burnOnLinkFailure,
-        int unresponsiveTimeoutMilliseconds) {
+        int unresponsiveTimeoutMilliseconds,
+        HangSettings hang) {
     /** The settings of a group that specifies none. */
     public static final DetectionSettings DEFAULTS =
             new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, 250, 30, false);
@@ -49,7 +51,7 @@ public record DetectionSettings(
         inRange("unresponsiveTimeoutMilliseconds", unresponsiveTimeoutMilliseconds, 0, 60_000);
     }
 
-    /** Creates settings with the default unresponsive timeout. */
+    /** Creates settings with the default unresponsive timeout and hang settings. */
     public DetectionSettings(
             DetectorKind detector,
             int timeoutMilliseconds,
@@ -70,7 +72,8 @@ public record DetectionSettings(
                 suspicionTimeoutMilliseconds,
                 startupGraceSeconds,
                 burnOnLinkFailure,
-                DEFAULT_UNRESPONSIVE_TIMEOUT_MILLISECONDS);
+                DEFAULT_UNRESPONSIVE_TIMEOUT_MILLISECONDS,
+                HangSettings.DEFAULTS);
     }
 
     /** Returns a copy with another detector and timeout. */
@@ -85,7 +88,8 @@ public record DetectionSettings(
                 suspicionTimeoutMilliseconds,
                 startupGraceSeconds,
                 burnOnLinkFailure,
-                unresponsiveTimeoutMilliseconds);
+                unresponsiveTimeoutMilliseconds,
+                hang);
     }
 
     /** Returns the timeout of Ping and HeartbeatDeadline in nanoseconds. */
@@ -118,7 +122,7 @@ public record DetectionSettings(
         return phiThresholdMilli / 1_000.0;
     }
 
-    private static void inRange(String name, int value, int min, int max) {
+    static void inRange(String name, int value, int min, int max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(name + " must be " + min + " to " + max + ", not " + value);
         }

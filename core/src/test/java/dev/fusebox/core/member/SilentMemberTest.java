@@ -8,6 +8,7 @@ import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.HangSettings;
 import dev.fusebox.core.roster.Roster;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -30,7 +31,8 @@ class SilentMemberTest {
                 intervalMilliseconds,
                 30,
                 false,
-                unresponsiveMilliseconds);
+                unresponsiveMilliseconds,
+                HangSettings.DEFAULTS);
         return group.roster(new GroupEpoch("g", 1), revision, detection, Fate.NOTIFY, VirtualGroup.upTo(6));
     }
 

@@ -6,6 +6,7 @@ import dev.fusebox.lab.sim.invariant.BoundedQueues;
 import dev.fusebox.lab.sim.invariant.BurnIsFinal;
 import dev.fusebox.lab.sim.invariant.CompletenessInvariant;
 import dev.fusebox.lab.sim.invariant.ConvergenceInvariant;
+import dev.fusebox.lab.sim.invariant.HangNamesPausedMember;
 import dev.fusebox.lab.sim.invariant.MonotonicCounters;
 import dev.fusebox.lab.sim.invariant.NoBurnWithoutCause;
 import dev.fusebox.lab.sim.invariant.NotificationGuarantee;
@@ -75,6 +76,7 @@ public final class ScenarioRun {
             invariants.add(caused);
         }
         invariants.add(new BurnIsFinal());
+        scenario.job().map(HangNamesPausedMember::new).ifPresent(invariants::add);
         invariants.add(new CompletenessInvariant(truth, bounds));
         invariants.add(new AccuracyInvariant(truth, bounds, lossyPair));
         invariants.add(new MonotonicCounters());

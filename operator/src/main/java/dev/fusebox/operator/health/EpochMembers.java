@@ -167,7 +167,7 @@ final class EpochMembers {
     }
 
     /**
-     * Applies the spec's fate, leave and restart settings. Unlike detection settings they take effect at once, through
+     * Applies the spec's fate, leave, hang and restart settings. Unlike other settings they take effect at once, through
      * a new revision.
      *
      * @param excluded members that Fusebox must not restart
@@ -178,6 +178,7 @@ final class EpochMembers {
         excludedMembers.retainAll(pods.keySet());
         boolean changes = newer.fate() != wanted.fate()
                 || newer.burnOnLeave() != wanted.burnOnLeave()
+                || !newer.withHangSettings(detection).equals(wanted.withHangSettings(detection))
                 || !restartRule(newer.remediation(), false).equals(restartRule(wanted.remediation(), false))
                 || !excludedMembers.equals(withoutRestart);
         wanted = newer;
@@ -216,7 +217,7 @@ final class EpochMembers {
                 .setGroupEpoch(GroupEpoch.newBuilder().setGroup(spec.key()).setEpoch(epoch))
                 .setRevision(revision)
                 .setProtocolVersion(PROTOCOL_VERSION)
-                .setDetection(detection)
+                .setDetection(wanted.withHangSettings(detection))
                 .setFate(wanted.fate())
                 .setBurnOnLeave(wanted.burnOnLeave())
                 .setRestartRule(restartRule(wanted.remediation(), receiverExcluded));

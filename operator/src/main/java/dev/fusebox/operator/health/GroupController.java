@@ -7,6 +7,7 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.OperatorMessage;
+import dev.fusebox.proto.v1.ProgressReport;
 import dev.fusebox.proto.v1.ReportedFact;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -487,7 +488,8 @@ public final class GroupController {
                 replacements.due().stream().filter(c -> !cases.isOpen(c.uid())).toList(),
                 fuse == Fuse.INTACT ? "" : waiting.what(),
                 remediation.under(spec.remediation(), waiting.stall()),
-                pods.stream().filter(p -> p.failedToStart() && spec.selects(p)).toList());
+                pods.stream().filter(p -> p.failedToStart() && spec.selects(p)).toList(),
+                ProgressReport.getDefaultInstance());
     }
 
     private GroupEpoch groupEpoch() {

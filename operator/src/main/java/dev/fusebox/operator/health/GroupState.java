@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * @param waitingFor why no epoch is intact, empty if one is
  * @param remediation what is decided and done about failures
  * @param failedToStart matching pods that have ended because their command needs the agent
+ * @param progress whether the application makes progress; an empty report if that is unknown
  */
 public record GroupState(
         String key,
@@ -44,7 +46,33 @@ public record GroupState(
         List<Case> replacements,
         String waitingFor,
         RemediationView remediation,
-        List<PodFact> failedToStart) {
+        List<PodFact> failedToStart,
+        ProgressReport progress) {
+
+    /** Returns a copy with that progress. */
+    public GroupState with(ProgressReport known) {
+        return new GroupState(
+                key,
+                generation,
+                epoch,
+                fuse,
+                minMembers,
+                selected,
+                roster,
+                present,
+                reporting,
+                missing,
+                suspicions,
+                blindLinks,
+                incidents,
+                cases,
+                replacements,
+                waitingFor,
+                remediation,
+                failedToStart,
+                known);
+    }
+
     /** Returns all cases that may need a repair: open cases first, then replacements. */
     public List<Case> toJudge() {
         return Stream.concat(cases.stream(), replacements.stream()).toList();

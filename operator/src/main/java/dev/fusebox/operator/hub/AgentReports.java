@@ -29,6 +29,10 @@ record AgentReports(
                         message.getEvidence().getGroupEpoch(),
                         () -> agentStates.report(uid, message.getEvidence()));
             case IDLE -> {
+                message.getIdle().getProgressList().forEach(report -> groups.get(
+                                report.getGroupEpoch().getGroup())
+                        .filter(group -> group.onProgress(uid, report, nowNanos))
+                        .ifPresent(groups::markDirty));
                 if (agentStates.application(uid, message.getIdle().getApplication())) {
                     groups.markDirty(group -> group.concerns(uid));
                 }

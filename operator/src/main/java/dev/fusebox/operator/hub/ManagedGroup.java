@@ -5,12 +5,14 @@ import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.ProgressTracker;
 import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.review.CaseFile;
 import dev.fusebox.operator.health.review.Docket;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.Set;
  */
 final class ManagedGroup {
     private final GroupController controller;
+    private final ProgressTracker progress = new ProgressTracker();
     private final CaseFile file = new CaseFile();
     private final StatusDebounce debounce = new StatusDebounce();
     /** UIDs of the pods that the group selects or once selected, kept until the pods are deleted. */
@@ -78,6 +81,18 @@ final class ManagedGroup {
         return concerned;
     }
 
+    /** Stores a member's report about the application's progress. Returns whether the status changes. */
+    boolean onProgress(String podUid, ProgressReport report, long nowNanos) {
+        // A new leader may get the report before the first evaluation.
+        boolean member = concerns(podUid)
+                && state().map(s ->
+                                s.selected().stream().anyMatch(pod -> pod.uid().equals(podUid)))
+                        .orElse(true);
+        return member
+                && report.getGroupEpoch().getEpoch() == controller.epoch()
+                && progress.record(podUid, report, nowNanos);
+    }
+
     /** Forgets a deleted pod. Returns whether it was tracked. */
     boolean podGone(String uid) {
         return pods.remove(uid);
@@ -104,7 +119,7 @@ final class ManagedGroup {
 
     /** Passes the result of an evaluation to the debounce. Returns whether the status must be written now. */
     boolean publishIfDue(GroupState state, long nowNanos) {
-        StatusDebounce.Outcome outcome = debounce.update(state, nowNanos);
+        StatusDebounce.Outcome outcome = debounce.update(state.with(progress.of(state.life(), nowNanos)), nowNanos);
         atRest = outcome != StatusDebounce.Outcome.DEFERRED && state.atRest();
         return outcome == StatusDebounce.Outcome.PUBLISHED;
     }

@@ -8,6 +8,7 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.MemberReport;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -22,6 +23,9 @@ final class MessageCheck {
     private static final int MAX_GROUPS = 64;
     private static final int MAX_OBSERVERS = 1_000;
     private static final int MAX_PORT = 65_535;
+    private static final long MAX_STEP = (1L << 53) - 1;
+    private static final int MAX_HUNG_MEMBERS = 8;
+    private static final int MAX_PROGRESS_BYTES = 16 * 1024;
 
     /** Control characters, those that change the direction of text, and ends of lines. */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
@@ -85,7 +89,10 @@ final class MessageCheck {
             case GROUP -> group(message.getGroup());
             case MEMBER -> member(message.getMember());
             case EVIDENCE -> evidence(message.getEvidence());
-            case IDLE -> Optional.empty();
+            case IDLE ->
+                message.getIdle().getProgressList().stream()
+                        .flatMap(report -> progress(report).stream())
+                        .findFirst();
             case PROBED -> id(message.getProbed().getSubject(), "probed.subject");
             case ORDER_RESULT -> id(message.getOrderResult().getId(), "order_result.id");
             case BODY_NOT_SET -> Optional.of("empty message");
@@ -120,6 +127,15 @@ final class MessageCheck {
                 .or(() -> report.getBlindObserversCount() > MAX_OBSERVERS
                         ? Optional.of("too many blind observers")
                         : Optional.empty());
+    }
+
+    private static Optional<String> progress(ProgressReport report) {
+        boolean inRange = report.getStep() >= 0
+                && report.getStep() <= MAX_STEP
+                && report.getHangMilliseconds() >= 0
+                && report.getHungMembersCount() <= MAX_HUNG_MEMBERS
+                && report.getSerializedSize() <= MAX_PROGRESS_BYTES;
+        return inRange ? epoch(report.getGroupEpoch()) : Optional.of("progress out of range");
     }
 
     private static Optional<String> evidence(Evidence evidence) {

@@ -12,11 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Converts a FailureGroup into a {@link GroupSpec}, without relying on the API server's validation. Pure. */
 final class SpecReader {
     /** The resume annotation may have any value; only this many characters are used. */
     private static final int MAX_RESUME = 256;
+
+    private static final int MAX_HANG_SECONDS = 86_400;
 
     private SpecReader() {}
 
@@ -85,7 +88,13 @@ final class SpecReader {
     }
 
     private static Detection detection(DetectionSpec spec) {
-        return Detection.newBuilder()
+        Detection.Builder detection = Detection.newBuilder();
+        if (spec.hang != null) {
+            detection
+                    .setHangReportAfterSeconds(hangSeconds("reportAfterSeconds", spec.hang.reportAfterSeconds))
+                    .setHangBurnAfterSeconds(hangSeconds("burnAfterSeconds", spec.hang.burnAfterSeconds));
+        }
+        return detection
                 .setDetector(named(Detection.Detector.class, spec.detector))
                 .setTimeoutMilliseconds(spec.timeoutMilliseconds)
                 .setHeartbeatIntervalMilliseconds(spec.heartbeatIntervalMilliseconds)
@@ -98,5 +107,13 @@ final class SpecReader {
                 .setUnresponsiveTimeoutMilliseconds(Objects.requireNonNullElse(
                         spec.unresponsiveTimeoutMilliseconds, new DetectionSpec().unresponsiveTimeoutMilliseconds))
                 .build();
+    }
+
+    private static int hangSeconds(String field, @Nullable Integer seconds) {
+        if (seconds != null && (seconds < 1 || seconds > MAX_HANG_SECONDS)) {
+            throw new IllegalArgumentException(
+                    "spec.detection.hang." + field + " must be 1 to " + MAX_HANG_SECONDS + ", not " + seconds);
+        }
+        return Objects.requireNonNullElse(seconds, 0);
     }
 }

@@ -83,13 +83,22 @@ public record GroupSpec(
                 generation,
                 selector,
                 minMembers,
-                detection,
+                detection.toBuilder().clearHangBurnAfterSeconds().build(),
                 fate,
                 burnOnLeave,
                 reformsAutomatically,
                 RemediationPolicy.DEFAULT,
                 application,
                 resume);
+    }
+
+    /** Returns an epoch's detection settings with this spec's hang settings. A hang never burns a paused group. */
+    public Detection withHangSettings(Detection ofEpoch) {
+        return ofEpoch.toBuilder()
+                .setHangReportAfterSeconds(detection.getHangReportAfterSeconds())
+                .setHangBurnAfterSeconds(
+                        remediation.pauseRequests().isEmpty() ? detection.getHangBurnAfterSeconds() : 0)
+                .build();
     }
 
     /** Returns whether the pod is in the group's namespace and matches its selector. */

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Computes the eight conditions of a group. Every status has all of them, except that of an {@link EmptyGroup}. */
+/** Computes the nine conditions of a group. Every status has all of them, except that of an {@link EmptyGroup}. */
 final class ConditionComposer {
     private static final int DEFAULT_MIN_MEMBERS = new FailureGroupSpec().minMembers;
     private static final String NO_PODS = "no pod of this namespace matches the selector, or all have ended";
@@ -31,7 +31,7 @@ final class ConditionComposer {
         return EmptyGroup.settle(conditions(drafts(state), state.generation(), before, now), now);
     }
 
-    /** Returns all eight conditions, without transition times. */
+    /** Returns all nine conditions, without transition times. */
     static List<ConditionDraft> drafts(GroupState state) {
         return List.of(
                 ready(state),
@@ -41,7 +41,8 @@ final class ConditionComposer {
                 fuse(state),
                 links(state),
                 RemediationConditions.allowed(state),
-                RemediationConditions.storm(state));
+                RemediationConditions.storm(state),
+                ProgressComposer.condition(state));
     }
 
     static List<Condition> ofInvalid(String message, long generation, List<Condition> before, Instant now) {
@@ -55,7 +56,9 @@ final class ConditionComposer {
                         ConditionDraft.unknown(ConditionReason.LINKS_HEALTHY, ConditionReason.INVALID_SPEC, message),
                         ConditionDraft.no(ConditionReason.REMEDIATION_ALLOWED, ConditionReason.INVALID_SPEC, message),
                         ConditionDraft.no(
-                                ConditionReason.STORM_ACTIVE, ConditionReason.NO_STORM, "no storm of failures")),
+                                ConditionReason.STORM_ACTIVE, ConditionReason.NO_STORM, "no storm of failures"),
+                        ConditionDraft.unknown(
+                                ConditionReason.APPLICATION_PROGRESSING, ConditionReason.INVALID_SPEC, message)),
                 generation,
                 before,
                 now);

@@ -13,6 +13,7 @@ final class ConditionReason {
     static final String LINKS_HEALTHY = "LinksHealthy";
     static final String REMEDIATION_ALLOWED = "RemediationAllowed";
     static final String STORM_ACTIVE = "StormActive";
+    static final String APPLICATION_PROGRESSING = "ApplicationProgressing";
 
     static final String GROUP_INTACT = "GroupIntact";
     static final String NO_PODS_SELECTED = "NoPodsSelected";
@@ -35,6 +36,16 @@ final class ConditionReason {
     static final String NO_STORM = "NoStorm";
     static final String MANY_FAILURES = "ManyFailures";
     static final String INVALID_SPEC = "InvalidSpec";
+    static final String PROGRESSING = "Progressing";
+    static final String MEMBER_STRAGGLES = "MemberStraggles";
+    static final String MEMBER_HANGS = "MemberHangs";
+    static final String LEARNING = "Learning";
+    static final String NO_MEMBER_NAMED = "NoMemberNamed";
+    static final String NO_TRAFFIC = "NoTraffic";
+    static final String SENSOR_UNAVAILABLE = "SensorUnavailable";
+    static final String SERVICE_MESH = "ServiceMesh";
+    static final String TOO_MANY_CONNECTIONS = "TooManyConnections";
+    static final String SHARED_ADDRESS = "SharedAddress";
 
     private ConditionReason() {}
 

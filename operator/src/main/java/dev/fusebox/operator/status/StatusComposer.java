@@ -35,6 +35,8 @@ public final class StatusComposer {
         status.members.reporting = state.reporting();
         status.members.suspected = state.cases().size();
         status.members.healthy = state.healthy();
+        status.step = state.progress().hasStep() ? state.progress().getStep() : null;
+        status.hang = ProgressComposer.hang(state).orElse(null);
         status.suspects = SuspectComposer.suspects(state);
         status.incidents = IncidentComposer.incidents(state, before);
         status.lastAction = state.remediation().done().stream()
@@ -64,6 +66,8 @@ public final class StatusComposer {
         summary.epoch = stored.epoch;
         summary.fuse = stored.fuse;
         summary.members = stored.members;
+        summary.step = stored.step;
+        summary.hang = stored.hang;
         summary.suspects = stored.suspects;
         summary.incidents = stored.incidents;
         summary.lastAction = stored.lastAction;

@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +116,7 @@ class GroupStateTest {
                 List.of(),
                 "",
                 RemediationView.EMPTY,
-                List.of());
+                List.of(),
+                ProgressReport.getDefaultInstance());
     }
 }

@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.judgement.Vote;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.CaseWatch;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,8 @@ class ProbeAssignmentsTest {
                 List.of(),
                 "",
                 RemediationView.EMPTY,
-                List.of());
+                List.of(),
+                ProgressReport.getDefaultInstance());
     }
 
     private List<String> due(Set<String> attached, GroupState... groups) {

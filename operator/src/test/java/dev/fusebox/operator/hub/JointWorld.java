@@ -15,6 +15,7 @@ import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.OrderResult.Outcome;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -368,7 +369,8 @@ final class JointWorld {
                 List.of(),
                 "",
                 RemediationView.EMPTY,
-                List.of());
+                List.of(),
+                ProgressReport.getDefaultInstance());
     }
 
     private PodFact pod(String node) {

@@ -26,6 +26,7 @@ import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingPolicy;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,8 @@ class RemediesTest {
             List.of(),
             "",
             RemediationView.EMPTY,
-            List.of());
+            List.of(),
+            ProgressReport.getDefaultInstance());
     private final Remedies remedies = new Remedies(
             facts,
             new AgentStates(),

@@ -10,6 +10,7 @@ import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,8 @@ class StatusDebounceTest {
                 List.of(),
                 "",
                 remediation,
-                List.of());
+                List.of(),
+                ProgressReport.getDefaultInstance());
     }
 
     /** Returns an intact group in which a member has just been replaced. */

@@ -15,6 +15,7 @@ import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingPolicy;
+import dev.fusebox.proto.v1.ProgressReport;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;
@@ -63,7 +64,8 @@ final class Groups {
                 List.of(),
                 "",
                 view,
-                List.of());
+                List.of(),
+                ProgressReport.getDefaultInstance());
     }
 
     /** In that epoch, which burnt because of a. */
@@ -101,7 +103,8 @@ final class Groups {
                 state.replacements(),
                 state.waitingFor(),
                 state.remediation(),
-                List.of());
+                List.of(),
+                ProgressReport.getDefaultInstance());
     }
 
     /** Returns a group that member a burnt in epoch 1, with the case still open. */

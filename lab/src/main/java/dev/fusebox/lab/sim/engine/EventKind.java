@@ -47,5 +47,7 @@ public enum EventKind {
     /** The operator's message reaches an agent. */
     ORDER,
     /** The operator's timer fires. */
-    OPERATOR
+    OPERATOR,
+    /** A member's agent samples its application. */
+    SAMPLE
 }

@@ -23,5 +23,7 @@ public enum RandomPurpose {
     /** How long a member on a busy node waits for the CPU. */
     PROCESSOR,
     /** The load of a busy node during one second. */
-    BUSY_SECOND
+    BUSY_SECOND,
+    /** The job's computing times, and the phases of the members' samples. */
+    JOB
 }

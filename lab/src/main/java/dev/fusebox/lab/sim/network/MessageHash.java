@@ -46,6 +46,8 @@ public final class MessageHash {
                 }
                 yield hash;
             }
+            case Message.ProgressStatus status -> status.sequence();
+            case Message.ActivityReports reports -> reports.reports().size();
             case Message.Gossip gossip -> {
                 long hash = gossip.groupEpoch().epoch();
                 for (GossipTable.Entry entry : gossip.table().entries()) {

@@ -17,6 +17,9 @@ import java.util.List;
 public final class MessageSize {
     private static final int FRAMING = 5 + 9;
     private static final int ID = 2 + 36;
+    /** A typical report: an id and eight small numbers. */
+    private static final int ACTIVITY = ID + 24;
+
     private static final int PROOF = 3 + 557;
     private static final int FIXED64 = 1 + 8;
     private static final int GROUP_EPOCH_NUMBER = 2;
@@ -66,6 +69,17 @@ public final class MessageSize {
                     case Message.PathBeat beat ->
                         groupEpoch(beat.groupEpoch())
                                 + ID * beat.heartbeat().path().size();
+                    case Message.ProgressStatus status ->
+                        nested(groupEpoch(status.groupEpoch()))
+                                + ID
+                                + varint(status.sequence())
+                                + status.progress()
+                                        .hang()
+                                        .map(hang -> ID * hang.members().size() + text(hang.because()))
+                                        .orElse(0);
+                    case Message.ActivityReports reports ->
+                        groupEpoch(reports.groupEpoch())
+                                + ACTIVITY * reports.reports().size();
                     case Message.Gossip gossip -> groupEpoch(gossip.groupEpoch()) + table(gossip.table());
                 };
         return FRAMING + nested(body);

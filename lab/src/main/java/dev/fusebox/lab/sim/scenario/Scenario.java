@@ -3,6 +3,7 @@ package dev.fusebox.lab.sim.scenario;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.Fate;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One simulated group and its faults.
@@ -14,6 +15,7 @@ import java.util.List;
  * @param durationNanos the length of the run, in virtual time
  * @param startWithinNanos the period over which the members' starts are spread
  * @param faults in the order of the file
+ * @param job the members' application, for hang detection
  */
 public record Scenario(
         String name,
@@ -25,12 +27,39 @@ public record Scenario(
         DetectionSettings detection,
         Fate fate,
         NetworkSettings network,
-        List<Fault> faults) {
+        List<Fault> faults,
+        Optional<Job> job) {
     /** The default start period, in which the members start almost simultaneously. */
     public static final long TOGETHER_NANOS = 20_000_000L;
 
     public Scenario {
         faults = List.copyOf(faults);
+    }
+
+    /** Creates a scenario without a job. */
+    public Scenario(
+            String name,
+            int members,
+            int nodes,
+            int zones,
+            long durationNanos,
+            long startWithinNanos,
+            DetectionSettings detection,
+            Fate fate,
+            NetworkSettings network,
+            List<Fault> faults) {
+        this(
+                name,
+                members,
+                nodes,
+                zones,
+                durationNanos,
+                startWithinNanos,
+                detection,
+                fate,
+                network,
+                faults,
+                Optional.empty());
     }
 
     /** Returns the number of members, including those that join later. */

@@ -3,6 +3,7 @@ package dev.fusebox.lab.sim.scenario;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
+import dev.fusebox.core.roster.HangSettings;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.lab.text.BadInput;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -84,9 +86,10 @@ public final class ScenarioFile {
             top.list(node, "faults", (n, key) -> faults.add(reader.read(n)));
             reader.end();
         });
+        Optional<Job> job = top.find("job").map(new JobReader(source, members)::read);
         top.end();
         return new Scenario(
-                source.file(), members, nodes, zones, duration, startWithin, detection, fate, network, faults);
+                source.file(), members, nodes, zones, duration, startWithin, detection, fate, network, faults, job);
     }
 
     private long startWithin(YamlMapping top, Node node, long durationNanos) {
@@ -171,12 +174,22 @@ public final class ScenarioFile {
                     any(map, "suspicionTimeoutMilliseconds", defaults.suspicionTimeoutMilliseconds()),
                     any(map, "startupGraceSeconds", defaults.startupGraceSeconds()),
                     map.word("onLinkFailure", Map.of("Tolerate", false, "Burn", true), false),
-                    any(map, "unresponsiveTimeoutMilliseconds", defaults.unresponsiveTimeoutMilliseconds()));
+                    any(map, "unresponsiveTimeoutMilliseconds", defaults.unresponsiveTimeoutMilliseconds()),
+                    map.find("hang").map(this::hang).orElse(defaults.hang()));
             map.end();
             return settings;
         } catch (IllegalArgumentException outOfRange) {
             throw source.error(node, String.valueOf(outOfRange.getMessage()));
         }
+    }
+
+    private HangSettings hang(Node node) {
+        YamlMapping map = new YamlMapping(source, node, "hang");
+        HangSettings settings = new HangSettings(
+                any(map, "reportAfterSeconds", HangSettings.DEFAULTS.reportAfterSeconds()),
+                any(map, "burnAfterSeconds", 0));
+        map.end();
+        return settings;
     }
 
     private static int any(YamlMapping map, String key, int otherwise) {

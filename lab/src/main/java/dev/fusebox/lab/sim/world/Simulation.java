@@ -1,5 +1,6 @@
 package dev.fusebox.lab.sim.world;
 
+import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
@@ -60,6 +61,7 @@ public final class Simulation {
     private final OperatorStreams operatorStreams;
     private final SimOperator operator;
     private final FaultInjector faults;
+    private final Optional<SimJob> job;
     private final List<RunListener> listeners;
     private final boolean viewedOften;
     private long eventCount;
@@ -102,10 +104,15 @@ public final class Simulation {
         this.operator = new SimOperator(world, operatorStreams, scenario, GROUP);
         this.faults =
                 new FaultInjector(world, transport, impairments, operator, operatorStreams, scenario, GROUP, seed);
+        RandomStream jobRandom = new RandomStream(seed, 0, RandomPurpose.JOB);
+        this.job = scenario.job().map(wanted -> new SimJob(wanted, scenario.members(), jobRandom, truth));
         world.connect(transport, operatorStreams);
         for (int i = 0; i < scenario.members(); i++) {
             long at = new RandomStream(seed, i, RandomPurpose.FAULT).upTo(scenario.startWithinNanos());
             events.add(at, EventKind.START, i, 0, 0);
+            if (job.isPresent()) {
+                events.add(at + jobRandom.upTo(SimJob.SAMPLE_NANOS), EventKind.SAMPLE, i, 0, 0);
+            }
         }
     }
 
@@ -214,7 +221,20 @@ public final class Simulation {
                 }
             }
             case OPERATOR -> operator.check();
+            case SAMPLE -> sampleJob(target(), events.atNanos());
         }
+    }
+
+    private void sampleJob(SimMember member, long atNanos) {
+        long epoch = roster().map(roster -> roster.groupEpoch().epoch()).orElse(0L);
+        List<Sample.Connection> connections = job.orElseThrow().connections(member.index, epoch, atNanos);
+        if (truth.process(member.index) == GroundTruth.Process.RUNNING) {
+            world.deliver(
+                    member,
+                    new Input.ApplicationSampled(
+                            new Sample(member.clock.local(atNanos), connections, Optional.empty(), Optional.empty())));
+        }
+        events.add(atNanos + SimJob.SAMPLE_NANOS, EventKind.SAMPLE, member.index, 0, 0);
     }
 
     private void sampleViews(long atNanos) {

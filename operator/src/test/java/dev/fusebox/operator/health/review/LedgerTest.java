@@ -9,6 +9,7 @@ import dev.fusebox.operator.health.judgement.RuleReason;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.TestingPolicy;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,8 @@ class LedgerTest {
                         List.of(),
                         "",
                         RemediationView.EMPTY,
-                        List.of()),
+                        List.of(),
+                        ProgressReport.getDefaultInstance()),
                 new CaseFile());
     }
 

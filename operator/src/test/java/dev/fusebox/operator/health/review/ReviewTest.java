@@ -32,6 +32,7 @@ import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -152,7 +153,8 @@ class ReviewTest {
                 fates,
                 "",
                 RemediationView.EMPTY,
-                List.of());
+                List.of(),
+                ProgressReport.getDefaultInstance());
     }
 
     /** A verdict about a member, by all members on other nodes. */

@@ -1,0 +1,90 @@
+package dev.fusebox.agent.sensor;
+
+import dev.fusebox.agent.loop.ProtocolLoop;
+import dev.fusebox.core.hang.Sample;
+import dev.fusebox.core.member.Input;
+import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
+import io.netty.channel.EventLoop;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** Hands the member one {@link Sample} a second. A thread of its own waits for the sensor, so the loop never does. */
+public final class ApplicationSampler {
+    /** Samples are 0.95 to 1.05 s apart, so that they do not always meet a job in the same phase of its step. */
+    private static final long MIN_PAUSE_MILLIS = 950;
+
+    private static final long JITTER_MILLIS = 100;
+    private static final long DEADLINE_SECONDS = 30;
+
+    private final ConnectionSensor sensor;
+    private final EventLoop eventLoop;
+    private final ProtocolLoop loop;
+    private final Supplier<Optional<Sample.Step>> newStep;
+    private final RandomGenerator random;
+    private volatile List<Roster> rosters = List.of();
+    /** Whether a sample waits for the loop. No further one is taken until then. */
+    private volatile boolean pending;
+
+    private boolean sampled;
+
+    /**
+     * Creates a sampler that uses the program in the system property {@code fusebox.sensor}, if there is one.
+     *
+     * @param newStep returns the step that was reported since its previous call; called on the loop's thread
+     */
+    public ApplicationSampler(
+            MemberId self,
+            EventLoop eventLoop,
+            ProtocolLoop loop,
+            Supplier<Optional<Sample.Step>> newStep,
+            RandomGenerator random) {
+        this.sensor = new ConnectionSensor(
+                self, Optional.ofNullable(System.getProperty("fusebox.sensor")).map(Path::of), random);
+        this.eventLoop = eventLoop;
+        this.loop = loop;
+        this.newStep = newStep;
+        this.random = random;
+    }
+
+    /** Samples until the process ends. */
+    public void start() {
+        Thread.ofPlatform().name("fusebox-sensor").daemon().start(this::run);
+        eventLoop.scheduleWithFixedDelay(this::enforceDeadline, DEADLINE_SECONDS, DEADLINE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void run() {
+        try {
+            while (!eventLoop.isShuttingDown()) {
+                Thread.sleep(MIN_PAUSE_MILLIS + random.nextLong(JITTER_MILLIS));
+                if (!pending) {
+                    SensorClient.Reading reading = sensor.read(rosters);
+                    long atNanos = System.nanoTime();
+                    pending = true;
+                    eventLoop.execute(() -> deliver(reading, atNanos));
+                }
+            }
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void deliver(SensorClient.Reading reading, long atNanos) {
+        pending = false;
+        sampled = true;
+        rosters = loop.rosters();
+        loop.accept(new Input.ApplicationSampled(
+                new Sample(atNanos, reading.connections(), reading.obstacle(), newStep.get())));
+    }
+
+    private void enforceDeadline() {
+        if (!sampled) {
+            sensor.stop();
+        }
+        sampled = false;
+    }
+}

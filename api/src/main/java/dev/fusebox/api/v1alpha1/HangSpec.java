@@ -1,0 +1,24 @@
+package dev.fusebox.api.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+
+/** When a hang is reported, and when it burns the fuse. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public final class HangSpec {
+    @Min(1)
+    @Max(86400)
+    @Default("2")
+    @JsonPropertyDescription(
+            "No shorter pause is reported. A member that has paused for longer before gets more time. 1 to 86400 s.")
+    public Integer reportAfterSeconds = 2;
+
+    @Min(1)
+    @Max(86400)
+    @JsonPropertyDescription(
+            "Burns the fuse this long after the last progress, if a member was reported and the group is not paused. Choose more than the job's longest pause. Without it, hangs are only reported. 1 to 86400 s.")
+    public Integer burnAfterSeconds;
+}

@@ -1,0 +1,23 @@
+package dev.fusebox.api.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The members that a hung job waits for, and what the first of them printed. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public final class HangStatus {
+    @Size(max = 8)
+    @JsonPropertyDescription("Names of the pods that the others wait for. At most 8.")
+    public List<@Size(max = 253) String> pods = new ArrayList<>();
+
+    @Size(max = 1024)
+    @JsonPropertyDescription("The last lines of the first pod's standard error, from fusebox-run.")
+    public String errorLines;
+
+    @Size(max = 2048)
+    @JsonPropertyDescription("The beginning of the output of fusebox-run's --on-hang command in that pod.")
+    public String output;
+}

@@ -1,0 +1,67 @@
+package dev.fusebox.core.hang;
+
+import dev.fusebox.core.roster.MemberId;
+import java.util.OptionalLong;
+
+/**
+ * One member's report about its application. Times are ages, because the members' clocks differ.
+ *
+ * @param sampleAgeMillis time since the sample; the other ages count back from the sample
+ * @param idleMillis time since the last progress; 0 if there was progress since the previous sample
+ * @param sentAgoMillis time since the application last sent data or reported a new step
+ * @param unread whether received data waits for the application
+ * @param blockingSamples in how many of the last 64 samples with progress the role was {@link Role#BLOCKS}
+ */
+public record Activity(
+        MemberId member,
+        Signal signal,
+        long sampleAgeMillis,
+        long idleMillis,
+        long sentAgoMillis,
+        Role role,
+        boolean unread,
+        OptionalLong step,
+        int blockingSamples,
+        PauseHistory pauses,
+        Diagnosis diagnosis) {
+
+    /** How much there is to judge the member by. */
+    public enum Signal {
+        /** Neither traffic nor steps. */
+        NONE,
+        /** Too little to tell work from a program's start. */
+        NEW,
+        STEADY
+    }
+
+    /** What the direction of the last data says about the member. */
+    public enum Role {
+        /** It has sent last on some connection, or has no connection that tells. */
+        WAITS,
+        /** It has received last on every connection. */
+        BLOCKS,
+        /** It has one connection, and sent and received within one tick of the kernel's clock. */
+        TIED
+    }
+
+    /** Returns this report as it stands that much later. */
+    public Activity after(long millis) {
+        return new Activity(
+                member,
+                signal,
+                sampleAgeMillis + millis,
+                idleMillis,
+                sentAgoMillis,
+                role,
+                unread,
+                step,
+                blockingSamples,
+                pauses,
+                diagnosis);
+    }
+
+    /** Returns whether the application takes part in the job, and made no progress since the previous sample. */
+    public boolean isIdle() {
+        return signal != Signal.NONE && idleMillis > 0;
+    }
+}

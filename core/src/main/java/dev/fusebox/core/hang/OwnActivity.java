@@ -1,0 +1,165 @@
+package dev.fusebox.core.hang;
+
+import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.time.Nanos;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Condenses one member's samples of one epoch into its {@link Activity}. Not thread-safe. */
+public final class OwnActivity {
+    /** Samples with work traffic after which the traffic is more than a program's start. */
+    private static final int STEADY_TRAFFIC_SAMPLES = 8;
+
+    private static final int STEADY_STEP_SAMPLES = 3;
+    /** A connection that was silent for this long before the member's last send has no part in the current step. */
+    private static final long STEP_WINDOW_MILLIS = 2_000;
+
+    private static final long NEVER_MILLIS = Integer.MAX_VALUE;
+
+    private final MemberId self;
+    private Map<Long, ConnectionHistory> connections = Map.of();
+    private long busiestBytes;
+    private long trafficSamples;
+    private long stepSamples;
+    private Optional<Sample.Step> step = Optional.empty();
+    private long sampledNanos;
+    private boolean progressed;
+    private long idleMillis;
+    private long sentAgoMillis;
+    private Activity.Role role = Activity.Role.WAITS;
+    private boolean unread;
+    /** One bit for each of the last samples with progress: whether this member blocked the others. */
+    private long blocking;
+
+    public OwnActivity(MemberId self) {
+        this.self = self;
+    }
+
+    /** Processes a sample. Only connections to members of the roster count. */
+    public void update(Sample sample, Roster roster) {
+        sampledNanos = sample.atNanos();
+        track(sample, roster);
+        measureWork();
+        findRole();
+        if (sample.step().isPresent()
+                && (step.isEmpty() || step.get().number() != sample.step().get().number())) {
+            step = sample.step();
+            stepSamples++;
+            progressed = true;
+        }
+        if (step.isPresent()) {
+            long stepAgoMillis =
+                    Math.max(0, Nanos.toMillis(sampledNanos - step.get().atNanos()));
+            idleMillis = Math.min(idleMillis, stepAgoMillis);
+            sentAgoMillis = Math.min(sentAgoMillis, stepAgoMillis);
+        }
+        if (progressed) {
+            blocking = (blocking << 1) | (role == Activity.Role.BLOCKS ? 1 : 0);
+        }
+    }
+
+    /** Returns the report about the latest sample. */
+    public Activity report(PauseHistory pauses, Diagnosis diagnosis, long nowNanos) {
+        return new Activity(
+                self,
+                signal(),
+                Math.max(0, Nanos.toMillis(nowNanos - sampledNanos)),
+                progressed ? 0 : idleMillis,
+                sentAgoMillis,
+                role,
+                unread,
+                step.isPresent() ? OptionalLong.of(step.get().number()) : OptionalLong.empty(),
+                Long.bitCount(blocking),
+                pauses,
+                diagnosis);
+    }
+
+    /** Returns how much there is to judge this member by. */
+    public Activity.Signal signal() {
+        if (trafficSamples >= STEADY_TRAFFIC_SAMPLES || stepSamples >= STEADY_STEP_SAMPLES) {
+            return Activity.Signal.STEADY;
+        }
+        return trafficSamples + stepSamples > 0 ? Activity.Signal.NEW : Activity.Signal.NONE;
+    }
+
+    private void track(Sample sample, Roster roster) {
+        Map<Long, ConnectionHistory> open = new HashMap<>();
+        for (Sample.Connection connection : sample.connections()) {
+            if (roster.contains(connection.peer())) {
+                ConnectionHistory known = connections.get(connection.id());
+                ConnectionHistory history = known == null ? new ConnectionHistory(connection) : known;
+                history.update(connection);
+                open.put(connection.id(), history);
+            }
+        }
+        for (ConnectionHistory before : connections.values()) {
+            // The job ends or rearranges itself, and the silence that follows is no hang.
+            if (before.carriesWork(busiestBytes)
+                    && !open.containsKey(before.latest().id())) {
+                trafficSamples = 0;
+            }
+        }
+        connections = open;
+        busiestBytes = 0;
+        for (ConnectionHistory connection : open.values()) {
+            busiestBytes = Math.max(busiestBytes, connection.bytesPerSample());
+        }
+    }
+
+    private void measureWork() {
+        progressed = false;
+        sentAgoMillis = NEVER_MILLIS;
+        idleMillis = NEVER_MILLIS;
+        for (ConnectionHistory connection : connections.values()) {
+            if (connection.carriesWork(busiestBytes)) {
+                progressed |= connection.moved();
+                sentAgoMillis = Math.min(sentAgoMillis, connection.latest().sentAgoMillis());
+                idleMillis = Math.min(idleMillis, silentMillis(connection.latest()));
+            }
+        }
+        trafficSamples += progressed ? 1 : 0;
+    }
+
+    /** Applies the rule of direction. Light connections count too: a member may wait in a barrier or a broadcast. */
+    private void findRole() {
+        int sentLast = 0;
+        int receivedLast = 0;
+        int tied = 0;
+        unread = false;
+        for (ConnectionHistory connection : connections.values()) {
+            connection.onWork(progressed || trafficSamples == 0);
+            Sample.Connection now = connection.latest();
+            boolean work = connection.carriesWork(busiestBytes);
+            if (silentMillis(now) > sentAgoMillis + STEP_WINDOW_MILLIS || (!work && connection.isBackground())) {
+                continue;
+            }
+            if (now.unread()) {
+                unread |= work;
+                receivedLast++;
+            } else if (!connection.isTwoWay()) {
+                // The direction of a one-way connection never changes. Only a full buffer shows that its sender waits.
+                sentLast += now.unsent() ? 1 : 0;
+            } else if (now.sentAgoMillis() == now.receivedAgoMillis()) {
+                tied++;
+            } else if (now.sentAgoMillis() < now.receivedAgoMillis()) {
+                sentLast++;
+            } else {
+                receivedLast++;
+            }
+        }
+        if (trafficSamples == 0 || sentLast > 0) {
+            role = Activity.Role.WAITS;
+        } else if (receivedLast > 0) {
+            role = tied == 0 ? Activity.Role.BLOCKS : Activity.Role.WAITS;
+        } else {
+            role = tied == 1 ? Activity.Role.TIED : Activity.Role.WAITS;
+        }
+    }
+
+    private static long silentMillis(Sample.Connection connection) {
+        return Math.min(connection.sentAgoMillis(), connection.receivedAgoMillis());
+    }
+}

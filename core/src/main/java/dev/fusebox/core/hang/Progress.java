@@ -1,0 +1,56 @@
+package dev.fusebox.core.hang;
+
+import dev.fusebox.core.roster.MemberId;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Whether a group's application makes progress.
+ *
+ * @param step the lowest step of the members that report one
+ * @param hang present in state {@link State#MEMBER_HANGS}, and in no other
+ * @param straggler the member that the others waited for during much of the last minute of work
+ */
+public record Progress(State state, OptionalLong step, Optional<Hang> hang, Optional<MemberId> straggler) {
+    /** There is nothing to judge by. */
+    public static final Progress UNKNOWN = of(State.NO_TRAFFIC);
+
+    /** The reasons of the condition {@code ApplicationProgressing}. */
+    public enum State {
+        /** Too few members have steady traffic with each other, or report steps. */
+        NO_TRAFFIC,
+        /** The job has only just begun to work in this epoch. */
+        LEARNING,
+        /** The job works, or pauses for no longer than usual. */
+        PROGRESSING,
+        /** The others have waited for a member for too long. */
+        MEMBER_HANGS,
+        /** The job has paused for unusually long, but the evidence points at no member. */
+        NO_MEMBER_NAMED,
+        /** The sensor does not run, or the kernel does not answer it. */
+        SENSOR_UNAVAILABLE,
+        /** A proxy owns the connections. */
+        SERVICE_MESH,
+        /** Reading all connections would cost too much. */
+        TOO_MANY_CONNECTIONS,
+        /** Members share an IP address, so a connection does not identify a member. */
+        SHARED_ADDRESS
+    }
+
+    /** Returns a state without details. */
+    public static Progress of(State state) {
+        return new Progress(state, OptionalLong.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns this progress as it stands that much later. */
+    public Progress after(long millis) {
+        return new Progress(state, step, hang.map(h -> h.lasting(h.millis() + millis)), straggler);
+    }
+
+    /** Returns whether the two differ in more than the step and the duration of a hang. */
+    public boolean differsFrom(Progress other) {
+        return state != other.state
+                || !straggler.equals(other.straggler)
+                || !hang.map(h -> h.lasting(0)).equals(other.hang.map(h -> h.lasting(0)));
+    }
+}

@@ -1,0 +1,272 @@
+package dev.fusebox.core.member.group;
+
+import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.fuse.EpochFuse;
+import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.hang.Activity;
+import dev.fusebox.core.hang.Diagnosis;
+import dev.fusebox.core.hang.Hang;
+import dev.fusebox.core.hang.HangDetector;
+import dev.fusebox.core.hang.OwnActivity;
+import dev.fusebox.core.hang.PauseHistory;
+import dev.fusebox.core.hang.Progress;
+import dev.fusebox.core.hang.Sample;
+import dev.fusebox.core.member.EffectCollector;
+import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.member.peer.PeerConnections;
+import dev.fusebox.core.message.Message;
+import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.time.Nanos;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * One member's part in hang detection for one epoch. Of the members with traffic or steps, the one with the lowest id is
+ * the coordinator. It broadcasts a status. Each member reports to the peer from which it got that status first, which
+ * makes a tree in a large group. A group without traffic or steps exchanges nothing.
+ *
+ * <p>Samples drive the protocol, so it has no timer. Times are those of the monotonic clock, not loop time, because the
+ * application goes on while the agent stalls. Not thread-safe.
+ */
+final class HangProtocol {
+    /** A status, and the report of a member that progresses, are repeated in this interval. */
+    private static final long REPEAT_MILLIS = 4_500;
+    /** Reports of other members are gathered for this long before they are passed on. */
+    private static final long RELAY_MILLIS = 100;
+
+    private final MemberId self;
+    private final EpochFuse fuse;
+    private final MembershipView members;
+    private final PeerConnections peers;
+    private final EffectCollector out;
+    private final Consumer<BurnCause> burn;
+    private final OwnActivity own;
+    private final Map<MemberId, Received> toRelay = new TreeMap<>();
+    private HangDetector detector = new HangDetector();
+    private PauseHistory pauses = PauseHistory.NONE;
+    private Diagnosis diagnosis = Diagnosis.NONE;
+    private Optional<Message.ProgressStatus> status = Optional.empty();
+    private MemberId parent;
+    private Progress progress = Progress.UNKNOWN;
+    private long statusMillis;
+    private Optional<Received> reported = Optional.empty();
+    private long relayedMillis;
+
+    private record Received(Activity activity, long atMillis) {}
+
+    HangProtocol(
+            MemberId self,
+            EpochFuse fuse,
+            MembershipView members,
+            PeerConnections peers,
+            EffectCollector out,
+            Consumer<BurnCause> burn) {
+        this.self = self;
+        this.fuse = fuse;
+        this.members = members;
+        this.peers = peers;
+        this.out = out;
+        this.burn = burn;
+        this.own = new OwnActivity(self);
+        this.parent = self;
+    }
+
+    /** Takes over what was learnt in the previous epoch. */
+    void continueFrom(HangProtocol previous) {
+        pauses = previous.pauses;
+    }
+
+    /** Returns the group's progress as this member knows it. */
+    Progress progress(long clockNanos) {
+        return progress.after(Math.max(0, Nanos.toMillis(clockNanos) - statusMillis));
+    }
+
+    /** Returns whether the operator needs this member's view: it is the coordinator, or knows why there is none. */
+    boolean informsOperator() {
+        return status.isPresent() ? isCoordinator() : progress.state() != Progress.State.NO_TRAFFIC;
+    }
+
+    /** Processes a sample of this member's application. */
+    void onSample(Sample sample, long clockNanos) {
+        if (fuse.state() != FuseState.INTACT) {
+            return;
+        }
+        long nowMillis = Nanos.toMillis(clockNanos);
+        own.update(sample, fuse.roster());
+        boolean eligible = own.signal() != Activity.Signal.NONE && !members.hasOwnLeave();
+        if (isCoordinator() && !eligible) {
+            broadcast(Progress.UNKNOWN, nowMillis);
+            status = Optional.empty();
+        } else if (nowMillis - statusMillis > HangDetector.EXPIRY_MILLIS) {
+            status = Optional.empty();
+        }
+        if (eligible && (status.isEmpty() || self.compareTo(status.get().coordinator()) < 0)) {
+            detector = new HangDetector();
+            reported = Optional.empty();
+            broadcast(Progress.UNKNOWN, nowMillis);
+        }
+        if (status.isEmpty()) {
+            apply(Progress.of(sample.obstacle().orElse(Progress.State.NO_TRAFFIC)), nowMillis);
+        } else {
+            report(clockNanos);
+        }
+    }
+
+    /** Adds what this member hangs in to its reports. Ignored unless it is named in a hang. */
+    void onDiagnosis(Diagnosis found, long clockNanos) {
+        if (blockers(progress).contains(self)) {
+            diagnosis = found;
+            report(clockNanos);
+        }
+    }
+
+    /** Processes a coordinator's status. */
+    void onStatus(MemberId from, Message.ProgressStatus newer, long clockNanos) {
+        int order = status.isEmpty()
+                ? -1
+                : newer.coordinator().compareTo(status.get().coordinator());
+        if (!accepts(from, newer.coordinator())
+                || order > 0
+                || (order == 0 && newer.sequence() <= status.get().sequence())) {
+            return;
+        }
+        if (order < 0) {
+            reported = Optional.empty();
+        }
+        parent = from;
+        adopt(newer, Nanos.toMillis(clockNanos));
+        if (!members.isMesh()) {
+            members.neighbours().stream().filter(peer -> !peer.equals(from)).forEach(peer -> peers.send(peer, newer));
+        }
+    }
+
+    /** Processes the reports of a peer and of the members below it. */
+    void onReports(MemberId from, List<Activity> reports, long clockNanos) {
+        long nowMillis = Nanos.toMillis(clockNanos);
+        for (Activity report : reports) {
+            // The age ends a report that circles while the tree changes.
+            if (status.isPresent()
+                    && accepts(from, report.member())
+                    && report.sampleAgeMillis() < HangDetector.EXPIRY_MILLIS) {
+                collect(report, nowMillis);
+            }
+        }
+        if (isCoordinator()) {
+            // During steady progress, the evaluation at this member's next sample is soon enough.
+            if (progress.state() != Progress.State.PROGRESSING
+                    || reported.filter(r -> r.activity().isIdle()).isPresent()) {
+                evaluate(nowMillis);
+            }
+        } else if (nowMillis - relayedMillis >= RELAY_MILLIS) {
+            relay(nowMillis);
+        }
+    }
+
+    /** Ends a reported hang, because the epoch is over. Its pause is not learnt. */
+    void end(long clockNanos) {
+        status = Optional.empty();
+        apply(Progress.UNKNOWN, Nanos.toMillis(clockNanos));
+    }
+
+    /** Returns whether the peer may speak for the member. In a full mesh each member speaks for itself. */
+    private boolean accepts(MemberId from, MemberId about) {
+        return fuse.state() == FuseState.INTACT
+                && members.contains(from)
+                && members.contains(about)
+                && !about.equals(self)
+                && (from.equals(about) || !members.isMesh());
+    }
+
+    private boolean isCoordinator() {
+        return status.isPresent() && status.get().coordinator().equals(self);
+    }
+
+    private void report(long clockNanos) {
+        long nowMillis = Nanos.toMillis(clockNanos);
+        Activity activity = own.report(pauses, diagnosis, clockNanos);
+        boolean due = activity.isIdle()
+                || reported.isEmpty()
+                || reported.get().activity().isIdle()
+                || reported.get().activity().signal() != activity.signal()
+                || nowMillis - reported.get().atMillis() >= REPEAT_MILLIS;
+        if (due) {
+            reported = Optional.of(new Received(activity, nowMillis));
+            collect(activity, nowMillis);
+        }
+        if (isCoordinator()) {
+            evaluate(nowMillis);
+        } else {
+            relay(nowMillis);
+        }
+    }
+
+    private void collect(Activity report, long nowMillis) {
+        if (isCoordinator()) {
+            detector.record(report, nowMillis);
+        } else {
+            toRelay.put(report.member(), new Received(report, nowMillis));
+        }
+    }
+
+    private void relay(long nowMillis) {
+        List<Activity> reports = new ArrayList<>();
+        toRelay.values().forEach(report -> reports.add(report.activity().after(nowMillis - report.atMillis())));
+        toRelay.clear();
+        for (int first = 0; first < reports.size(); first += Message.ActivityReports.MAX_REPORTS) {
+            int end = Math.min(reports.size(), first + Message.ActivityReports.MAX_REPORTS);
+            peers.send(parent, new Message.ActivityReports(fuse.groupEpoch(), reports.subList(first, end)));
+            relayedMillis = nowMillis;
+        }
+    }
+
+    private void evaluate(long nowMillis) {
+        Progress found = detector.evaluate(fuse.roster(), members::hasLeft, nowMillis);
+        if (found.differsFrom(progress)
+                || detector.lastRecord().millis()
+                        != status.orElseThrow().lastRecord().millis()
+                || nowMillis - statusMillis >= REPEAT_MILLIS) {
+            broadcast(found, nowMillis);
+        }
+        if (detector.isBurnDue()) {
+            // A signal, because agents of every release know that cause, and because it opens no case for a repair.
+            Hang hang = found.hang().orElseThrow();
+            burn.accept(BurnCause.of(BurnCause.Kind.SIGNAL, hang.members(), self, "MemberHangs: " + hang.text()));
+        }
+    }
+
+    private void broadcast(Progress found, long nowMillis) {
+        // The clock keeps the sequence rising when this agent restarts.
+        long sequence =
+                Math.max(nowMillis, isCoordinator() ? status.orElseThrow().sequence() + 1 : 1);
+        Message.ProgressStatus newer =
+                new Message.ProgressStatus(fuse.groupEpoch(), self, sequence, found, detector.lastRecord());
+        adopt(newer, nowMillis);
+        members.broadcastPeers().forEach(peer -> peers.send(peer, newer));
+    }
+
+    private void adopt(Message.ProgressStatus newer, long nowMillis) {
+        status = Optional.of(newer);
+        pauses = pauses.with(newer.lastRecord(), self);
+        apply(newer.progress(), nowMillis);
+    }
+
+    private void apply(Progress newer, long nowMillis) {
+        if (!blockers(newer).equals(blockers(progress))) {
+            diagnosis = Diagnosis.NONE;
+            progress.after(nowMillis - statusMillis)
+                    .hang()
+                    .ifPresent(hang -> out.publish(new Notice.HangEnded(fuse.groupEpoch(), hang)));
+            newer.hang().ifPresent(hang -> out.publish(new Notice.HangDetected(fuse.groupEpoch(), hang)));
+        }
+        progress = newer;
+        statusMillis = nowMillis;
+    }
+
+    private static List<MemberId> blockers(Progress of) {
+        return of.hang().isPresent() ? of.hang().get().members() : List.of();
+    }
+}

@@ -1,0 +1,103 @@
+package dev.fusebox.operator.status;
+
+import dev.fusebox.api.v1alpha1.HangStatus;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.ProgressReport;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Composes what the status says about the application's progress. Pure. */
+final class ProgressComposer {
+    private static final int MAX_ERROR_LINES = 1_024;
+    private static final int MAX_OUTPUT = 2_048;
+    private static final String USE_STEPS =
+            " To detect hangs, let the application report its step with POST /v1/progress.";
+
+    private ProgressComposer() {}
+
+    static ConditionDraft condition(GroupState state) {
+        ProgressReport report = state.progress();
+        String type = ConditionReason.APPLICATION_PROGRESSING;
+        return switch (report.getState()) {
+            case PROGRESSING ->
+                name(state, report.getStraggler())
+                        .map(name -> ConditionDraft.yes(
+                                type,
+                                ConditionReason.MEMBER_STRAGGLES,
+                                "The job progresses, but the others often wait for " + name
+                                        + ". Check that pod and its node."))
+                        .orElseGet(() -> ConditionDraft.yes(
+                                type,
+                                ConditionReason.PROGRESSING,
+                                "The job progresses, or pauses for no longer than before."));
+            case MEMBER_HANGS ->
+                ConditionDraft.no(
+                        type,
+                        ConditionReason.MEMBER_HANGS,
+                        "No progress for " + report.getHangMilliseconds() / 1_000 + " s. " + report.getBecause());
+            case LEARNING ->
+                ConditionDraft.unknown(
+                        type,
+                        ConditionReason.LEARNING,
+                        "The job has only just begun to work. Hangs are reported after a few more steps.");
+            case NO_MEMBER_NAMED ->
+                ConditionDraft.unknown(
+                        type,
+                        ConditionReason.NO_MEMBER_NAMED,
+                        "The job pauses for longer than before, but no member stands out: all may be computing, or all may hang. Fusebox does nothing.");
+            case SENSOR_UNAVAILABLE ->
+                ConditionDraft.unknown(
+                        type,
+                        ConditionReason.SENSOR_UNAVAILABLE,
+                        "An agent cannot read its pod's connections from the kernel, as under gVisor." + USE_STEPS);
+            case SERVICE_MESH ->
+                ConditionDraft.unknown(
+                        type,
+                        ConditionReason.SERVICE_MESH,
+                        "The proxy of a service mesh owns the connections." + USE_STEPS);
+            case TOO_MANY_CONNECTIONS ->
+                ConditionDraft.unknown(
+                        type,
+                        ConditionReason.TOO_MANY_CONNECTIONS,
+                        "A pod has too many connections to read them every second." + USE_STEPS);
+            case SHARED_ADDRESS ->
+                ConditionDraft.unknown(
+                        type,
+                        ConditionReason.SHARED_ADDRESS,
+                        "Members share an IP address, so their connections cannot be told apart." + USE_STEPS);
+            case NO_TRAFFIC, UNRECOGNIZED ->
+                ConditionDraft.unknown(
+                        type,
+                        ConditionReason.NO_TRAFFIC,
+                        "The members show no steady traffic on lasting TCP connections with each other." + USE_STEPS);
+        };
+    }
+
+    static Optional<HangStatus> hang(GroupState state) {
+        ProgressReport report = state.progress();
+        if (report.getState() != ProgressReport.State.MEMBER_HANGS) {
+            return Optional.empty();
+        }
+        HangStatus hang = new HangStatus();
+        hang.pods = report.getHungMembersList().stream()
+                .flatMap(uid -> name(state, uid).stream())
+                .toList();
+        hang.errorLines = text(report.getDiagnosis().getErrorLinesList(), MAX_ERROR_LINES);
+        hang.output = text(report.getDiagnosis().getOutputLinesList(), MAX_OUTPUT);
+        return Optional.of(hang);
+    }
+
+    private static @Nullable String text(List<String> lines, int maxLength) {
+        String text = String.join("\n", lines);
+        return text.isEmpty() ? null : text.substring(0, Math.min(text.length(), maxLength));
+    }
+
+    private static Optional<String> name(GroupState state, String uid) {
+        return state.selected().stream()
+                .filter(pod -> pod.uid().equals(uid))
+                .map(PodFact::name)
+                .findFirst();
+    }
+}

@@ -1,0 +1,44 @@
+package agent
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+)
+
+const (
+	maxRequestBytes = 4 << 10
+	maxOutputBytes  = 2 << 10
+)
+
+// Hang says that a group makes no progress, and which members it waits for.
+type Hang struct {
+	Seconds float64  `json:"seconds"`
+	Members []Member `json:"members"`
+}
+
+func (h Hang) names(id string) bool {
+	return slices.ContainsFunc(h.Members, func(member Member) bool { return member.ID == id })
+}
+
+// Diagnosis is what a hung command is doing.
+type Diagnosis struct {
+	Activity   string `json:"activity"`
+	ErrorLines string `json:"errorLines"`
+	Output     string `json:"output"`
+}
+
+// Diagnose adds the diagnosis to the hang that names this member. It is shortened until it fits into a request.
+func (c Client) Diagnose(ctx context.Context, found Diagnosis) error {
+	found.Output = found.Output[:min(len(found.Output), maxOutputBytes)]
+	for {
+		body, err := json.Marshal(found)
+		if err != nil {
+			return err
+		}
+		if len(body) <= maxRequestBytes {
+			return c.ask(ctx, "POST", "/v1/diagnosis", string(body), c.patience, nil)
+		}
+		found.Output, found.ErrorLines = found.Output[:len(found.Output)*3/4], found.ErrorLines[len(found.ErrorLines)/4:]
+	}
+}

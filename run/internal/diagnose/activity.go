@@ -1,0 +1,86 @@
+// Package diagnose finds out what a hung command is doing.
+package diagnose
+
+import (
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// watchTime is how long the processor time of a command is measured.
+const watchTime = 300 * time.Millisecond
+
+const waitsForChild = "waiting for a child process"
+
+// waits maps a part of the name of the kernel function in which a thread sleeps to its meaning. The first match counts.
+var waits = [][2]string{
+	{"pipe_read", "blocked reading a pipe"},
+	{"pipe_write", "blocked writing to a pipe"},
+	{"pipe_wait", "blocked on a pipe"},
+	{"futex", "waiting for a lock"},
+	{"lock_inode_wait", "waiting for a file lock"},
+	{"nanosleep", "sleeping"},
+	{"do_wait", waitsForChild},
+	{"sigsuspend", waitsForChild},
+	{"poll", "waiting for input or a timer"},
+	{"select", "waiting for input or a timer"},
+	{"wait_woken", "blocked on a socket or terminal"},
+	{"sk_wait", "blocked on a socket"},
+	{"unix_stream", "blocked on a socket"},
+}
+
+// Inspect finds the process that does the command's work: the one with the most processor time, since launchers and shells use little.
+// The activity of its main thread completes "It is ...", and is empty if /proc does not tell.
+func Inspect(pids []int) (worker int, activity string) {
+	most := int64(-1)
+	for _, pid := range pids {
+		state, ticks := stat(pid)
+		if state == "T" || state == "t" {
+			return pid, "stopped by a signal or a debugger"
+		}
+		if state != "" && ticks > most && (len(pids) == 1 || wait(pid) != waitsForChild) {
+			worker, most = pid, ticks
+		}
+	}
+	if worker == 0 {
+		return 0, ""
+	}
+	begun := time.Now()
+	time.Sleep(watchTime)
+	switch state, ticks := stat(worker); state {
+	case "R":
+		// A tick is a hundredth of a second, so ticks per second are percent.
+		return worker, fmt.Sprintf("running at %.0f %% CPU", float64(ticks-most)/time.Since(begun).Seconds())
+	case "D":
+		return worker, "blocked in the kernel, as by a disk, a network file system or a driver"
+	default:
+		return worker, wait(worker)
+	}
+}
+
+func wait(pid int) string {
+	function, _ := os.ReadFile(fmt.Sprintf("/proc/%d/wchan", pid))
+	for _, known := range waits {
+		if strings.Contains(string(function), known[0]) {
+			return known[1]
+		}
+	}
+	if len(function) <= 1 {
+		return ""
+	}
+	return "blocked in the kernel function " + string(function)
+}
+
+// stat returns the state of a process's main thread, and the processor time of all its threads.
+func stat(pid int) (state string, ticks int64) {
+	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+	fields := strings.Fields(string(text[strings.LastIndexByte(string(text), ')')+1:]))
+	if len(fields) < 13 {
+		return "", 0
+	}
+	user, _ := strconv.ParseInt(fields[11], 10, 64)
+	system, _ := strconv.ParseInt(fields[12], 10, 64)
+	return fields[0], user + system
+}

@@ -1,0 +1,62 @@
+package diagnose
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/process"
+)
+
+const onHangTimeout = 10 * time.Second
+
+// Reporter tells the agent and the container's log what the command hangs in.
+type Reporter struct {
+	Client agent.Client
+	Host   *process.Host
+	// OnHang is a shell command whose output is added; it may be empty.
+	OnHang string
+	Log    func(string)
+
+	running sync.Mutex
+}
+
+// Report diagnoses the command, unless an earlier diagnosis is still running.
+func (r *Reporter) Report(ctx context.Context, hang agent.Hang) {
+	if !r.running.TryLock() {
+		return
+	}
+	defer r.running.Unlock()
+	worker, activity := Inspect(r.Host.Processes())
+	found := agent.Diagnosis{Activity: activity, ErrorLines: r.Host.ErrorLines()}
+	r.send(ctx, found)
+	line := fmt.Sprintf("the group has waited for this pod for %.0f s", hang.Seconds)
+	if activity != "" {
+		line += "; the command is " + activity
+	}
+	r.Log(line)
+	if r.OnHang == "" || worker == 0 || ctx.Err() != nil {
+		return
+	}
+	output, err := r.Host.Capture(r.OnHang, append(os.Environ(), "FUSEBOX_PID="+strconv.Itoa(worker)), onHangTimeout)
+	if err != nil {
+		output += "\n--on-hang failed: " + err.Error()
+	}
+	// The command may have made the application print its stack.
+	found.Output, found.ErrorLines = strings.TrimSpace(output), r.Host.ErrorLines()
+	r.send(ctx, found)
+	if found.Output != "" {
+		r.Log("output of --on-hang:\n" + found.Output)
+	}
+}
+
+func (r *Reporter) send(ctx context.Context, found agent.Diagnosis) {
+	if err := r.Client.Diagnose(ctx, found); err != nil && ctx.Err() == nil {
+		r.Log(fmt.Sprintf("the agent did not take the diagnosis, so only this log has it: %v", err))
+	}
+}

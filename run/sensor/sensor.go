@@ -1,0 +1,112 @@
+package main
+
+import "syscall"
+
+// The status of an answer.
+const (
+	readable = iota
+	unavailable
+	serviceMesh
+	tooMany
+)
+
+const (
+	// A search walks the whole node's table of connections. Between searches, known connections are looked up directly.
+	samplesPerSearch = 5
+	// samplesPerRetry is the interval of searches while there is an obstacle.
+	samplesPerRetry = 30
+	maxSockets      = 2000
+	// minBytes leaves out connections that were only opened, such as most of gloo's full mesh.
+	minBytes = 256
+	// The inbound ports of the proxies of Istio and Kuma, and of Linkerd.
+	istioPort   = 15006
+	linkerdPort = 4143
+)
+
+type member struct{ index, agentPort uint16 }
+
+// sensor selects the application's connections to other members.
+type sensor struct {
+	kernel      kernel
+	own         address
+	ownPort     uint16
+	members     map[address]member
+	known       []socketID
+	status      byte
+	untilSearch int
+	answer      []byte
+}
+
+func newSensor() *sensor { return &sensor{kernel: openKernel(), members: map[address]member{}} }
+
+// setMember adds a member. Index 0 is this member, and begins a new list.
+func (s *sensor) setMember(index uint16, at address, agentPort uint16) {
+	if index == 0 {
+		clear(s.members)
+		s.own, s.ownPort, s.untilSearch = at, agentPort, 0
+	} else {
+		s.members[at] = member{index, agentPort}
+	}
+}
+
+// sample returns the next answer, which is valid until the next call.
+func (s *sensor) sample() []byte {
+	if s.untilSearch == 0 {
+		s.untilSearch = samplesPerSearch
+		if s.status = s.search(); s.status != readable {
+			s.known, s.untilSearch = s.known[:0], samplesPerRetry
+		}
+	}
+	s.untilSearch--
+	s.answer = append(s.answer[:0], 0, s.status, 0, 0)
+	count := uint64(0)
+	for _, id := range s.known {
+		// The lookup of a closed connection fails.
+		s.kernel.query(id, lookup, func(c socket) {
+			if c.state == established {
+				s.appendConnection(c)
+				count++
+			}
+		})
+	}
+	appendBigEndian(s.answer[:2], count, 2)
+	return s.answer
+}
+
+func (s *sensor) search() (status byte) {
+	s.known = s.known[:0]
+	sockets := 0
+	visit := func(c socket) {
+		peer, isMember := s.members[c.remote]
+		switch sockets++; {
+		case c.state == listening:
+			if c.localPort == istioPort || c.localPort == linkerdPort {
+				status = serviceMesh
+			}
+		case sockets > maxSockets:
+			status = tooMany
+		case !c.hasCounters:
+			status = unavailable
+		case isMember && c.local == s.own && c.localPort != s.ownPort && c.remotePort != peer.agentPort &&
+			c.sentBytes+c.receivedBytes >= minBytes:
+			s.known = append(s.known, c.id)
+		}
+	}
+	if !s.kernel.query(socketID{family: syscall.AF_INET}, dump, visit) {
+		return unavailable
+	}
+	// IPv6 sockets also carry IPv4. A kernel without IPv6 has none.
+	s.kernel.query(socketID{family: syscall.AF_INET6}, dump, visit)
+	return status
+}
+
+func (s *sensor) appendConnection(c socket) {
+	a := appendBigEndian(s.answer, c.cookie, 8)
+	a = appendBigEndian(a, uint64(s.members[c.remote].index), 2)
+	a = appendBigEndian(a, c.sentAgoMillis, 4)
+	a = appendBigEndian(a, c.receivedAgoMillis, 4)
+	a = appendBigEndian(a, c.sentBytes, 8)
+	a = appendBigEndian(a, c.receivedBytes, 8)
+	a = appendBigEndian(a, c.segments, 4)
+	s.answer = append(a, byte(min(c.unreadBytes, 1)), byte(min(c.unsentBytes, 1)))
+}
