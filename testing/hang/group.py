@@ -38,8 +38,7 @@ class Group:
             self.cleanup.callback(kubectl, "delete", "namespace", self.namespace, "--ignore-not-found", check=False)
             self.create(meeting)
             self.until("all ranks to work", lambda: self.working_since(0), 600)
-            path = '{.status.epoch} {range .status.conditions[?(@.type=="ApplicationProgressing")]}{.status} {.reason}{end}{"\\n"}'
-            self.follow(["kubectl", "-n", self.namespace, "get", "fgrp", "job", "--watch", "-o", f"jsonpath={path}"], self.read_conditions)
+            self.follow(["kubectl", "-n", self.namespace, "get", "fgrp", "job", "--watch", "-o", 'jsonpath={.status}{"\\n"}'], self.read_conditions)
             self.follow(self.curl("-N", f"{API}/events"), self.read_events)
             self.cleanup = self.cleanup.pop_all()
         return self
@@ -48,6 +47,7 @@ class Group:
         self.cleanup.close()
 
     def create(self, meeting):
+        kubectl("delete", "namespace", self.namespace, "--ignore-not-found")
         spec = {"selector": {"matchLabels": {"app": "job"}}, "minMembers": RANKS, "detection": {"hang": self.settings} if self.settings else {}}
         self.apply(
             {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.namespace, "labels": {"fusebox.dev/inject": "true"}}},
@@ -61,7 +61,7 @@ class Group:
     def pod(self, rank, meeting):
         mounts, volumes = cluster.mounts("hang", HERE)
         variables = {"PATH": "/usr/bin:/bin", "HOME": "/tmp", "RANK": rank, "WORLD_SIZE": RANKS, "GLOO_SOCKET_IFNAME": "eth0", "OMP_NUM_THREADS": 1}
-        variables["HANG_POD"] = f"{self.namespace}/{rank}"
+        variables |= {"MASTER_PORT": 29500, "HANG_POD": f"{self.namespace}/{rank}"}
         start = ["/hang/start"]
         if self.supervisor is not None:
             start = ["/var/run/fusebox/bin/fusebox-run", "--torchrun", *self.supervisor, "--", "python3", "/hang/job.py"]
@@ -92,9 +92,9 @@ class Group:
         self.followed = process
 
     def read_conditions(self, lines):
-        for words in map(str.split, lines):
-            if len(words) == 3:
-                self.conditions.append((int(words[0]), words[1], words[2]))
+        for status in (json.loads(line) for line in lines if line.strip()):
+            progress = (each for each in status.get("conditions", []) if each["type"] == "ApplicationProgressing")
+            self.conditions += [(status.get("epoch", 0), each["status"], each["reason"]) for each in progress]
 
     def read_events(self, lines):
         name = ""

@@ -43,6 +43,12 @@ class AgentTest(unittest.TestCase):
             self.assertEqual('POST /v1/groups/demo%2Ftrainer/signal {"reason": "bad loss"}', agent.next_request())
             self.assertEqual("GET /v1/groups/a%20b%2Bc", agent.next_request())
 
+    def test_progress_may_have_a_step(self) -> None:
+        with TestingAgent(answers.text("HTTP/1.1 204 No Content\r\n\r\n")) as agent:
+            self.assertRaises(ValueError, agent.client().progress, -1)
+            agent.client().progress(0)
+            self.assertEqual('POST /v1/progress {"step": 0}', agent.next_request())
+
     def test_a_long_reason_is_cut_between_two_characters(self) -> None:
         with TestingAgent(answers.json(200, TRAINER)) as agent:
             agent.client().signal("g", "x" * 255 + "\N{FIRE}" * 2000)

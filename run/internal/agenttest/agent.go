@@ -79,6 +79,14 @@ func (a *Agent) Remove() {
 	})
 }
 
+// Hang makes the group wait for this member.
+func (a *Agent) Hang() {
+	a.change("", func() {
+		a.groups.Self = agent.Member{ID: "b"}
+		a.groups.Groups[0].Hang.Members = []agent.Member{a.groups.Self}
+	})
+}
+
 // Downgrade makes the agent one of a release that does not know of a command's restarts.
 func (a *Agent) Downgrade() { a.old.Store(true) }
 
@@ -197,6 +205,15 @@ func (a *Agent) handler() http.Handler {
 			w.WriteHeader(204)
 		})
 	}
+	routes.HandleFunc("POST /v1/diagnosis", func(w http.ResponseWriter, r *http.Request) {
+		var found agent.Diagnosis
+		if json.NewDecoder(http.MaxBytesReader(w, r.Body, 4<<10)).Decode(&found) != nil {
+			w.WriteHeader(413)
+			return
+		}
+		a.change(fmt.Sprintf("diagnosis %q %q", found.ErrorLines, found.Output), func() {})
+		w.WriteHeader(204)
+	})
 	routes.HandleFunc("POST /v1/terminating", func(w http.ResponseWriter, _ *http.Request) {
 		a.change("terminating", func() {})
 		w.WriteHeader(204)

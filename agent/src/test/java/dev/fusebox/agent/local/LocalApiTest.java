@@ -1,5 +1,9 @@
 package dev.fusebox.agent.local;
 
+import dev.fusebox.core.hang.Hang;
+import java.util.OptionalLong;
+import dev.fusebox.core.hang.Progress;
+import dev.fusebox.core.hang.Sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.application.ApplicationHealth;
@@ -398,5 +402,25 @@ class LocalApiTest {
             }
         }
         throw new AssertionError("the stream ended before " + prefix);
+    }
+
+@Test
+    void aStepIsTakenOnceAndAnyOtherBodyIsStillASignOfLife() throws Exception {
+        for (String step : List.of("41230", "-1", "1.5", "\"warm-up\"", "9007199254740992")) {
+            assertThat(post("/v1/progress", "{\"step\":" + step + "}").statusCode()).isEqualTo(204);
+        }
+
+        assertThat(application.takeStep().map(Sample.Step::number)).hasValue(41_230L);
+        assertThat(application.takeStep()).isEmpty();
+    }
+
+    @Test
+    void aHangIsShownWithItsDiagnosis() throws Exception {
+        post("/v1/diagnosis", "{\"errorLines\":\"a\\tb\\nc\"}");
+        Hang hang = new Hang(42_040, List.of(SELF), "why", ((Input.HangDiagnosed) nextInput()).diagnosis());
+        views.replaceAll(view -> view.with(new Progress(Progress.State.MEMBER_HANGS, OptionalLong.of(7), Optional.of(hang), Optional.empty())));
+
+        assertThat(get("/v1/groups/trainer").body().replace('"', '\''))
+                .contains("'step':7,'hang':{'seconds':42.0,'members':[{'id':'m0','name':'trainer-0','node':'node1'}],'because':'why','errorLines':'a b\\nc'}");
     }
 }

@@ -1,5 +1,10 @@
 package dev.fusebox.agent.wire;
 
+import dev.fusebox.core.hang.Activity;
+import dev.fusebox.core.hang.Diagnosis;
+import dev.fusebox.core.hang.Hang;
+import dev.fusebox.core.hang.PauseHistory;
+import dev.fusebox.core.hang.Progress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -69,6 +74,9 @@ class PeerCodecTest {
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty(), List.of(G)),
                 new Message.ProbeReply(-1, 3, PROOF, List.of(G)),
                 new Message.Ack(0),
+new Message.ProgressStatus(G, A, 1, Progress.UNKNOWN, PauseHistory.Pause.NONE),
+new Message.ProgressStatus(G, A, 2, new Progress(Progress.State.MEMBER_HANGS, OptionalLong.of(0), Optional.of(new Hang(42, List.of(B), "why", new Diagnosis("x", "a\nb", "c"))), Optional.of(A)), new PauseHistory.Pause(List.of(A), 9)),
+new Message.ActivityReports(G, List.of(new Activity(A, Activity.Signal.STEADY, 1, 2, 3, Activity.Role.TIED, true, OptionalLong.of(4), 5, new PauseHistory(6, 7), new Diagnosis("x", "", "")))),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty()),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.of(0)),
                 new Message.ProbeReply(-1, 3, PROOF),

@@ -1,5 +1,6 @@
 package dev.fusebox.client;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -36,6 +37,16 @@ class AgentTest {
             assertThat(groups.get(0).rank()).isEqualTo(1);
             assertThat(groups.get(0).members()).extracting(Member::host).containsExactly("10.0.0.1", "fd00::2");
             assertThat(agent.nextRequest()).isEqualTo("GET /v1/groups");
+        }
+    }
+
+    @Test
+    void progressMayHaveAStep() throws Exception {
+        try (TestingAgent agent = new TestingAgent(TestingAgent.text("HTTP/1.1 204 No Content\r\n\r\n"))) {
+            assertThatThrownBy(() -> agent.client().progress(-1)).hasMessage("step must be at least 0, not -1");
+            agent.client().progress(41_230);
+
+            assertThat(agent.nextRequest()).isEqualTo("POST /v1/progress {\"step\":41230}");
         }
     }
 

@@ -38,7 +38,7 @@ class DocumentedTest {
             "NodeUncordoned",
             "BudgetExhausted",
             "StormStarted",
-            "PauseRemoved",
+            "PauseRemoved", "MemberHangs", "MemberStraggles",
             "ReporterQuarantined");
 
     private static String section(String title) throws IOException {

@@ -1,0 +1,63 @@
+package dev.fusebox.agent.sensor;
+
+import dev.fusebox.core.roster.DetectionSettings;
+import dev.fusebox.core.roster.Fate;
+import java.nio.file.Files;
+import dev.fusebox.core.roster.GroupEpoch;
+import java.util.HexFormat;
+import java.io.IOException;
+import java.util.List;
+import dev.fusebox.core.roster.MemberId;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import dev.fusebox.core.hang.Progress;
+import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.roster.RosterMember;
+import dev.fusebox.core.hang.Sample;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
+@Timeout(60)
+class ConnectionSensorTest {
+    private static final MemberId SELF = new MemberId("self");
+    private static final MemberId PEER = new MemberId("peer");
+
+    private static List<Roster> rosters(String peerAddress) {
+        return List.of(new Roster(new GroupEpoch("g", 1), 1, List.of(new RosterMember(PEER, "", peerAddress, "", "", 1), new RosterMember(SELF, "", "tls:127.0.0.1:258", "", "", 1)), DetectionSettings.DEFAULTS, Fate.NOTIFY, false));
+    }
+
+    private static ConnectionSensor running(Path folder, String script) throws IOException {
+        Path program = Files.writeString(folder.resolve("sensor"), "#!/bin/sh\ncd " + folder + "\n" + script);
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+        return new ConnectionSensor(SELF, Optional.of(program), new SplittableRandom(1));
+    }
+
+    @Test
+    void speaksTheSensorsFormat(@TempDir Path folder) throws IOException {
+        Files.write(folder.resolve("answer"), HexFormat.of().parseHex("0000 0001 0000000000000009 0001 00000002 00000003 0000000000000004 0000000000000005 00000006 01 00".replace(" ", "")));
+        ConnectionSensor sensor = running(folder, "head -c 38 >requests; cat answer; head -c 2 >>requests; printf '\\0\\2\\0\\0'");
+
+        assertThat(sensor.read(rosters("[::1]:3")).connections()).containsExactly(new Sample.Connection(9, PEER, 2, 3, 4, 5, 6, true, false));
+        assertThat(sensor.read(rosters("[::1]:3")).obstacle()).hasValue(Progress.State.SERVICE_MESH);
+        assertThat(HexFormat.of().formatHex(Files.readAllBytes(folder.resolve("requests"))))
+                .isEqualToIgnoringWhitespace("0002 00000000000000000000ffff7f000001 0102 00000000000000000000000000000001 0003 0000");
+    }
+
+    @Test
+    void aSensorThatDiesIsStartedAgainWithBackOff(@TempDir Path folder) throws IOException {
+        ConnectionSensor sensor = running(folder, "echo >>starts");
+        for (int i = 0; i < 100; i++) {
+            assertThat(sensor.read(rosters("127.0.0.2:1")).obstacle()).hasValue(Progress.State.SENSOR_UNAVAILABLE);
+        }
+
+        assertThat(Files.readAllLines(folder.resolve("starts"))).hasSizeBetween(5, 6);
+    }
+
+    @Test
+    void membersWithOneAddressCannotBeToldApart(@TempDir Path folder) throws IOException {
+        assertThat(running(folder, "").read(rosters("127.0.0.1:1")).obstacle()).hasValue(Progress.State.SHARED_ADDRESS);
+    }
+}

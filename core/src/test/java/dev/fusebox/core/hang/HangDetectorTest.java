@@ -1,0 +1,90 @@
+package dev.fusebox.core.hang;
+
+import java.util.Arrays;
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.fusebox.core.roster.DetectionSettings;
+import dev.fusebox.core.roster.DetectorKind;
+import dev.fusebox.core.roster.Fate;
+import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.HangSettings;
+import java.util.stream.IntStream;
+import dev.fusebox.core.roster.MemberId;
+import java.util.OptionalLong;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.roster.RosterMember;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+/** The last progress is at time 0, and m0 blocks. Whole jobs are in the simulator's JobHangTest. */
+class HangDetectorTest {
+    private static final Roster ROSTER = new Roster(new GroupEpoch("g", 1), 1,
+            IntStream.range(0, 3).mapToObj(i -> new RosterMember(new MemberId("m" + i), "trainer-" + i, "", "", "", 1)).toList(),
+            new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, 250, 30, false, 2_000, new HangSettings(2, 10)), Fate.NOTIFY, false);
+
+    private final HangDetector detector = new HangDetector();
+    private final int[] blockingSamples = new int[3];
+    private Activity.Signal signal = Activity.Signal.STEADY;
+    private PauseHistory pauses = PauseHistory.NONE;
+    private long leadMillis = 200;
+
+    private Progress at(long millis, int... reporters) {
+        for (int i : reporters) {
+            detector.record(new Activity(new MemberId("m" + i), signal, 0, millis, millis + (i == 0 ? leadMillis : 0),
+                    i == 0 ? Activity.Role.BLOCKS : Activity.Role.WAITS, false, OptionalLong.empty(), blockingSamples[i], pauses, new Diagnosis("sleeping", "", "")), millis);
+        }
+        return detector.evaluate(ROSTER, member -> false, millis);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "no earlier pause, 0, 0, 200, 2000",
+        "an earlier checkpoint, 20000, 0, 200, 26000",
+        "an earlier evaluation does not delay a clear hang, 0, 20000, 200, 2000",
+        "but one that could be another evaluation, 0, 20000, 4, 26000",
+        "the last to finish an evaluation, 0, 20000, 20000, 10000"
+    })
+    void limit(String name, long ownMillis, long unnamedMillis, long lead, long limitMillis) {
+        pauses = new PauseHistory(ownMillis, unnamedMillis);
+        leadMillis = lead;
+
+        assertThat(at(limitMillis - 1, 0, 1, 2).state()).as(name).isEqualTo(Progress.State.PROGRESSING);
+        assertThat(at(limitMillis, 0, 1, 2).hang().map(Hang::text)).hasValue("No progress for " + limitMillis / 1_000 + " s. 2 members wait for trainer-0. It is sleeping.");
+    }
+
+    @Test
+    void aJobThatHasJustStartedIsNotReported() {
+        signal = Activity.Signal.NEW;
+
+        assertThat(at(60_000, 0, 1, 2).state()).isEqualTo(Progress.State.LEARNING);
+        assertThat(detector.isBurnDue()).isFalse();
+    }
+
+    @Test
+    void anOldReportIsNoEvidence() {
+        at(1_000, 0, 1, 2);
+
+        assertThat(at(6_000, 1, 2).hang()).isEmpty();
+        assertThat(at(30_000, 1).state()).isEqualTo(Progress.State.NO_TRAFFIC);
+    }
+
+    @Test
+    void everyMemberConfirmsABurn() {
+        at(9_900, 0, 1, 2);
+        at(10_000, 1, 2);
+        assertThat(detector.isBurnDue()).isFalse();
+        at(10_100, 0);
+        assertThat(detector.isBurnDue()).isTrue();
+    }
+
+    @Test
+    void aStragglerStandsOutAndDoesNotFlap() {
+        blockingSamples[1] = 20;
+        assertThat(at(0, 0, 1, 2).straggler()).isEmpty();
+        blockingSamples[1] = 21;
+        assertThat(at(0, 1).straggler()).hasValue(new MemberId("m1"));
+        blockingSamples[1] = 15;
+        assertThat(at(0, 1).straggler()).isPresent();
+        Arrays.fill(blockingSamples, 60);
+        assertThat(at(0, 0, 1, 2).straggler()).isEmpty();
+    }
+}

@@ -1,0 +1,46 @@
+package dev.fusebox.operator.status;
+
+import org.junit.jupiter.params.provider.EnumSource;
+import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.operator.health.Fuse;
+import dev.fusebox.operator.health.GroupState;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.fusebox.operator.health.RemediationView;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.fusebox.proto.v1.ProgressReport;
+import dev.fusebox.proto.v1.HangDiagnosis;
+
+class ProgressComposerTest {
+    private static GroupState state(ProgressReport.Builder report) {
+        return Groups.state(1, Fuse.INTACT, List.of(Groups.A, Groups.B), List.of(), RemediationView.EMPTY).with(report.build());
+    }
+
+    private static FailureGroupStatus hungFor(int seconds) {
+        return StatusComposer.compose(state(ProgressReport.newBuilder().setState(ProgressReport.State.MEMBER_HANGS).setStep(7)
+                .setHangMilliseconds(seconds * 1_000L).addHungMembers("b").setBecause("1 member waits for pod-b.")
+                .setDiagnosis(HangDiagnosis.newBuilder().addErrorLines("x".repeat(5_000)))), Optional.empty(), Groups.EARLY);
+    }
+
+    @Test
+    void aHangIsInTheStatusAndInOneEvent() {
+        FailureGroupStatus status = hungFor(42);
+
+        assertThat(status.step).isEqualTo(7);
+        assertThat(status.hang.pods).containsExactly("pod-b");
+        assertThat(status.hang.errorLines).hasSize(1_024);
+        assertThat(EventComposer.between(Optional.empty(), status)).containsExactly(new GroupEvent(true, "MemberHangs", "No progress for 42 s. 1 member waits for pod-b."));
+        assertThat(EventComposer.between(Optional.of(status), hungFor(52))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"PROGRESSING", "MEMBER_HANGS", "UNRECOGNIZED"})
+    void everyOtherStateIsUnknownWithItsReason(ProgressReport.State other) {
+        ConditionDraft condition = ProgressComposer.condition(state(ProgressReport.newBuilder().setState(other)));
+
+        assertThat(condition.status()).isEqualTo("Unknown");
+        assertThat(condition.reason()).isEqualToIgnoringCase(other.name().replace("_", ""));
+    }
+}

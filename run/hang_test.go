@@ -1,0 +1,88 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+
+	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/diagnose"
+)
+
+func TestTheActivityOfAHungProcess(t *testing.T) {
+	for script, wanted := range map[string]string{
+		"exec sleep 600":      "sleeping",
+		"read line":           "blocked reading a pipe",
+		"while :; do :; done": "running at",
+		"kill -STOP $$":       "stopped by a signal",
+		"exec python3 -c 'import threading; threading.Event().wait()'": "waiting for a lock",
+	} {
+		hung := exec.CommandContext(t.Context(), "sh", "-c", script)
+		hung.StdinPipe()
+		if err := hung.Start(); err != nil {
+			t.Fatal(err)
+		}
+		eventually(t, wanted, func() bool {
+			_, activity := diagnose.Inspect([]int{hung.Process.Pid})
+			return strings.HasPrefix(activity, wanted)
+		})
+		hung.Process.Kill()
+		hung.Wait()
+	}
+}
+
+// hangWith runs a command that prints three error lines, and names its pod in a hang.
+func hangWith(t *testing.T, options ...string) *agenttest.Agent {
+	beside := agenttest.Start(t, agenttest.Trio(1))
+	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close()
+	r := prepare(t, beside.Endpoint, append(options, "--", "sh", "-c", `printf 'one\ntwo\n\033[31mthree\033[0m\n' >&2; exec sleep 600`)...)
+	r.Stderr = log
+	r.start(t)
+	t.Cleanup(func() { r.Process.Signal(syscall.SIGKILL); r.Wait() })
+	eventually(t, "the unchanged error lines", func() bool {
+		text, _ := os.ReadFile(log.Name())
+		return strings.Contains(string(text), "one\ntwo\n\033[31mthree\033[0m\n")
+	})
+	beside.Hang()
+	return beside
+}
+
+func TestAHangIsReportedWithErrorLinesAndTheOutputOfACommand(t *testing.T) {
+	beside := hangWith(t, "--error-lines=2", `--on-hang=kill -0 "$FUSEBOX_PID" && echo stack >&2`)
+	beside.Until(t, `diagnosis "two\nthree" "stack"`)
+}
+
+func TestErrorLinesCanBeTurnedOff(t *testing.T) {
+	hangWith(t, "--error-lines=0").Until(t, `diagnosis "" ""`)
+}
+
+func TestEndlessOutputOfOnHangIsCut(t *testing.T) {
+	hangWith(t, "--error-lines=0", "--on-hang=yes").Until(t, fmt.Sprintf(`diagnosis "" %q`, strings.Repeat("y\n", 1024)))
+}
+
+func TestADiagnosisFitsIntoARequest(t *testing.T) {
+	client, _ := agent.At(agenttest.Start(t).Endpoint)
+	escaped := strings.Repeat("<", 2000)
+	if err := client.Diagnose(t.Context(), agent.Diagnosis{ErrorLines: escaped, Output: escaped}); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestErrorOutputIsCompleteAndMergedOutputKeepsItsOrder(t *testing.T) {
+	beside := agenttest.Start(t, agenttest.Trio(1))
+	r := prepare(t, beside.Endpoint, "--", "sh", "-c", `for i in $(seq 500); do echo out; echo err >&2; done; head -c 9000000 /dev/zero >&2`)
+	r.Stderr = r.Stdout
+
+	if code := r.start(t).code(t); code != 0 || !strings.HasSuffix(r.out.String(), strings.Repeat("out\nerr\n", 500)+string(make([]byte, 9000000))) {
+		t.Errorf("exit code %d, %d bytes: %.200q", code, r.out.Len(), r.out.String())
+	}
+}
