@@ -13,9 +13,9 @@ const (
 const (
 	// A search walks the whole node's table of connections. Between searches, known connections are looked up directly.
 	samplesPerSearch = 5
-	// samplesPerRetry is the interval of searches while there is an obstacle.
-	samplesPerRetry = 30
-	maxSockets      = 2000
+	// samplesPerRecheck is the interval while there is an obstacle, or once two searches have found as many connections.
+	samplesPerRecheck = 30
+	maxSockets        = 2000
 	// minBytes leaves out connections that were only opened, such as most of gloo's full mesh.
 	minBytes = 256
 	// The inbound ports of the proxies of Istio and Kuma, and of Linkerd.
@@ -52,9 +52,12 @@ func (s *sensor) setMember(index uint16, at address, agentPort uint16) {
 // sample returns the next answer, which is valid until the next call.
 func (s *sensor) sample() []byte {
 	if s.untilSearch == 0 {
+		before := len(s.known)
 		s.untilSearch = samplesPerSearch
 		if s.status = s.search(); s.status != readable {
-			s.known, s.untilSearch = s.known[:0], samplesPerRetry
+			s.known, s.untilSearch = s.known[:0], samplesPerRecheck
+		} else if before > 0 && before == len(s.known) {
+			s.untilSearch = samplesPerRecheck
 		}
 	}
 	s.untilSearch--
@@ -68,6 +71,9 @@ func (s *sensor) sample() []byte {
 				count++
 			}
 		})
+	}
+	if int(count) < len(s.known) {
+		s.untilSearch = min(s.untilSearch, samplesPerSearch)
 	}
 	appendBigEndian(s.answer[:2], count, 2)
 	return s.answer

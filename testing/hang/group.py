@@ -19,6 +19,8 @@ HERE = pathlib.Path(__file__).resolve().parent
 STATE = pathlib.Path(os.environ.get("FUSEBOX_STATE", "/var/lib/fusebox"))
 RANKS = 6
 KINDS = [*job.HANGS, "stop"]
+# Many agents that start at once starve those that run.
+STARTING = threading.Lock()
 API = "http://127.0.0.1:7117/v1"
 
 
@@ -32,7 +34,7 @@ class Group:
         self.cleanup = contextlib.ExitStack()
 
     def __enter__(self):
-        with self.cleanup:
+        with STARTING, self.cleanup:
             meeting = tempfile.mkdtemp(dir=STATE)
             self.cleanup.callback(shutil.rmtree, meeting)
             self.cleanup.callback(kubectl, "delete", "namespace", self.namespace, "--ignore-not-found", check=False)
@@ -77,6 +79,7 @@ class Group:
         }
         volumes += [{"name": "meeting", "hostPath": {"path": meeting}}, {"name": "tmp", "emptyDir": {}}]
         spec = {"containers": [container], "volumes": volumes, "restartPolicy": "Never", "terminationGracePeriodSeconds": 1}
+        spec["nodeName"] = f"node{rank % 3 + 1}"
         return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": f"rank-{rank}", "labels": {"app": "job"}}, "spec": spec}
 
     def kubectl(self, *words, text=None):

@@ -1,11 +1,13 @@
 package dev.fusebox.agent.sensor;
 
+import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.AbstractEventExecutor;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -65,11 +67,22 @@ public final class ApplicationSampler {
                     SensorClient.Reading reading = sensor.read(rosters);
                     long atNanos = System.nanoTime();
                     pending = true;
-                    eventLoop.execute(() -> deliver(reading, atNanos));
+                    submit(() -> deliver(reading, atNanos));
                 }
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Waking the loop costs more than a sample does, so the task waits for the next heartbeat if that is near. */
+    private void submit(Runnable task) {
+        List<Roster> current = rosters;
+        boolean wakesSoon = !current.isEmpty() && current.get(0).size() > 1 && current.get(0).detection().intervalNanos() <= DetectionSettings.DEFAULTS.intervalNanos();
+        if (wakesSoon && eventLoop instanceof AbstractEventExecutor executor) {
+            executor.lazyExecute(task);
+        } else {
+            eventLoop.execute(task);
         }
     }
 
