@@ -9,10 +9,13 @@ import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.message.Evidence;
+import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;
+import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
 import io.grpc.ManagedChannel;
@@ -48,6 +51,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private final AgentCounters counts;
     private final ReconnectBackoff reconnect;
     private final ReportBuilder reports = new ReportBuilder();
+    private final MemberReportFilter memberReports;
     private final ReportQueue queue;
     private @Nullable OperatorStream current;
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
@@ -81,6 +85,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         this.clock = clock;
         this.counts = counts;
         this.reconnect = new ReconnectBackoff(random);
+        this.memberReports = new MemberReportFilter(agent);
         this.queue = new ReportQueue(() -> counts.count(dev.fusebox.core.member.MetricCounter.DROPPED_QUEUE_FULL));
     }
 
@@ -119,14 +124,13 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             applicationChanged();
         }
         ReportBuilder.member(notice, agent::cannotConnect)
-                .ifPresentOrElse(
-                        report -> put(
-                                new ReportQueue.Topic.OfMember(
-                                        notice.groupEpoch(), new dev.fusebox.core.roster.MemberId(report.getSubject())),
-                                ReportBuilder.message(report)),
-                        () -> agent.views().stream()
-                                .filter(view -> view.groupEpoch().equals(notice.groupEpoch()))
-                                .forEach(this::put));
+                .ifPresentOrElse(report -> put(notice.groupEpoch(), report), () -> groupChanged(notice.groupEpoch()));
+    }
+
+    private void groupChanged(GroupEpoch changed) {
+        List<GroupView> views = agent.views();
+        memberReports.retain(views);
+        views.stream().filter(view -> view.groupEpoch().equals(changed)).forEach(this::put);
     }
 
     /**
@@ -170,6 +174,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                             view.groupEpoch(),
                             member,
                             agent.cannotConnect(member.member().id()))
+                    .filter(report -> memberReports.admit(view.groupEpoch(), report))
                     .ifPresent(report -> queue.put(
                             new ReportQueue.Topic.OfMember(
                                     view.groupEpoch(), member.member().id()),
@@ -291,6 +296,12 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         put(
                 new ReportQueue.Topic.Idle(),
                 AgentMessage.newBuilder().setIdle(agent.idle()).build());
+    }
+
+    private void put(GroupEpoch in, MemberReport report) {
+        if (memberReports.admit(in, report)) {
+            put(new ReportQueue.Topic.OfMember(in, new MemberId(report.getSubject())), ReportBuilder.message(report));
+        }
     }
 
     private void put(GroupView view) {

@@ -402,4 +402,17 @@ class OperatorLinkTest {
         assertThat(uplink.poll()).isPresent();
         assertThat(uplink.poll()).isEmpty();
     }
+
+    @Test
+    void aHealthyMemberIsReportedOnlyToTakeAReportBack() throws Exception {
+        view = MemberReportFilterTest.healthyGroup(G, 8);
+        OperatorLink link = attach(operator.address());
+        operator.next();
+        loop.run(() -> link.onNotice(new Notice.MemberJoined(G, PEER), 0));
+        loop.run(() -> link.onNotice(new Notice.MemberSuspected(G, PEER, 1, 4, 9_000), 0));
+        assertThat(nextOf(AgentMessage.BodyCase.MEMBER).getMember().getState()).isEqualTo(MemberReport.State.SUSPECTED);
+
+        loop.run(() -> link.onNotice(new Notice.MemberRefuted(G, PEER), 0));
+        assertThat(nextOf(AgentMessage.BodyCase.MEMBER).getMember().getState()).isEqualTo(MemberReport.State.HEALTHY);
+    }
 }

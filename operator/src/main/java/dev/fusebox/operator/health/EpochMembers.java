@@ -107,13 +107,10 @@ final class EpochMembers {
     List<AgentPush> rostersDue(Predicate<String> attached) {
         List<String> due =
                 uids().stream().filter(attached).filter(this::markSent).toList();
-        if (due.isEmpty()) {
-            return List.of();
-        }
-        // Built once and shared, because a roster of 1000 members is large.
-        OperatorMessage roster = roster(false);
+        // Each of the two variants is built once and shared, because a roster of 1000 members is large.
+        Map<Boolean, OperatorMessage> variants = new HashMap<>();
         return due.stream()
-                .map(uid -> new AgentPush(uid, mayRestart(uid) ? roster : roster(true)))
+                .map(uid -> new AgentPush(uid, variants.computeIfAbsent(!mayRestart(uid), this::roster)))
                 .toList();
     }
 

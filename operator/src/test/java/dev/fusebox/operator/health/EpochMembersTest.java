@@ -13,6 +13,7 @@ import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.RestartRule;
 import dev.fusebox.proto.v1.Roster;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -159,5 +160,15 @@ class EpochMembersTest {
         assertThat(sent(members, FIRST).getApplication()).isEqualTo(check);
         assertThat(sent(members(RemediationPolicy.DEFAULT), FIRST).hasApplication())
                 .isFalse();
+    }
+
+    @Test
+    void membersThatMustNotRestartShareOneMessage() {
+        EpochMembers members = members(policy(Mode.ENFORCE, 4));
+        members.spare();
+
+        List<AgentPush> pushes = members.rostersDue(uid -> true);
+
+        assertThat(pushes.get(0).message()).isSameAs(pushes.get(1).message());
     }
 }

@@ -7,6 +7,7 @@ import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.Refusal;
 import dev.fusebox.proto.v1.ReportedFact;
@@ -62,6 +63,22 @@ class AgentGatewayTest {
             assertThat(listener.next()).isEqualTo("a GROUP");
         }
         assertThat(listener.next()).isEqualTo("detached a");
+    }
+
+    @Test
+    void aHealthyMemberIsPassedOnOnlyAfterAProblem() throws InterruptedException {
+        AgentMessage group = FakeAgent.report(GROUP, 1, FuseState.INTACT);
+        MemberReport.Builder member = MemberReport.newBuilder()
+                .setGroupEpoch(group.getGroup().getGroupEpoch())
+                .setSubject("b");
+        AgentMessage healthy = AgentMessage.newBuilder().setMember(member.setState(MemberReport.State.HEALTHY)).build();
+        AgentMessage failed = AgentMessage.newBuilder().setMember(member.setState(MemberReport.State.FAILED)).build();
+        try (FakeAgent agent = agent()) {
+            agent.send(FakeAgent.hello("a")).send(healthy).send(group).send(failed).send(healthy).send(group);
+            for (String line : List.of("attached a", "a GROUP", "a MEMBER", "a MEMBER", "a GROUP")) {
+                assertThat(listener.next()).isEqualTo(line);
+            }
+        }
     }
 
     @Test
