@@ -3,6 +3,7 @@ package dev.fusebox.agent.operator;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.wire.OperatorCodec;
 import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.GroupView;
@@ -15,13 +16,16 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;
+import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.netty.channel.EventLoop;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -53,6 +57,10 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private final ReportBuilder reports = new ReportBuilder();
     private final MemberReportFilter memberReports;
     private final ReportQueue queue;
+
+    /** The last roster of each group on the current stream, to which the next difference applies. */
+    private final Map<String, Roster> bases = new HashMap<>();
+
     private @Nullable OperatorStream current;
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
     private boolean outageLogged;
@@ -206,20 +214,14 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             return;
         }
         switch (command.get()) {
-            case OperatorCodec.RosterPushed pushed
-            when isOneTooMany(pushed.roster()) ->
-                LOG.warning(pushed.roster().groupEpoch().group() + " does without this pod: it is in "
-                        + FuseTable.MAX_ADVERTISED + " groups, and that is the most");
-            case OperatorCodec.RosterPushed pushed -> {
-                reports.remember(
-                        pushed.roster().groupEpoch(), message.getRoster().getDetection());
-                // Apply the pod rules first: the roster itself may burn the previous epoch.
-                pod.rules(pushed.rules());
-                inputs.accept(new Input.RosterReceived(pushed.roster()));
-            }
+            case OperatorCodec.RosterPushed pushed ->
+                apply(pushed.roster(), pushed.rules(), message.getRoster().getDetection());
+            case OperatorCodec.RosterChanged changed ->
+                apply(stream, changed, message.getRosterDiff().getChanged().getDetection());
             case OperatorCodec.MemberInput forMember -> {
                 inputs.accept(forMember.input());
                 if (forMember.input() instanceof Input.GroupRemoved removed) {
+                    bases.remove(removed.group());
                     pod.removed(removed.group());
                 }
             }
@@ -232,12 +234,37 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         }
     }
 
+    private void apply(OperatorStream stream, OperatorCodec.RosterChanged changed, Detection detection) {
+        String group = changed.diff().changed().groupEpoch().group();
+        Optional<Roster> roster = Optional.ofNullable(bases.get(group)).flatMap(changed.diff()::applyTo);
+        if (roster.isPresent()) {
+            apply(roster.get(), changed.rules(), detection);
+        } else {
+            counts.count(DropReason.OPERATOR_MALFORMED);
+            stream.cancel("a change does not fit the roster of " + group + "; a new stream brings the whole roster");
+        }
+    }
+
+    private void apply(Roster roster, PodRules rules, Detection detection) {
+        if (isOneTooMany(roster)) {
+            LOG.warning(roster.groupEpoch().group() + " does without this pod: it is in "
+                        + FuseTable.MAX_ADVERTISED + " groups, and that is the most");
+            return;
+        }
+        bases.put(roster.groupEpoch().group(), roster);
+        reports.remember(roster.groupEpoch(), detection);
+        // Apply the pod rules first: the roster itself may burn the previous epoch.
+        pod.rules(rules);
+        inputs.accept(new Input.RosterReceived(roster));
+    }
+
     @Override
     public void onEnd(OperatorStream stream, Status why) {
         if (stream != current) {
             return;
         }
         current = null;
+        bases.clear();
         queue.clear();
         if (refused.isPresent()) {
             OperatorCodec.Refused refusal = refused.get();

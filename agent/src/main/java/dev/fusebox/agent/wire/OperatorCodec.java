@@ -33,6 +33,9 @@ public final class OperatorCodec {
     /** A roster for the member, and the rules in it for this pod. */
     public record RosterPushed(Roster roster, PodRules rules) implements Command {}
 
+    /** The difference from the group's previous roster, and the new rules for this pod. */
+    public record RosterChanged(RosterDiff diff, PodRules rules) implements Command {}
+
     /** An order to restart this pod's containers. */
     public record RestartOrdered(RestartOrder order) implements Command {}
 
@@ -57,6 +60,10 @@ public final class OperatorCodec {
                     switch (wire.getBodyCase()) {
                         case ROSTER ->
                             new RosterPushed(RosterCodec.decode(wire.getRoster()), PodCodec.decode(wire.getRoster()));
+                        case ROSTER_DIFF ->
+                            new RosterChanged(
+                                    RosterDiff.decode(wire.getRosterDiff()),
+                                    PodCodec.decode(wire.getRosterDiff().getChanged()));
                         case GROUP_REMOVED ->
                             new MemberInput(new Input.GroupRemoved(
                                     FieldValidator.text(

@@ -30,6 +30,7 @@ import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.Refusal;
 import dev.fusebox.proto.v1.RestartOrder;
 import dev.fusebox.proto.v1.Roster;
+import dev.fusebox.proto.v1.RosterDiff;
 import dev.fusebox.proto.v1.RosterMember;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.stub.StreamObserver;
@@ -43,6 +44,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class OperatorLinkTest {
@@ -414,5 +417,34 @@ class OperatorLinkTest {
 
         loop.run(() -> link.onNotice(new Notice.MemberRefuted(G, PEER), 0));
         assertThat(nextOf(AgentMessage.BodyCase.MEMBER).getMember().getState()).isEqualTo(MemberReport.State.HEALTHY);
+    }
+
+    private static Roster.Builder roster(long revision, String... members) {
+        Roster.Builder roster = Roster.newBuilder().setGroupEpoch(GroupCodec.encode(G)).setFate(Fate.NOTIFY);
+        List.of(members).forEach(id -> roster.addMembersBuilder().setId(id).setJoinedRevision(revision));
+        return roster.setRevision(revision);
+    }
+
+    @ParameterizedTest(name = "then epoch {0}, revision {1}, size {2}")
+    @CsvSource({"1, 2, 3", "2, 1, 3", "2, 2, 4"})
+    void aDifferenceIsAppliedAndOneThatDoesNotFitOpensANewStream(long epoch, long revision, int size) throws Exception {
+        attach(operator.address());
+        assertThat(operator.next().getHello().getRosterDiffs()).isTrue();
+        StreamObserver<OperatorMessage> down = operator.awaitAttached();
+        down.onNext(OperatorMessage.newBuilder().setRoster(roster(1, "b", "c", "d")).build());
+        nextInput();
+        RosterDiff.Builder diff = RosterDiff.newBuilder().setChanged(roster(2, "a", "d")).addRemoved("c");
+        diff.setBaseEpoch(2).setBaseRevision(1).setSize(3);
+        down.onNext(OperatorMessage.newBuilder().setRosterDiff(diff).build());
+
+        assertThat(((Input.RosterReceived) nextInput()).roster().members())
+                .map(member -> member.id().value() + member.joinedRevision())
+                .containsExactly("a2", "b1", "d2");
+        assertThat(pod.received()).as("the rules of both rosters").hasSize(2);
+
+        diff.setBaseEpoch(epoch).setBaseRevision(revision).setSize(size);
+        down.onNext(OperatorMessage.newBuilder().setRosterDiff(diff).build());
+        nextOf(AgentMessage.BodyCase.HELLO);
+        assertThat(inputs).isEmpty();
     }
 }

@@ -33,7 +33,10 @@ final class EpochMembers {
     private final long epoch;
     private final GroupSpec spec;
     private final Map<String, PodFact> pods = new TreeMap<>();
-    private final Map<String, Long> joinedRevision = new HashMap<>();
+
+    /** The roster's entries by UID. Revisions share them, which saves memory and makes their comparison cheap. */
+    private final Map<String, RosterMember> entries = new TreeMap<>();
+
     private final Map<String, Long> sentRevision = new HashMap<>();
     private Detection detection;
     private GroupSpec wanted;
@@ -57,7 +60,7 @@ final class EpochMembers {
     static EpochMembers first(long epoch, GroupSpec spec, Collection<PodFact> members) {
         EpochMembers first = new EpochMembers(epoch, spec);
         first.revision = 1;
-        members.forEach(pod -> first.put(pod, 1));
+        members.forEach(first::put);
         return first;
     }
 
@@ -116,7 +119,7 @@ final class EpochMembers {
 
     /** Adds, updates and removes members. Raises the revision if the roster changes. */
     void revise(Collection<PodFact> joining, Set<String> leaving) {
-        boolean changes = joining.stream().anyMatch(p -> !p.equals(pods.get(p.uid())) && changesRoster(p))
+        boolean changes = joining.stream().anyMatch(p -> hasRoomFor(p) && changesRoster(p))
                 || leaving.stream().anyMatch(pods::containsKey);
         if (!changes) {
             return;
@@ -124,10 +127,10 @@ final class EpochMembers {
         revision++;
         leaving.forEach(uid -> {
             pods.remove(uid);
-            joinedRevision.remove(uid);
+            entries.remove(uid);
             sentRevision.remove(uid);
         });
-        joining.forEach(pod -> put(pod, joinedRevision.getOrDefault(pod.uid(), revision)));
+        joining.forEach(this::put);
     }
 
     Set<String> uids() {
@@ -135,8 +138,9 @@ final class EpochMembers {
     }
 
     List<String> firstMembers() {
-        return pods.keySet().stream()
-                .filter(uid -> joinedRevision.getOrDefault(uid, 0L) == 1)
+        return entries.values().stream()
+                .filter(entry -> entry.getJoinedRevision() == 1)
+                .map(RosterMember::getId)
                 .toList();
     }
 
@@ -218,15 +222,7 @@ final class EpochMembers {
                 .setBurnOnLeave(wanted.burnOnLeave())
                 .setRestartRule(restartRule(wanted.remediation(), receiverExcluded));
         spec.application().ifPresent(roster::setApplication);
-        pods.values()
-                .forEach(pod -> roster.addMembers(RosterMember.newBuilder()
-                        .setId(pod.uid())
-                        .setName(pod.name())
-                        .setAddress(pod.peerAddress())
-                        .setTls(pod.peerTls())
-                        .setNode(pod.node())
-                        .setZone(pod.zone())
-                        .setJoinedRevision(joinedRevision.getOrDefault(pod.uid(), revision))));
+        roster.addAllMembers(entries.values());
         return OperatorMessage.newBuilder().setRoster(roster).build();
     }
 
@@ -261,8 +257,29 @@ final class EpochMembers {
                 || !before.node().equals(pod.node());
     }
 
-    private void put(PodFact pod, long joined) {
+    /** Agents refuse a roster above the limit, so further pods stay outside until members leave. */
+    private boolean hasRoomFor(PodFact pod) {
+        return pods.size() < GroupSpec.MAX_MEMBERS || contains(pod.uid());
+    }
+
+    /** Updates a member, or adds it in the current revision if there is room. */
+    private void put(PodFact pod) {
+        if (!hasRoomFor(pod)) {
+            return;
+        }
+        RosterMember before = entries.get(pod.uid());
+        RosterMember entry = RosterMember.newBuilder()
+                .setId(pod.uid())
+                .setName(pod.name())
+                .setAddress(pod.peerAddress())
+                .setTls(pod.peerTls())
+                .setNode(pod.node())
+                .setZone(pod.zone())
+                .setJoinedRevision(before == null ? revision : before.getJoinedRevision())
+                .build();
         pods.put(pod.uid(), pod);
-        joinedRevision.put(pod.uid(), joined);
+        if (!entry.equals(before)) {
+            entries.put(pod.uid(), entry);
+        }
     }
 }

@@ -421,7 +421,8 @@ public final class GroupController {
         boolean settled = ready.size() == selected.size()
                 || (nowNanos - lastChangeNanos >= SETTLE_NANOS
                         && selected.stream().noneMatch(readiness(nowNanos)::comesBack));
-        boolean tooFewOut = members.leavesTooFewOut(uids(candidates), uids(ready), spec.minMembers());
+        List<PodFact> first = ready.stream().limit(GroupSpec.MAX_MEMBERS).toList();
+        boolean tooFewOut = members.leavesTooFewOut(uids(candidates), uids(first), spec.minMembers());
         boolean mayBegin = isConfirmed() || (persisted.isAway(nowNanos) && tooFewOut);
         if (waitsForPerson()) {
             waiting.on("a person: set the annotation " + GroupSpec.RESUME + " to a new value");
@@ -436,7 +437,7 @@ public final class GroupController {
             epoch++;
             fuse = Fuse.FORMING;
             reported.epochBegins();
-            members = EpochMembers.first(epoch, spec, ready);
+            members = EpochMembers.first(epoch, spec, first);
             waiting.forms(nowNanos);
         }
     }

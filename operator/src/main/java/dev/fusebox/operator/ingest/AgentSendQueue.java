@@ -5,21 +5,28 @@ import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * The messages queued for one agent, such as facts and the newest roster of each group. They are written only while the
  * transport is ready, so that a slow agent costs a bounded number of messages. Thread-safe.
  */
 final class AgentSendQueue {
-    /** Maximum number of queued messages; on overflow the oldest is dropped. */
+    /** Maximum number of queued messages; on overflow the oldest fact is dropped, or else the oldest message. */
     static final int CAPACITY = 256;
 
     private final ServerCallStreamObserver<OperatorMessage> stream;
     private final Map<String, OperatorMessage> waiting = new LinkedHashMap<>();
+    private UnaryOperator<OperatorMessage> encoder = UnaryOperator.identity();
     private boolean closed;
 
     AgentSendQueue(ServerCallStreamObserver<OperatorMessage> stream) {
         this.stream = stream;
+    }
+
+    /** Sends later rosters as differences. These are made on writing, because a queued roster may still be replaced. */
+    synchronized void enableRosterDiffs() {
+        encoder = new RosterDiffEncoder()::encode;
     }
 
     synchronized void offer(OperatorMessage message) {
@@ -28,7 +35,12 @@ final class AgentSendQueue {
         }
         waiting.remove(key(message));
         if (waiting.size() >= CAPACITY) {
-            waiting.remove(waiting.keySet().iterator().next());
+            // A roster is sent only once, and may forbid restarts.
+            waiting.remove(waiting.entrySet().stream()
+                    .filter(queued -> queued.getValue().hasFact())
+                    .map(Map.Entry::getKey)
+                    .findFirst()
+                    .orElse(waiting.keySet().iterator().next()));
         }
         waiting.put(key(message), message);
         drain();
@@ -37,7 +49,7 @@ final class AgentSendQueue {
     synchronized void drain() {
         Iterator<OperatorMessage> messages = waiting.values().iterator();
         while (!closed && stream.isReady() && messages.hasNext()) {
-            stream.onNext(messages.next());
+            stream.onNext(encoder.apply(messages.next()));
             messages.remove();
         }
     }
@@ -76,6 +88,7 @@ final class AgentSendQueue {
             case REFUSAL -> "refusal";
             case RESTART -> "restart/" + message.getRestart().getId();
             case CASES -> "cases";
+            case ROSTER_DIFF -> throw new IllegalArgumentException("only whole rosters can be queued");
             case BODY_NOT_SET -> "";
         };
     }

@@ -145,6 +145,9 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
             sendQueue.close(Status.PERMISSION_DENIED.withDescription("its certificate is another pod's"));
             return;
         }
+        if (hello.getRosterDiffs()) {
+            sendQueue.enableRosterDiffs();
+        }
         caller.connection().accepted(this);
         Optional<Refusal> refusal = sessions.admit(claimed, this);
         if (refusal.isPresent()) {

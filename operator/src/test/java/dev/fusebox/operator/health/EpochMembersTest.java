@@ -171,4 +171,17 @@ class EpochMembersTest {
 
         assertThat(pushes.get(0).message()).isSameAs(pushes.get(1).message());
     }
+
+    @Test
+    void podsAboveTheLimitStayOutsideUntilAMemberLeaves() {
+        List<PodFact> pods = List.copyOf(new VirtualCluster().pods(GroupSpec.MAX_MEMBERS + 1).pods.values());
+        EpochMembers members = EpochMembers.first(1, notify(RemediationPolicy.DEFAULT), pods);
+
+        members.revise(pods, Set.of());
+        assertThat(sent(members, FIRST).getMembersCount()).isEqualTo(GroupSpec.MAX_MEMBERS);
+        assertThat(sent(members, FIRST).getRevision()).isEqualTo(1);
+
+        members.revise(pods.subList(1, pods.size()), Set.of(pods.getFirst().uid()));
+        assertThat(members.contains(pods.getLast().uid())).isTrue();
+    }
 }

@@ -82,6 +82,23 @@ class AgentGatewayTest {
     }
 
     @Test
+    void onlyAnAgentThatAsksForThemGetsDifferencesOfRosters() throws InterruptedException {
+        for (boolean asks : List.of(true, false)) {
+            try (FakeAgent agent = agent()) {
+                AgentMessage.Builder hello = FakeAgent.hello("a").toBuilder();
+                hello.getHelloBuilder().setRosterDiffs(asks);
+                agent.send(hello.build());
+                assertThat(listener.next()).isEqualTo("attached a");
+                gateway.push("a", AgentSendQueueTest.lettered(1, "abc"));
+                assertThat(agent.hears().hasRoster()).isTrue();
+                gateway.push("a", AgentSendQueueTest.lettered(2, "abcd"));
+                assertThat(agent.hears().hasRosterDiff()).isEqualTo(asks);
+            }
+            assertThat(listener.next()).isEqualTo("detached a");
+        }
+    }
+
+    @Test
     void whereAnAgentListensIsBelievedIfItComesFromThere() throws InterruptedException {
         for (String address : List.of("127.0.0.1", "127.0.0.9")) {
             try (FakeAgent agent = agent()) {
