@@ -13,7 +13,10 @@ import dev.fusebox.core.member.MetricCounter;
 import java.util.List;
 import java.util.Locale;
 
-/** This agent's metrics. Few series: two per group and state, none per member. */
+/**
+ * This agent's metrics. Every pod has them, so the series of rare events are left out while they are zero. Counters that
+ * the chart's dashboard or alerts read are always there, because {@code increase()} misses the first value of a series.
+ */
 public final class AgentMetrics {
     private static final String DROPPED_PREFIX = "DROPPED_";
 
@@ -39,13 +42,9 @@ public final class AgentMetrics {
         suspicions(text, "refuted", MetricCounter.SUSPICIONS_REFUTED);
         suspicions(text, "confirmed", MetricCounter.SUSPICIONS_CONFIRMED);
         counter(text, "own_stalls", "Times that this agent itself stood still.", MetricCounter.OWN_STALLS);
-        counter(text, "probe_rounds", "Probe rounds begun.", MetricCounter.PROBE_ROUNDS);
-        counter(
-                text,
-                "retransmissions",
-                "Messages sent again for want of an acknowledgement.",
-                MetricCounter.RETRANSMISSIONS);
-        counter(text, "streams_renewed", "Streams dropped because they were silent.", MetricCounter.STREAMS_RENEWED);
+        rare(text, "probe_rounds", "Probe rounds begun.", counts.of(MetricCounter.PROBE_ROUNDS));
+        rare(text, "retransmissions", "Messages sent again for want of an acknowledgement.", counts.of(MetricCounter.RETRANSMISSIONS));
+        rare(text, "streams_renewed", "Streams dropped because they were silent.", counts.of(MetricCounter.STREAMS_RENEWED));
         drops(text);
         text.single("fusebox_local_health_score", "gauge", "Local health, 0 (well) to 8.", agent.localHealth());
         text.single(
@@ -59,16 +58,16 @@ public final class AgentMetrics {
                         "gauge",
                         "Seconds until this agent's certificate ends. It is renewed when half of its day is over.",
                         left.toSeconds()));
-        text.single(
-                "fusebox_application_progress_total",
-                "counter",
+        rare(text, "application_progress",
                 "Times that the application said it makes progress.",
                 agent.progress());
         restarts(text, agent);
         String checks = "fusebox_application_checks_total";
         text.head(checks, "counter", "Looks at the application, from the first that found it well.");
-        text.sample(checks, label("outcome", "well"), agent.checksSucceeded());
-        text.sample(checks, label("outcome", "miss"), agent.checksMissed());
+        if (agent.checksSucceeded() + agent.checksMissed() > 0) {
+            text.sample(checks, label("outcome", "well"), agent.checksSucceeded());
+            text.sample(checks, label("outcome", "miss"), agent.checksMissed());
+        }
         groups(text, agent.views());
         latency.writeTo(text);
         return text.toString();
@@ -76,6 +75,11 @@ public final class AgentMetrics {
 
     private void counter(MetricsText text, String name, String help, MetricCounter counter) {
         text.single("fusebox_" + name + "_total", "counter", help, counts.of(counter));
+    }
+
+    private static void rare(MetricsText text, String name, String help, long value) {
+        text.head("fusebox_" + name + "_total", "counter", help);
+        text.sampleUnlessZero("fusebox_" + name + "_total", "", value);
     }
 
     private void suspicions(MetricsText text, String outcome, MetricCounter counter) {
@@ -87,11 +91,11 @@ public final class AgentMetrics {
         text.head(name, "counter", "What was dropped, by reason.");
         for (MetricCounter counter : MetricCounter.values()) {
             if (counter.name().startsWith(DROPPED_PREFIX)) {
-                text.sample(name, reason(counter.name().substring(DROPPED_PREFIX.length())), counts.of(counter));
+                text.sampleUnlessZero(name, reason(counter.name().substring(DROPPED_PREFIX.length())), counts.of(counter));
             }
         }
         for (DropReason drop : DropReason.values()) {
-            text.sample(name, reason(drop.name()), counts.of(drop));
+            text.sampleUnlessZero(name, reason(drop.name()), counts.of(drop));
         }
     }
 
@@ -99,7 +103,10 @@ public final class AgentMetrics {
         String name = "fusebox_restarts_total";
         text.head(name, "counter", "Reasons to restart this pod's containers, by what became of them.");
         for (RestartOutcome outcome : RestartOutcome.values()) {
-            text.sample(name, label("outcome", outcome.name().toLowerCase(Locale.ROOT)), agent.restarts(outcome));
+            // An alert on restarts that were carried out must see the first one.
+            if (outcome == RestartOutcome.BURN || outcome == RestartOutcome.ORDER || agent.restarts(outcome) > 0) {
+                text.sample(name, label("outcome", outcome.name().toLowerCase(Locale.ROOT)), agent.restarts(outcome));
+            }
         }
     }
 
@@ -119,7 +126,9 @@ public final class AgentMetrics {
             for (MemberState state : MemberState.values()) {
                 long members =
                         view.members().stream().filter(m -> m.state() == state).count();
+                if (members > 0 || state == MemberState.HEALTHY) {
                 text.sample("fusebox_group_members", labels(view, GroupJson.apiName(state)), members);
+                }
             }
         }
     }

@@ -24,6 +24,13 @@ final class MetricsText {
         page.append('\n');
     }
 
+    /** Appends a sample, unless its value is zero. */
+    void sampleUnlessZero(String name, String labels, double value) {
+        if (value != 0) {
+            sample(name, labels, value);
+        }
+    }
+
     /** Appends a metric with one sample. */
     void single(String name, String type, String help, double value) {
         head(name, type, help);

@@ -3,11 +3,14 @@ package dev.fusebox.agent.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.count.AgentCounters;
+import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Request;
 import dev.fusebox.agent.http.StreamingBody;
 import dev.fusebox.agent.restart.RestartOutcome;
+import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.GroupView;
+import dev.fusebox.core.roster.GroupEpoch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +21,9 @@ import org.junit.jupiter.api.Test;
 class HealthApiTest {
     private final TestingAgent agent = new TestingAgent();
     private final List<String> answers = new ArrayList<>();
+    private final AgentCounters counts = new AgentCounters();
     private final HealthApi api =
-            new HealthApi(new AgentMetrics("1", new AgentCounters(), new DetectionLatency()), agent);
+            new HealthApi(new AgentMetrics("1", counts, new DetectionLatency()), agent);
 
     private void get(String path) {
         api.handle(new Request("GET", List.of(path), Map.of(), Map.of(), ""), new HttpResponder() {
@@ -59,13 +63,39 @@ class HealthApiTest {
         assertThat(agent.terminations).isZero();
     }
 
+    private List<String> series() {
+        get("metrics");
+        return answers.getLast().lines().filter(line -> line.startsWith("fusebox_")).toList();
+    }
+
+    @Test
+    void aQuietAgentHasFewSeriesAndARareEventAddsItsOwn() {
+        assertThat(series()).hasSize(25);
+
+        agent.views = List.of(new GroupView(new GroupEpoch("g", 1), 1, FuseState.INTACT, Optional.empty(), List.of()));
+        assertThat(series()).hasSize(29);
+
+        counts.count(DropReason.OVERSIZED);
+        assertThat(series()).hasSize(30).contains("fusebox_dropped_total{reason=\"oversized\"} 1");
+    }
+
+    @Test
+    void theCountersOfTheDashboardBeginAtZero() {
+        assertThat(series())
+                .contains(
+                        "fusebox_own_stalls_total 0",
+                        "fusebox_suspicions_total{outcome=\"confirmed\"} 0",
+                        "fusebox_detection_latency_seconds_bucket{le=\"0.5\"} 0");
+    }
+
     private static final class TestingAgent implements HealthApi.Agent {
         private boolean acceptsPrestop = true;
         private int terminations;
+        private List<GroupView> views = List.of();
 
         @Override
         public List<GroupView> views() {
-            return List.of();
+            return views;
         }
 
         @Override
