@@ -171,7 +171,7 @@ final class Agent {
                 .map(folder -> new GroupStatusFiles(folder, self, loop::view, delayed, fileWriter));
         files.ifPresent(listeners::add);
         listeners.add(latency);
-        listeners.add(new TransitionLog(loop::rosters, loop::cannotConnect));
+        listeners.add(new TransitionLog(loop::rosters, loop::cannotConnect, pod.scheduler(), LOG::log));
         EffectHandlers handlers = new EffectHandlers(
                 peers,
                 store::save,

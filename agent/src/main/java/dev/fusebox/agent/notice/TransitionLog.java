@@ -1,38 +1,143 @@
 package dev.fusebox.agent.notice;
 
+import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.logging.Level;
-import java.util.logging.Logger;
 
-/** Logs one line for each transition, with group and epoch. */
+/**
+ * Logs transitions, with group and epoch. In a small group each has a line. In a large group only those of the fuse do:
+ * every member sees the transitions of all others, so these are summarized. On the loop's thread.
+ */
 public final class TransitionLog implements NoticeListener {
-    private static final Logger LOG = Logger.getLogger(TransitionLog.class.getName());
+    private static final int MAX_DETAILED_MEMBERS = 64;
+    private static final long SUMMARY_NANOS = Nanos.ofMillis(10_000);
 
     private final Supplier<List<Roster>> rosters;
     private final Predicate<MemberId> cannotConnect;
+    private final DelayScheduler scheduler;
+    private final BiConsumer<Level, String> lines;
+    private final Map<String, EpochLog> byGroup = new HashMap<>();
+
+    /** The state of the log for a group's latest epoch. */
+    private static final class EpochLog {
+        final GroupEpoch epoch;
+        TransitionSummary summary = new TransitionSummary();
+        boolean intact;
+
+        /** The members whose failure the line about the burn has named. */
+        List<MemberId> namedByBurn = List.of();
+
+        EpochLog(GroupEpoch epoch) {
+            this.epoch = epoch;
+        }
+    }
 
     /**
      * Creates the log.
      *
      * @param rosters the current rosters
      * @param cannotConnect whether this agent's attempts to connect to a member are failing
+     * @param lines writes a line
      */
-    public TransitionLog(Supplier<List<Roster>> rosters, Predicate<MemberId> cannotConnect) {
+    public TransitionLog(
+            Supplier<List<Roster>> rosters,
+            Predicate<MemberId> cannotConnect,
+            DelayScheduler scheduler,
+            BiConsumer<Level, String> lines) {
         this.rosters = rosters;
         this.cannotConnect = cannotConnect;
+        this.scheduler = scheduler;
+        this.lines = lines;
     }
 
     @Override
     public void onNotice(Notice notice, long nowNanos) {
+        String group = notice.groupEpoch().group();
+        Optional<Roster> roster = roster(notice);
+        if (roster.isEmpty()) {
+            byGroup.remove(group);
+            logAlone(notice);
+            return;
+        }
+        EpochLog log = byGroup.get(group);
+        boolean firstRoster = log == null && notice instanceof Notice.RosterAcknowledged;
+        if (log == null || !log.epoch.equals(notice.groupEpoch())) {
+            log = new EpochLog(notice.groupEpoch());
+            byGroup.put(group, log);
+        }
+        log.intact |= notice instanceof Notice.FuseIntact;
+        if (!log.intact
+                && notice instanceof Notice.MemberJoined joined
+                && roster.get().member(joined.subject()).filter(RosterMember::isFounder).isPresent()) {
+            // The line about the intact fuse stands for all of these.
+            return;
+        }
+        if (firstRoster || roster.get().size() <= MAX_DETAILED_MEMBERS) {
+            logAlone(notice);
+        } else {
+            summarize(log, notice);
+        }
+    }
+
+    private Optional<Roster> roster(Notice notice) {
+        return rosters.get().stream()
+                .filter(roster -> roster.groupEpoch().group().equals(notice.groupEpoch().group()))
+                .findFirst();
+    }
+
+    private void summarize(EpochLog log, Notice notice) {
+        switch (notice) {
+            case Notice.MemberSuspected n -> add(log, Level.INFO, "suspected", n.subject());
+            case Notice.MemberRefuted n -> add(log, Level.INFO, "refuted", n.subject());
+            case Notice.MemberFailed n ->
+                add(log, Level.WARNING, "failed (" + n.verdict().kind() + ")", n.verdict().subject());
+            case Notice.MemberLeft n -> add(log, Level.INFO, "left", n.subject());
+            case Notice.MemberRecovered n -> add(log, Level.INFO, "recovered", n.subject());
+            case Notice.MemberJoined n -> add(log, Level.INFO, "joined", n.subject());
+            case Notice.MemberMissing n ->
+                add(log, Level.WARNING, cannotConnect.test(n.subject()) ? "no connection to" : "missing", n.subject());
+            case Notice.LinkDegraded n ->
+                add(log, Level.WARNING, n.blindObservers().isEmpty() ? "links well again" : "bad links to", n.subject());
+            case Notice.MembersReported n -> {}
+            case Notice.RosterAcknowledged n -> {}
+            case Notice.RemovedFromGroup n -> logAlone(n);
+            case Notice.FuseIntact n -> logAlone(n);
+            case Notice.FuseBurnt n -> {
+                n.cause().verdict().ifPresent(verdict -> log.namedByBurn = n.cause().subjects());
+                logAlone(n);
+            }
+        }
+    }
+
+    private void add(EpochLog log, Level level, String what, MemberId subject) {
+        if (log.summary.isEmpty()) {
+            scheduler.after(SUMMARY_NANOS, () -> logSummary(log));
+        }
+        log.summary.add(level, what, subject);
+    }
+
+    private void logSummary(EpochLog log) {
+        log.summary.remove(log.namedByBurn);
+        if (!log.summary.isEmpty()) {
+            lines.accept(log.summary.level(), log.epoch + " " + log.summary.text());
+        }
+        log.summary = new TransitionSummary();
+    }
+
+    private void logAlone(Notice notice) {
         switch (notice) {
             case Notice.MemberSuspected n ->
                 log(Level.INFO, n, n.subject() + " suspected, " + n.votes() + " of " + n.observers() + " votes");
@@ -61,7 +166,7 @@ public final class TransitionLog implements NoticeListener {
                         n.reason().planned() ? Level.INFO : Level.WARNING,
                         n,
                         "this member was removed (" + n.reason() + ") and no longer watches the group");
-            case Notice.FuseIntact n -> log(Level.INFO, n, "fuse intact, revision " + n.revision());
+            case Notice.FuseIntact n -> log(Level.INFO, n, "fuse intact, revision " + n.revision() + roster(n).map(r -> ", " + r.size() + " members").orElse(""));
             case Notice.FuseBurnt n ->
                 log(
                         Level.WARNING,
@@ -84,7 +189,7 @@ public final class TransitionLog implements NoticeListener {
                 : name + " missing: never heard";
     }
 
-    private static void log(Level level, Notice notice, String what) {
-        LOG.log(level, () -> notice.groupEpoch() + " " + what);
+    private void log(Level level, Notice notice, String what) {
+        lines.accept(level, notice.groupEpoch() + " " + what);
     }
 }
