@@ -29,6 +29,7 @@ public final class AgentStates {
     /** Maximum number of member reports kept per agent, over all its groups. */
     static final int MAX_MEMBERS = 4_096;
 
+    private static final int MAX_SHARED_BYTES = 512;
     private static final long MAX_AGE_MILLISECONDS = 86_400_000;
 
     /** Maximum number of burn reports kept per agent; the oldest are dropped. */
@@ -38,6 +39,11 @@ public final class AgentStates {
 
     /** By group, the attached agents whose hello named the group and that {@link #drainArrivals} has not returned yet. */
     private final Map<String, Set<String>> arrivals = new HashMap<>();
+
+    /** Recent member reports. Most agents report a failure in the same words, which are then stored once. */
+    private final Map<MemberReport, MemberReport> shared = new BoundedMap<>(MAX_MEMBERS);
+
+    private int attachedCount;
 
     /** The state of one agent. */
     static final class AgentState {
@@ -138,6 +144,7 @@ public final class AgentStates {
     /** Records that an agent attached, and replaces its state with that of the hello. */
     public void attached(AgentHello hello, long nowNanos) {
         AgentState agent = agents.computeIfAbsent(hello.getMember(), uid -> new AgentState());
+        attachedCount += agent.attached ? 0 : 1;
         agent.attached = true;
         agent.changedAtNanos = nowNanos;
         agent.lastMessageNanos = nowNanos;
@@ -184,6 +191,7 @@ public final class AgentStates {
     public void detached(String uid, long nowNanos) {
         forgetArrival(uid);
         agent(uid).filter(agent -> agent.attached).ifPresent(agent -> {
+            attachedCount--;
             agent.attached = false;
             agent.changedAtNanos = nowNanos;
         });
@@ -213,10 +221,20 @@ public final class AgentStates {
     }
 
     /** Stores the agent's view of a member. Returns false unless the report is about the agent's current epoch. */
-    public boolean report(String uid, MemberReport report) {
+    public boolean report(String uid, MemberReport received) {
+        MemberReport report = received.getSerializedSize() <= MAX_SHARED_BYTES
+                ? shared.computeIfAbsent(received, first -> first)
+                : received;
         Optional<AgentState> agent = agent(uid).filter(a -> a.isIn(report.getGroupEpoch()));
-        agent.ifPresent(
-                a -> a.members.put(new SubjectKey(report.getGroupEpoch().getGroup(), report.getSubject()), report));
+        SubjectKey about = new SubjectKey(report.getGroupEpoch().getGroup(), report.getSubject());
+        boolean well =
+                report.getState() == MemberReport.State.HEALTHY || report.getState() == MemberReport.State.HAS_LEFT;
+        if (well && report.getBlindObserversCount() == 0) {
+            // Older agents report every healthy member: a million reports in a group of 1000.
+            agent.ifPresent(a -> a.members.remove(about));
+        } else {
+            agent.ifPresent(a -> a.members.put(about, report));
+        }
         return agent.isPresent();
     }
 
@@ -255,12 +273,13 @@ public final class AgentStates {
 
     /** Removes the state of a deleted pod. */
     public void forget(String uid) {
+        attachedCount -= isAttached(uid) ? 1 : 0;
         agents.remove(uid);
     }
 
     /** Returns the number of attached agents. */
     public int attachedCount() {
-        return (int) agents.values().stream().filter(a -> a.attached).count();
+        return attachedCount;
     }
 
     /** Returns whether the agent is attached. */
@@ -318,11 +337,14 @@ public final class AgentStates {
         return highest;
     }
 
-    /** Returns the agent's current vote against the subject. */
-    Optional<Evidence> vote(String uid, GroupEpoch groupEpoch, String subject) {
-        return agent(uid)
-                .map(a -> a.votes.get(new SubjectKey(groupEpoch.getGroup(), subject)))
-                .filter(e -> e.getGroupEpoch().equals(groupEpoch));
+    /** Returns the agent's current votes in that epoch. */
+    List<Evidence> votes(String uid, GroupEpoch groupEpoch) {
+        AgentState agent = agents.get(uid);
+        return agent == null || agent.votes.isEmpty()
+                ? List.of()
+                : agent.votes.values().stream()
+                        .filter(vote -> vote.getGroupEpoch().equals(groupEpoch))
+                        .toList();
     }
 
     /** Returns the latest result of the agent's probes of the subject of a case. */
@@ -332,10 +354,12 @@ public final class AgentStates {
 
     /** Returns the agent's reports about members of that epoch. */
     List<MemberReport> members(String uid, GroupEpoch groupEpoch) {
-        return agent(uid).stream()
-                .flatMap(a -> a.members.values().stream())
-                .filter(report -> report.getGroupEpoch().equals(groupEpoch))
-                .toList();
+        AgentState agent = agents.get(uid);
+        return agent == null || agent.members.isEmpty()
+                ? List.of()
+                : agent.members.values().stream()
+                        .filter(report -> report.getGroupEpoch().equals(groupEpoch))
+                        .toList();
     }
 
     private static long epoch(GroupReport report) {

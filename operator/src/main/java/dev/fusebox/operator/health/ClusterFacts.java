@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +18,9 @@ import java.util.stream.Collectors;
  * zone is filled in from its node. Not thread-safe.
  */
 public final class ClusterFacts {
-    private final Map<String, PodFact> pods = new LinkedHashMap<>();
+    private final Map<String, PodFact> pods = new HashMap<>();
+    private final Index<String> byNamespace = new Index<>();
+    private final Index<String> byNode = new Index<>();
     private final Map<String, NodeFact> nodes = new HashMap<>();
     private final Set<String> gone = new HashSet<>();
     private final Map<String, String> wrongClocks = new HashMap<>();
@@ -28,12 +29,22 @@ public final class ClusterFacts {
     /** Adds or updates a pod. Returns whether anything changed. */
     public boolean pod(PodFact pod) {
         PodFact placed = placed(pod);
-        return !placed.equals(pods.put(pod.uid(), placed));
+        PodFact before = pods.put(pod.uid(), placed);
+        if (before != null && !before.node().equals(pod.node())) {
+            byNode.remove(before.node(), pod.uid());
+        }
+        byNode.add(pod.node(), pod.uid());
+        byNamespace.add(pod.namespace(), pod.uid());
+        return !placed.equals(before);
     }
 
     /** Removes a deleted pod and returns its last state. */
     public Optional<PodFact> podGone(String uid) {
         Optional<PodFact> was = Optional.ofNullable(pods.remove(uid));
+        was.ifPresent(pod -> {
+            byNamespace.remove(pod.namespace(), uid);
+            byNode.remove(pod.node(), uid);
+        });
         was.map(PodFact::node)
                 .filter(gone::contains)
                 .filter(node -> podsOn(node).isEmpty())
@@ -48,15 +59,13 @@ public final class ClusterFacts {
 
     /** Returns all pods of a namespace. */
     public List<PodFact> podsIn(String namespace) {
-        return pods.values().stream()
-                .filter(pod -> pod.namespace().equals(namespace))
-                .toList();
+        return byNamespace.get(namespace).stream().map(pods::get).toList();
     }
 
     /**
      * Adds or updates a node.
      *
-     * @return the namespaces with pods on the node; empty if the node did not change
+     * @return the UIDs of the pods on the node; empty if the node did not change
      */
     public Set<String> node(NodeFact node) {
         gone.remove(node.name());
@@ -66,13 +75,13 @@ public final class ClusterFacts {
         }
         List<PodFact> on = podsOn(node.name());
         on.stream().filter(p -> !p.zone().equals(node.zone())).forEach(this::pod);
-        return on.stream().map(PodFact::namespace).collect(Collectors.toSet());
+        return on.stream().map(PodFact::uid).collect(Collectors.toSet());
     }
 
     /**
      * Removes a deleted node.
      *
-     * @return the namespaces with pods on the node
+     * @return the UIDs of the pods on the node
      */
     public Set<String> nodeGone(String name) {
         nodes.remove(name);
@@ -82,16 +91,16 @@ public final class ClusterFacts {
         if (!on.isEmpty()) {
             gone.add(name);
         }
-        return on.stream().map(PodFact::namespace).collect(Collectors.toSet());
+        return on.stream().map(PodFact::uid).collect(Collectors.toSet());
     }
 
-    /** Sets or clears the diagnosis of a node's clock, and returns the namespaces in which pods changed. */
+    /** Sets or clears the diagnosis of a node's clock, and returns the UIDs of the pods that changed. */
     public Set<String> wrongClock(String node, Optional<String> diagnosis) {
         if (diagnosis.equals(Optional.ofNullable(wrongClocks.get(node)))) {
             return Set.of();
         }
         diagnosis.ifPresentOrElse(text -> wrongClocks.put(node, text), () -> wrongClocks.remove(node));
-        return podsOn(node).stream().filter(this::pod).map(PodFact::namespace).collect(Collectors.toSet());
+        return podsOn(node).stream().filter(this::pod).map(PodFact::uid).collect(Collectors.toSet());
     }
 
     /** Returns the node of that name. */
@@ -124,6 +133,6 @@ public final class ClusterFacts {
     }
 
     private List<PodFact> podsOn(String node) {
-        return pods.values().stream().filter(pod -> pod.node().equals(node)).toList();
+        return byNode.get(node).stream().map(pods::get).toList();
     }
 }

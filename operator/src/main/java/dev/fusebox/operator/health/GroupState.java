@@ -47,7 +47,9 @@ public record GroupState(
         List<PodFact> failedToStart) {
     /** Returns all cases that may need a repair: open cases first, then replacements. */
     public List<Case> toJudge() {
-        return Stream.concat(cases.stream(), replacements.stream()).toList();
+        return replacements.isEmpty()
+                ? cases
+                : Stream.concat(cases.stream(), replacements.stream()).toList();
     }
 
     /** Returns the pods in which no agent runs. Those that failed to start count until other pods take their place. */

@@ -69,6 +69,7 @@ final class OpenFailureCases {
         List<HealthEvent> events = new ArrayList<>();
         Set<String> failed = new HashSet<>();
         Set<String> nowSuspected = new HashSet<>();
+        Set<String> accused = suspicions.stream().map(Suspicion::uid).collect(Collectors.toSet());
         for (Suspicion suspicion : suspicions) {
             PodFact pod = pods.get(suspicion.uid());
             if (pod == null || !pod.live()) {
@@ -76,7 +77,7 @@ final class OpenFailureCases {
             }
             if (suspicion.hasVerdict()) {
                 failed.add(suspicion.uid());
-                open(suspicion, pod, suspicions, pods, nowNanos, now).ifPresent(events::add);
+                open(suspicion, pod, accused, pods, nowNanos, now).ifPresent(events::add);
             } else if (nowSuspected.add(suspicion.uid()) && !suspected.contains(suspicion.uid())) {
                 events.add(new HealthEvent.Suspected(pod.name()));
             }
@@ -101,12 +102,12 @@ final class OpenFailureCases {
     private Optional<HealthEvent> open(
             Suspicion suspicion,
             PodFact pod,
-            List<Suspicion> suspicions,
+            Set<String> accused,
             Map<String, PodFact> pods,
             long nowNanos,
             Instant now) {
         Case existing = open.get(suspicion.uid());
-        List<Vote> voters = voters(suspicion, pods, suspicions);
+        List<Vote> voters = voters(suspicion, pods, accused);
         if (existing != null && existing.epoch() == epoch) {
             // Reports of one verdict come one after the other; the case is frozen when its epoch ends.
             boolean uncorroborated = existing.uncorroborated() && suspicion.uncorroborated();
@@ -132,8 +133,7 @@ final class OpenFailureCases {
         return Optional.of(new HealthEvent.Failed(opened));
     }
 
-    private static List<Vote> voters(Suspicion suspicion, Map<String, PodFact> pods, List<Suspicion> suspicions) {
-        Set<String> accused = suspicions.stream().map(Suspicion::uid).collect(Collectors.toSet());
+    private static List<Vote> voters(Suspicion suspicion, Map<String, PodFact> pods, Set<String> accused) {
         return suspicion.standing().stream()
                 .flatMap(evidence -> Optional.ofNullable(pods.get(evidence.getObserver())).stream()
                         .map(observer -> new Vote(

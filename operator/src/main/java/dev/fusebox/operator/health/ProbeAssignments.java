@@ -4,12 +4,12 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.CaseWatch;
 import dev.fusebox.proto.v1.OperatorMessage;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -20,10 +20,17 @@ import java.util.function.Predicate;
  */
 public final class ProbeAssignments {
     private final Map<String, CaseWatch> sent = new HashMap<>();
+    /** The subjects by group and voter. */
+    private final Map<String, Map<String, List<CaseWatch.Subject>>> wanted = new HashMap<>();
+
+    private final Index<String> groupsByVoter = new Index<>();
+    /** The voters whose list may differ from the one sent. */
+    private final Set<String> changed = new LinkedHashSet<>();
 
     /** Forgets the list sent to the agent, because it was lost with the old stream. */
     public void reattached(String uid) {
         sent.remove(uid);
+        changed.add(uid);
     }
 
     /** Forgets the agent of a deleted pod. */
@@ -31,37 +38,62 @@ public final class ProbeAssignments {
         sent.remove(uid);
     }
 
-    /**
-     * Returns the lists to send now, and records them as sent.
-     *
-     * @param groups with their open cases
-     * @param pods by UID
-     * @param attached whether an agent is attached
-     */
-    public List<AgentPush> due(
-            Collection<GroupState> groups, Function<String, Optional<PodFact>> pods, Predicate<String> attached) {
-        // Keyed by voter and subject, because the two may share several groups.
-        Map<String, Map<String, CaseWatch.Subject>> wanted = new TreeMap<>();
-        sent.keySet().forEach(voter -> wanted.put(voter, new LinkedHashMap<>()));
-        groups.stream().flatMap(group -> group.cases().stream()).forEach(open -> pods.apply(open.uid())
-                .filter(pod -> !pod.address().isEmpty())
-                .ifPresent(pod -> open.voters()
-                        .forEach(voter -> wanted.computeIfAbsent(voter.observer(), v -> new LinkedHashMap<>())
-                                .put(pod.uid(), subject(pod)))));
+    /** Replaces the open cases of one group. {@code pods} finds a pod by its UID. */
+    public void update(String group, List<Case> cases, Function<String, Optional<PodFact>> pods) {
+        Map<String, List<CaseWatch.Subject>> byVoter = new HashMap<>();
+        for (Case open : cases) {
+            pods.apply(open.uid())
+                    .filter(pod -> !pod.address().isEmpty())
+                    .map(ProbeAssignments::subject)
+                    .ifPresent(subject -> open.voters()
+                            .forEach(voter -> byVoter.computeIfAbsent(voter.observer(), v -> new ArrayList<>())
+                                    .add(subject)));
+        }
+        if (!byVoter.equals(wanted.getOrDefault(group, Map.of()))) {
+            remove(group);
+            wanted.put(group, byVoter);
+            byVoter.keySet().forEach(voter -> groupsByVoter.add(voter, group));
+            changed.addAll(byVoter.keySet());
+        }
+    }
+
+    /** Ends the assignments of a group. */
+    public void remove(String group) {
+        for (String voter : wanted.getOrDefault(group, Map.of()).keySet()) {
+            groupsByVoter.remove(voter, group);
+            changed.add(voter);
+        }
+        wanted.remove(group);
+    }
+
+    /** Returns the changed lists of attached agents, and records them as sent. */
+    public List<AgentPush> due(Predicate<String> attached) {
         List<AgentPush> due = new ArrayList<>();
-        wanted.forEach((uid, subjects) -> {
-            CaseWatch now = CaseWatch.newBuilder()
-                    .addAllSubjects(subjects.values().stream()
-                            .limit(OpenFailureCases.MAX_OPEN)
-                            .toList())
-                    .build();
+        for (String uid : changed) {
+            CaseWatch now = listOf(uid);
             if (attached.test(uid) && !now.equals(sent.getOrDefault(uid, CaseWatch.getDefaultInstance()))) {
                 sent.put(uid, now);
                 due.add(new AgentPush(
                         uid, OperatorMessage.newBuilder().setCases(now).build()));
             }
-        });
+        }
+        changed.clear();
         return due;
+    }
+
+    private CaseWatch listOf(String voter) {
+        // A voter and a subject may share several groups.
+        Map<String, CaseWatch.Subject> subjects = new TreeMap<>();
+        for (String group : groupsByVoter.get(voter)) {
+            wanted.getOrDefault(group, Map.of())
+                    .getOrDefault(voter, List.of())
+                    .forEach(subject -> subjects.put(subject.getMember(), subject));
+        }
+        return CaseWatch.newBuilder()
+                .addAllSubjects(subjects.values().stream()
+                        .limit(OpenFailureCases.MAX_OPEN)
+                        .toList())
+                .build();
     }
 
     private static CaseWatch.Subject subject(PodFact pod) {

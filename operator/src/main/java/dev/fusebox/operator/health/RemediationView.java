@@ -74,6 +74,10 @@ public record RemediationView(
             MEMBERS_CANNOT_START,
             /** The pods that should take the place of failed ones do not come up. */
             REPLACEMENTS_CANNOT_START,
+            /** The selector matches more pods than a group can have. */
+            TOO_MANY_MEMBERS,
+            /** The operator refuses agents of the group, because it has as many as it can serve. */
+            AGENT_LIMIT_REACHED,
             /** The operator lacks a right that it needs. */
             RIGHTS_MISSING;
 

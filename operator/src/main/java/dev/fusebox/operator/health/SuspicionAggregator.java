@@ -1,12 +1,14 @@
 package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.health.judgement.RuleReason;
+import dev.fusebox.proto.v1.Evidence;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.MemberReport.State;
 import dev.fusebox.proto.v1.VerdictKind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,7 @@ import java.util.stream.Collectors;
 /**
  * Combines all agents' reports about the members of one epoch. A member that was cut off reports all others as failed
  * when it reconnects. So a report counts only if there are no more reports against its reporter than against its
- * subject.
+ * subject. The cost is linear in the number of reports and votes.
  */
 final class SuspicionAggregator {
     private final Map<String, Map<String, MemberReport>> bySubject = new TreeMap<>();
@@ -27,19 +29,22 @@ final class SuspicionAggregator {
     private final Map<String, Set<String>> missedBy = new TreeMap<>();
     private final Map<String, Set<String>> unconnectedFrom = new TreeMap<>();
 
-    private final GroupEpoch groupEpoch;
-    private final Collection<String> reporters;
-    private final AgentStates agentStates;
+    private final Map<String, Integer> verdictCounts = new HashMap<>();
+    private final Map<String, List<Evidence>> votesBySubject = new HashMap<>();
     private final List<Suspicion> all = new ArrayList<>();
 
     SuspicionAggregator(GroupEpoch groupEpoch, Collection<String> reporters, AgentStates agentStates) {
-        this.groupEpoch = groupEpoch;
-        this.reporters = reporters;
-        this.agentStates = agentStates;
         for (String reporter : reporters) {
-            agentStates.members(reporter, groupEpoch).stream()
-                    .filter(report -> reporters.contains(report.getSubject()))
-                    .forEach(report -> add(reporter, report));
+            for (MemberReport report : agentStates.members(reporter, groupEpoch)) {
+                if (reporters.contains(report.getSubject())) {
+                    add(reporter, report);
+                }
+            }
+            for (Evidence vote : agentStates.votes(reporter, groupEpoch)) {
+                votesBySubject
+                        .computeIfAbsent(vote.getSubject(), s -> new ArrayList<>())
+                        .add(vote);
+            }
         }
         bySubject.forEach((subject, reports) -> {
             Map<String, MemberReport> counted = new HashMap<>(reports);
@@ -52,6 +57,9 @@ final class SuspicionAggregator {
 
     private void add(String reporter, MemberReport report) {
         State state = report.getState();
+        if (state == State.FAILED) {
+            verdictCounts.merge(report.getSubject(), 1, Integer::sum);
+        }
         if (state == State.SUSPECTED || state == State.FAILED) {
             bySubject.computeIfAbsent(report.getSubject(), s -> new HashMap<>()).put(reporter, report);
         } else if (state == State.MISSING) {
@@ -112,10 +120,8 @@ final class SuspicionAggregator {
                 .toList();
     }
 
-    private long verdictsAgainst(String member) {
-        return bySubject.getOrDefault(member, Map.of()).values().stream()
-                .filter(r -> r.getState() == State.FAILED)
-                .count();
+    private int verdictsAgainst(String member) {
+        return verdictCounts.getOrDefault(member, 0);
     }
 
     private int reportsAgainst(String reporter) {
@@ -132,9 +138,8 @@ final class SuspicionAggregator {
                 reports.stream().mapToInt(MemberReport::getObservers).max().orElse(0),
                 reports.stream().mapToInt(MemberReport::getLevelMilli).max().orElse(0),
                 reports.stream().filter(r -> r.getState() == State.FAILED).allMatch(MemberReport::getUncorroborated),
-                reporters.stream()
-                        .sorted()
-                        .flatMap(observer -> agentStates.vote(observer, groupEpoch, subject).stream())
+                votesBySubject.getOrDefault(subject, List.of()).stream()
+                        .sorted(Comparator.comparing(Evidence::getObserver))
                         .toList());
     }
 

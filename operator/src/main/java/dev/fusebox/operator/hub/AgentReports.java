@@ -30,12 +30,12 @@ record AgentReports(
                         () -> agentStates.report(uid, message.getEvidence()));
             case IDLE -> {
                 if (agentStates.application(uid, message.getIdle().getApplication())) {
-                    groups.markDirty(group -> group.concerns(uid));
+                    groups.agentChanged(uid);
                 }
             }
             case PROBED -> {
                 agentStates.report(uid, message.getProbed(), nowNanos);
-                groups.markDirty(group -> group.concerns(uid));
+                groups.agentChanged(uid);
             }
             case ORDER_RESULT -> orders.result(uid, message.getOrderResult());
             case HELLO, BODY_NOT_SET -> {}
@@ -59,7 +59,7 @@ record AgentReports(
         } else if (about.getEpoch() > known) {
             dropped.dropped(uid, known == 0 && group.isEmpty() ? DropReason.UNKNOWN_GROUP : DropReason.WRONG_EPOCH);
         } else if (report.getAsBoolean()) {
-            group.ifPresent(groups::markDirty);
+            group.ifPresent(groups::reported);
         } else {
             dropped.dropped(uid, DropReason.STALE);
         }

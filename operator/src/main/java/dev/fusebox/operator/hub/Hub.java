@@ -22,8 +22,10 @@ import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +39,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The operator's event loop: one thread that makes all decisions. It receives pods, specs and reports, evaluates
- * groups, pushes messages to agents, and triggers status writes. Callers never block. Input from agents is bounded: on
- * overflow the agent is disconnected, and sends its whole state when it reattaches. Input from Kubernetes is
+ * groups, pushes messages to agents, and triggers status writes. Input from agents is bounded: on overflow the
+ * caller waits, and only a stuck loop disconnects the agent. Other callers never block. Input from Kubernetes is
  * proportional to the number of objects, and is never dropped.
  *
  * <p>A follower keeps the cluster's facts up to date, but holds no groups. A new leader starts from the stored statuses
@@ -56,7 +58,7 @@ public final class Hub implements AgentListener, AutoCloseable {
      */
     private static final long RETURN_NANOS = 35_000_000_000L;
 
-    private final WorkQueue inbox = new WorkQueue();
+    private final WorkQueue inbox = new WorkQueue(Duration.ofSeconds(5));
     private final AgentStates agentStates = new AgentStates();
     private final ClusterFacts facts = new ClusterFacts();
     private final AgentPods agentPods = new AgentPods();
@@ -76,6 +78,11 @@ public final class Hub implements AgentListener, AutoCloseable {
     private final Thread thread;
     private Optional<Actuator> actuator = Optional.empty();
     private long leadingSinceNanos;
+    /** Whether a group has a case, or has never been judged. */
+    private boolean reviewWanted;
+    /** Whether a job has ended since the last review, so that the next job need not wait for the schedule. */
+    private boolean jobEnded;
+
     private volatile boolean leading;
     private volatile boolean closed;
     private volatile long lastTurnNanos;
@@ -135,6 +142,7 @@ public final class Hub implements AgentListener, AutoCloseable {
 
     private void forget() {
         remedies.newTerm();
+        groups.all().forEach(group -> probeAssignments.remove(group.spec().key()));
         groups.clear();
     }
 
@@ -157,8 +165,10 @@ public final class Hub implements AgentListener, AutoCloseable {
 
     /** Removes the deleted FailureGroup with that UID. */
     public void remove(String key, String uid) {
-        inbox.submit(
-                () -> groups.get(key, uid).ifPresent(group -> groups.remove(key).forEach(sender)));
+        inbox.submit(() -> groups.get(key, uid).ifPresent(group -> {
+            groups.remove(key).forEach(sender);
+            probeAssignments.remove(key);
+        }));
     }
 
     /** Adds or updates a pod. */
@@ -167,7 +177,7 @@ public final class Hub implements AgentListener, AutoCloseable {
             boolean lived = facts.pod(pod.uid()).filter(PodFact::live).isPresent();
             if (facts.pod(pod)) {
                 agentPods.put(pod);
-                groups.markDirty(group -> group.concerns(pod));
+                groups.podChanged(pod);
             }
             if (leading && lived && pod.evicted()) {
                 remedies.evicted(pod);
@@ -181,7 +191,8 @@ public final class Hub implements AgentListener, AutoCloseable {
             Optional<PodFact> was = facts.podGone(uid);
             if (was.isPresent()) {
                 agentPods.remove(was.get());
-                groups.markDirty(group -> group.podGone(uid));
+                groups.podGone(uid);
+                remedies.sizeLimits().forget(uid);
                 agentStates.forget(uid);
                 probeAssignments.forget(uid);
             }
@@ -190,12 +201,12 @@ public final class Hub implements AgentListener, AutoCloseable {
 
     /** Adds or updates a node. */
     public void node(NodeFact node) {
-        inbox.submit(() -> markNamespacesDirty(facts.node(node)));
+        inbox.submit(() -> markGroupsOf(facts.node(node)));
     }
 
     /** Removes a deleted node. */
     public void nodeGone(String name) {
-        inbox.submit(() -> markNamespacesDirty(facts.nodeGone(name)));
+        inbox.submit(() -> markGroupsOf(facts.nodeGone(name)));
     }
 
     /**
@@ -210,7 +221,7 @@ public final class Hub implements AgentListener, AutoCloseable {
 
     /** Sets or clears the diagnosis of a node's clock. */
     public void wrongClock(String node, Optional<String> diagnosis) {
-        inbox.submit(() -> markNamespacesDirty(facts.wrongClock(node, diagnosis)));
+        inbox.submit(() -> markGroupsOf(facts.wrongClock(node, diagnosis)));
     }
 
     /** Removes a node's deleted Lease. */
@@ -226,7 +237,7 @@ public final class Hub implements AgentListener, AutoCloseable {
 
     /** Emits one event about a quarantined agent for each of its groups. */
     public void quarantined(String uid) {
-        inbox.submit(() -> facts.pod(uid).ifPresent(pod -> groups.all().stream()
+        inbox.submit(() -> facts.pod(uid).ifPresent(pod -> groups.of(uid).stream()
                 .map(ManagedGroup::spec)
                 .filter(spec -> spec.selects(pod))
                 .forEach(spec -> events.accept(spec, new HealthEvent.ReporterQuarantined(pod.name(), QUARANTINED)))));
@@ -285,7 +296,9 @@ public final class Hub implements AgentListener, AutoCloseable {
         return inbox.submitFromAgent(() -> {
             String uid = hello.getMember();
             agentStates.attached(hello, clock.getAsLong());
-            groups.markDirty(group -> group.reattached(uid));
+            remedies.sizeLimits().forget(uid);
+            groups.of(uid).forEach(group -> group.controller().reattached(uid));
+            groups.agentChanged(uid);
             groups.dismissals(hello).forEach(sender);
             probeAssignments.reattached(uid);
             LOG.debug("agent of {}/{} attached", hello.getNamespace(), hello.getPodName());
@@ -293,10 +306,16 @@ public final class Hub implements AgentListener, AutoCloseable {
     }
 
     @Override
+    public void refusedAtLimit(String uid, int limit) {
+        inbox.submitFromAgent(
+                () -> facts.pod(uid).ifPresent(pod -> remedies.sizeLimits().refused(uid, limit)));
+    }
+
+    @Override
     public void detached(String uid) {
         inbox.submit(() -> {
             agentStates.detached(uid, clock.getAsLong());
-            groups.markDirty(group -> group.concerns(uid));
+            groups.agentChanged(uid);
         });
     }
 
@@ -341,10 +360,8 @@ public final class Hub implements AgentListener, AutoCloseable {
         thread.interrupt();
     }
 
-    private void markNamespacesDirty(Set<String> namespaces) {
-        if (!namespaces.isEmpty()) {
-            groups.markDirty(group -> namespaces.contains(group.spec().namespace()));
-        }
+    private void markGroupsOf(Set<String> podUids) {
+        podUids.forEach(uid -> groups.of(uid).forEach(groups::markDirty));
     }
 
     private void run() {
@@ -357,8 +374,7 @@ public final class Hub implements AgentListener, AutoCloseable {
                     loopLag.turned(clock.getAsLong() - tickAtNanos, clock.getAsLong());
                     tickAtNanos = clock.getAsLong() + TICK_NANOS;
                     schedule.next();
-                    groups.markDirty(group ->
-                            !group.atRest() || schedule.isTurnOf(group.spec().key()));
+                    groups.tick(schedule);
                 }
                 evaluateDirty();
                 if (ticked) {
@@ -386,12 +402,7 @@ public final class Hub implements AgentListener, AutoCloseable {
 
     private void evaluateDirty() {
         groups.drainDirty().forEach(group -> runGuarded(() -> evaluate(group)));
-        probeAssignments
-                .due(
-                        groups.all().stream().flatMap(g -> g.state().stream()).toList(),
-                        uid -> facts.pod(uid).map(agentStates::addressed),
-                        agentStates::isAttached)
-                .forEach(sender);
+        probeAssignments.due(agentStates::isAttached).forEach(sender);
     }
 
     private void evaluate(ManagedGroup group) {
@@ -402,6 +413,9 @@ public final class Hub implements AgentListener, AutoCloseable {
                 .forEach(sender);
         controller.drainEvents().forEach(h -> events.accept(group.spec(), h));
         GroupState state = controller.state().orElseThrow();
+        probeAssignments.update(
+                state.key(), state.cases(), uid -> facts.pod(uid).map(agentStates::addressed));
+        reviewWanted |= !state.toJudge().isEmpty() || !group.isJudged();
         boolean returning = controller.isConfirmed() && state.awaitsAgents() && now - leadingSinceNanos < RETURN_NANOS;
         if (returning || !group.isJudged()) {
             group.postpone();
@@ -412,17 +426,18 @@ public final class Hub implements AgentListener, AutoCloseable {
 
     /** Judges all cases, and begins the next job. */
     private void remedy() {
-        Map<ManagedGroup, Docket> dockets = new HashMap<>();
-        groups.all().forEach(group -> group.docket().ifPresent(docket -> dockets.put(group, docket)));
-        boolean due =
-                dockets.values().stream().anyMatch(docket -> !docket.toJudge().isEmpty())
-                        || dockets.keySet().stream().anyMatch(group -> !group.isJudged());
-        if (!schedule.judges(due)) {
+        if (!jobEnded && !schedule.judges(reviewWanted, groups.podCount())) {
             return;
         }
+        jobEnded = false;
+        Map<ManagedGroup, Docket> dockets = new LinkedHashMap<>();
+        groups.all().forEach(group -> group.docket().ifPresent(docket -> dockets.put(group, docket)));
+        reviewWanted =
+                dockets.values().stream().anyMatch(docket -> !docket.toJudge().isEmpty());
         remedies.look(dockets.values());
         dockets.forEach((group, docket) -> {
-            if (group.judged(remedies.view(docket, group.pods(facts)))) {
+            boolean due = group.evaluatedSinceJudged() || !docket.isIdle();
+            if (due && group.judged(remedies.view(docket, group.pods(facts)))) {
                 groups.markDirty(group);
             }
         });
@@ -433,7 +448,10 @@ public final class Hub implements AgentListener, AutoCloseable {
     private void begin(Job job, Remediator remediator) {
         Thread.ofVirtual().name("remediation").start(() -> {
             Result result = runJob(job, remediator);
-            inbox.submit(() -> remedies.finished(job, result, wall.get()));
+            inbox.submit(() -> {
+                jobEnded = true;
+                remedies.finished(job, result, wall.get());
+            });
         });
     }
 

@@ -12,6 +12,7 @@ import dev.fusebox.operator.health.review.Docket;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,9 @@ import java.util.Set;
  * new instance. Not thread-safe, except for {@link #published}.
  */
 final class ManagedGroup {
+    /** The short timers of an epoch have all run out after this time without a change. */
+    private static final long SETTLED_NANOS = 20_000_000_000L;
+
     private final GroupController controller;
     private final CaseFile file = new CaseFile();
     private final StatusDebounce debounce = new StatusDebounce();
@@ -29,7 +33,9 @@ final class ManagedGroup {
     private final Set<String> pods = new LinkedHashSet<>();
 
     private boolean judged;
-    private boolean atRest;
+    private boolean evaluatedSinceJudged;
+    private int periodTicks = 1;
+    private long changedNanos;
 
     /** Restores a group from its status. The subjects of its open cases are tracked along with the selected pods. */
     ManagedGroup(
@@ -65,22 +71,14 @@ final class ManagedGroup {
         return pods.contains(pod.uid());
     }
 
-    boolean concerns(String podUid) {
-        return pods.contains(podUid);
+    /** Returns a view of the UIDs of the tracked pods. */
+    Set<String> podUids() {
+        return Collections.unmodifiableSet(pods);
     }
 
-    /** Records that the pod's agent has a new stream. Returns whether the pod is tracked. */
-    boolean reattached(String podUid) {
-        boolean concerned = concerns(podUid);
-        if (concerned) {
-            controller.reattached(podUid);
-        }
-        return concerned;
-    }
-
-    /** Forgets a deleted pod. Returns whether it was tracked. */
-    boolean podGone(String uid) {
-        return pods.remove(uid);
+    /** Forgets a deleted pod. */
+    void podGone(String uid) {
+        pods.remove(uid);
     }
 
     /** Returns the current state of the tracked pods. */
@@ -105,7 +103,17 @@ final class ManagedGroup {
     /** Passes the result of an evaluation to the debounce. Returns whether the status must be written now. */
     boolean publishIfDue(GroupState state, long nowNanos) {
         StatusDebounce.Outcome outcome = debounce.update(state, nowNanos);
-        atRest = outcome != StatusDebounce.Outcome.DEFERRED && state.atRest();
+        evaluatedSinceJudged = true;
+        if (outcome != StatusDebounce.Outcome.UNCHANGED) {
+            changedNanos = nowNanos;
+        }
+        if (outcome == StatusDebounce.Outcome.DEFERRED) {
+            periodTicks = 1;
+        } else if (state.atRest()) {
+            periodTicks = TickSchedule.TICKS;
+        } else {
+            periodTicks = nowNanos - changedNanos >= SETTLED_NANOS ? TickSchedule.TICKS_PER_SECOND : 1;
+        }
         return outcome == StatusDebounce.Outcome.PUBLISHED;
     }
 
@@ -113,6 +121,7 @@ final class ManagedGroup {
     boolean judged(RemediationView view) {
         boolean first = !judged;
         judged = true;
+        evaluatedSinceJudged = false;
         return controller.remediation(view) || first;
     }
 
@@ -123,11 +132,17 @@ final class ManagedGroup {
 
     /** Schedules another evaluation for the next tick, because the state cannot be published yet. */
     void postpone() {
-        atRest = false;
+        periodTicks = 1;
+        evaluatedSinceJudged = true;
     }
 
-    /** Returns whether time alone cannot change the group. */
-    boolean atRest() {
-        return atRest;
+    /** Returns whether the group was evaluated after the last call of {@link #judged}. */
+    boolean evaluatedSinceJudged() {
+        return evaluatedSinceJudged;
+    }
+
+    /** Returns the number of ticks between two evaluations without input. */
+    int periodTicks() {
+        return periodTicks;
     }
 }

@@ -5,8 +5,10 @@ import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.Index;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.GroupRemoved;
 import java.util.Collection;
@@ -18,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 
 /**
  * The registry of all FailureGroups, and the set of those that need an evaluation (dirty). Not thread-safe, except for
@@ -26,11 +27,16 @@ import java.util.function.Predicate;
  */
 final class ManagedGroups {
     private static final int MAX_FLOORS = 10_000;
+    /** In a larger group, input from agents waits for the next tick: n reports would cost n evaluations of n pods. */
+    static final int SMALL_GROUP = 64;
 
     /** By {@code namespace/name}, as agents name them. */
     private final Map<String, ManagedGroup> groups = new ConcurrentHashMap<>();
 
     private final Set<ManagedGroup> dirty = new LinkedHashSet<>();
+    private final Set<ManagedGroup> dirtyAtTick = new HashSet<>();
+    private final Index<ManagedGroup> byNamespace = new Index<>();
+    private final Index<ManagedGroup> byPod = new Index<>();
     /** The last epochs of deleted groups. Agents remember these numbers as burnt, so they must not be reused. */
     private final Map<String, Long> floors = new LinkedHashMap<>();
 
@@ -71,6 +77,8 @@ final class ManagedGroups {
         if (!group.spec().equals(spec)) {
             group.updateSpec(spec, facts.podsIn(spec.namespace()));
         }
+        byNamespace.add(spec.namespace(), group);
+        group.podUids().forEach(uid -> byPod.add(uid, group));
         dirty.add(group);
         return dismissals;
     }
@@ -82,6 +90,9 @@ final class ManagedGroups {
             return List.of();
         }
         dirty.remove(group);
+        dirtyAtTick.remove(group);
+        byNamespace.remove(group.spec().namespace(), group);
+        group.podUids().forEach(uid -> byPod.remove(uid, group));
         floors.put(key, Math.max(group.controller().epoch(), agentStates.forgetGroup(key)));
         deleted.add(key);
         if (floors.size() > MAX_FLOORS) {
@@ -105,12 +116,60 @@ final class ManagedGroups {
     void clear() {
         groups.clear();
         deleted.clear();
+        byNamespace.clear();
+        byPod.clear();
+        dirtyAtTick.clear();
         dirty.clear();
     }
 
-    /** Marks the matching groups for evaluation. */
-    void markDirty(Predicate<ManagedGroup> which) {
-        groups.values().stream().filter(which).forEach(dirty::add);
+    /** Returns the groups that track the pod. */
+    Set<ManagedGroup> of(String podUid) {
+        return byPod.get(podUid);
+    }
+
+    /** Returns the number of pods that any group tracks. */
+    int podCount() {
+        return byPod.size();
+    }
+
+    /** Offers a new or changed pod to the groups of its namespace, and marks those that track it. */
+    void podChanged(PodFact pod) {
+        for (ManagedGroup group : byNamespace.get(pod.namespace())) {
+            if (group.concerns(pod)) {
+                byPod.add(pod.uid(), group);
+                dirty.add(group);
+            }
+        }
+    }
+
+    /** Removes a deleted pod from its groups, and marks them. */
+    void podGone(String uid) {
+        for (ManagedGroup group : List.copyOf(of(uid))) {
+            group.podGone(uid);
+            byPod.remove(uid, group);
+            dirty.add(group);
+        }
+    }
+
+    /** Marks the groups that are due on this tick. */
+    void tick(TickSchedule schedule) {
+        dirty.addAll(dirtyAtTick);
+        dirtyAtTick.clear();
+        groups.forEach((key, group) -> {
+            if (schedule.isTurnOf(key, group.periodTicks())) {
+                dirty.add(group);
+            }
+        });
+    }
+
+    /** Marks the groups of a pod after input from its agent. */
+    void agentChanged(String podUid) {
+        of(podUid).forEach(this::reported);
+    }
+
+    /** Marks a group after input from one of its agents. */
+    void reported(ManagedGroup group) {
+        (group.podUids().size() > SMALL_GROUP ? dirtyAtTick : dirty).add(group);
     }
 
     void markDirty(ManagedGroup group) {

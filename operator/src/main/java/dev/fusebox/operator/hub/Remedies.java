@@ -54,6 +54,7 @@ final class Remedies implements Bench {
     private final Restraints restraints = new Restraints();
     private final Review review;
     private final MissingRights missingRights = new MissingRights();
+    private final SizeLimits sizeLimits = new SizeLimits();
     private final Cordons cordons = new Cordons();
     private Optional<Long> ledgerNotBeforeNanos = Optional.empty();
     /** As of the last look. */
@@ -91,6 +92,10 @@ final class Remedies implements Bench {
         return cordons.held();
     }
 
+    SizeLimits sizeLimits() {
+        return sizeLimits;
+    }
+
     Restraints restraints() {
         return restraints;
     }
@@ -99,9 +104,10 @@ final class Remedies implements Bench {
     void look(Collection<Docket> all) {
         long now = clock.getAsLong();
         dockets = all.stream().collect(Collectors.toMap(d -> d.spec().key(), d -> d));
+        List<Docket> active = all.stream().filter(docket -> !docket.isIdle()).toList();
         review.look(all, now);
         cordons.look(facts, dockets, now);
-        for (Docket docket : all) {
+        for (Docket docket : active) {
             Set<String> open = docket.toJudge().stream().map(Case::uid).collect(Collectors.toSet());
             docket.file().news(open, now).forEach(news -> happened.accept(docket.spec(), news));
         }
@@ -120,7 +126,9 @@ final class Remedies implements Bench {
                 docket.spec().remediation(),
                 uids.stream().flatMap(uid -> file.shown(uid).stream()).toList(),
                 uids.stream().filter(uid -> file.told(uid, now)).collect(Collectors.toSet()),
-                Stalls.of(docket, restraints, pods, facts, now).or(() -> missingRights.stall(needs(docket))),
+                Stalls.of(docket, restraints, pods, facts, now)
+                        .or(() -> missingRights.stall(needs(docket)))
+                        .or(() -> sizeLimits.stall(docket.state())),
                 restraints.against(docket),
                 file.done());
     }
@@ -134,9 +142,14 @@ final class Remedies implements Bench {
         Optional<Job> job = readLedger(now)
                 .or(() -> cordons.due(now))
                 .or(() -> dockets.values().stream()
+                        .filter(docket -> !docket.isIdle())
                         .flatMap(docket -> action(docket, ids, now).stream())
                         .findFirst())
-                .or(() -> missingRights.due(dockets.values().stream().flatMap(this::needs), now));
+                .or(() -> missingRights.due(
+                        dockets.values().stream()
+                                .filter(docket -> docket.spec().remediation().mode() == Mode.ENFORCE)
+                                .flatMap(this::needs),
+                        now));
         busy = job.isPresent();
         return job;
     }
@@ -238,6 +251,7 @@ final class Remedies implements Bench {
     /** This replica begins or ends to lead: what was spent is read anew. */
     void newTerm() {
         restraints.ledgerLost();
+        sizeLimits.clear();
         dockets = Map.of();
     }
 

@@ -1,15 +1,17 @@
 package dev.fusebox.operator.hub;
 
 /**
- * Spreads periodic work over the hub's ticks. A group at rest is also evaluated on every input that concerns it, so its
- * periodic turn is only a safety net. Not thread-safe.
+ * Spreads periodic work over the hub's ticks of 200 ms. A group is also evaluated on every input that concerns it, so
+ * its periodic turn serves only its timers. Not thread-safe.
  */
 final class TickSchedule {
-    /** Ticks of 200 ms per round: a group at rest is evaluated every 5 s. */
+    /** Ticks per round: a group at rest is evaluated every 5 s. */
     static final int TICKS = 25;
 
-    /** Without open cases there is nothing to decide, so breakers and storms are updated only once per second. */
-    static final int TICKS_WITHOUT_CASES = 5;
+    static final int TICKS_PER_SECOND = 5;
+
+    /** With more pods in groups, cases are judged once per second instead of on every tick. */
+    static final int FEW_PODS = 256;
 
     private int tick;
 
@@ -17,13 +19,13 @@ final class TickSchedule {
         tick = (tick + 1) % TICKS;
     }
 
-    /** Returns whether the repair rules run on this tick. */
-    boolean judges(boolean anyCase) {
-        return anyCase || tick % TICKS_WITHOUT_CASES == 0;
+    /** Returns whether the repair rules run on this tick. Breakers and storms need them once per second. */
+    boolean judges(boolean anyCase, int pods) {
+        return (anyCase && pods <= FEW_PODS) || tick % TICKS_PER_SECOND == 0;
     }
 
-    /** Returns whether this group at rest is evaluated on this tick. */
-    boolean isTurnOf(String key) {
-        return Math.floorMod(key.hashCode(), TICKS) == tick;
+    /** Returns whether a group is evaluated on this tick. {@code periodTicks} must divide {@link #TICKS}. */
+    boolean isTurnOf(String key, int periodTicks) {
+        return Math.floorMod(key.hashCode(), periodTicks) == tick % periodTicks;
     }
 }

@@ -1,13 +1,14 @@
 package dev.fusebox.operator.hub;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -22,20 +23,30 @@ final class WorkQueue {
     private static final int BATCH = 1_000;
 
     private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
-    private final AtomicInteger fromAgents = new AtomicInteger();
+    private final Semaphore room = new Semaphore(FROM_AGENTS);
+    private final Duration patience;
+
+    /** Creates a queue in which work from an agent waits up to {@code patience} for room. */
+    WorkQueue(Duration patience) {
+        this.patience = patience;
+    }
 
     void submit(Runnable work) {
         waiting.add(work);
     }
 
-    /** Queues work from an agent. Returns false if the limit is reached. */
+    /** Queues work from an agent. Waits while the queue is full, and returns false if no room appears in time. */
     boolean submitFromAgent(Runnable work) {
-        if (fromAgents.incrementAndGet() > FROM_AGENTS) {
-            fromAgents.decrementAndGet();
+        try {
+            if (!room.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+                return false;
+            }
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
             return false;
         }
         submit(() -> {
-            fromAgents.decrementAndGet();
+            room.release();
             work.run();
         });
         return true;

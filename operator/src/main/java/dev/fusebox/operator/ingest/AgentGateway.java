@@ -49,6 +49,8 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     /** Above the message limit, so that an oversized message is counted instead of breaking the stream. */
     private static final int MAX_FRAME_BYTES = 4 * AgentGrpcMethods.MAX_BYTES;
 
+    /** Unread bytes per agent. A fixed window also saves the pings with which gRPC would tune it. */
+    private static final int WINDOW_BYTES = 64 * 1024;
     /** Interval of the pings that detect frozen or lost agents. A ping times out after half of it. */
     private static final int KEEPALIVE_SECONDS = 10;
 
@@ -94,6 +96,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
         this.server = NettyServerBuilder.forPort(port, credentials)
                 .executor(executor)
                 .maxInboundMessageSize(MAX_FRAME_BYTES)
+                .flowControlWindow(WINDOW_BYTES)
                 .maxConcurrentCallsPerConnection(1)
                 .maxRstFramesPerWindow(100, 30)
                 .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
@@ -190,6 +193,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
         }
         if (sessions.size() >= MAX_AGENTS && !sessions.containsKey(uid)) {
             dropped.dropped(uid, DropReason.NO_ROOM);
+            listener.refusedAtLimit(uid, MAX_AGENTS);
             return Optional.of(noRoom());
         }
         AgentSession older = sessions.put(uid, session);

@@ -20,7 +20,9 @@ final class RedundantReports {
 
     /** Records the report, and returns whether the hub needs it. */
     boolean admit(MemberReport report) {
-        int hash = (report.getGroupEpoch().hashCode() * SPREAD + report.getSubject().hashCode()) * SPREAD;
+        int hash = (report.getGroupEpoch().hashCode() * SPREAD
+                        + report.getSubject().hashCode())
+                * SPREAD;
         int bit = hash >>> (Integer.SIZE - HASH_BITS);
         boolean well =
                 report.getState() == MemberReport.State.HEALTHY || report.getState() == MemberReport.State.HAS_LEFT;

@@ -10,13 +10,8 @@ import io.fabric8.kubernetes.api.model.events.v1.EventSeries;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.HttpURLConnection;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -24,21 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes events in order on a separate thread, so that status writes never wait for them. Events stay queued during an
+ * Writes events on a separate thread, so that status writes never wait for them. Events stay queued during an
  * outage of the API server. A repeated event raises the count of the existing object. If the queue is full or a group
  * exceeds its rate limit, the new event is only logged.
  */
 public final class EventQueue implements AutoCloseable {
-    static final int CAPACITY = 1_000;
-    static final int MAX_PER_GROUP = 100;
-    private static final Duration WINDOW = Duration.ofMinutes(10);
     private static final long FIRST_WAIT_MILLISECONDS = 200;
     private static final long LONGEST_WAIT_MILLISECONDS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(EventQueue.class);
 
-    private final BlockingQueue<Event> waiting = new ArrayBlockingQueue<>(CAPACITY);
-    private final Map<String, Integer> countsInWindow = new HashMap<>();
-    private Instant windowStart = Instant.MIN;
+    private final EventBacklog waiting = new EventBacklog();
     private final ApiRequests requests;
     private final BooleanSupplier leads;
     private final String instance;
@@ -55,14 +45,12 @@ public final class EventQueue implements AutoCloseable {
         this.requests = new HttpApiRequests(client);
         this.instance = instance;
         this.wall = wall;
-        this.thread = Thread.ofVirtual().name("events").start(this::run);
+        this.thread = Thread.ofPlatform().daemon().name("events").start(this::run);
     }
 
     /** Queues an event for the FailureGroup, and for the pod or node that the event names. Does not block. */
     public void offer(String namespace, String name, String uid, GroupEvent event) {
-        Instant now = wall.instant();
-        List<Event> events = EventDocuments.of(namespace, name, uid, event, instance, now);
-        if (exceedsLimit(uid, now) || !events.stream().allMatch(waiting::offer)) {
+        if (!waiting.offer(new EventBacklog.Entry(namespace, name, uid, event, wall.instant()))) {
             LOG.warn(
                     "group={}/{} too many events, not written: {} {}",
                     namespace,
@@ -70,14 +58,6 @@ public final class EventQueue implements AutoCloseable {
                     event.reason(),
                     event.message());
         }
-    }
-
-    private synchronized boolean exceedsLimit(String group, Instant now) {
-        if (now.isAfter(windowStart.plus(WINDOW))) {
-            windowStart = now;
-            countsInWindow.clear();
-        }
-        return countsInWindow.merge(group, 1, Integer::sum) > MAX_PER_GROUP;
     }
 
     /** Discards the queued events, because another replica leads and emits its own. */
@@ -93,7 +73,11 @@ public final class EventQueue implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                write(waiting.take());
+                EventBacklog.Entry next = waiting.take();
+                for (Event event : EventDocuments.of(
+                        next.namespace(), next.name(), next.uid(), next.event(), instance, next.at())) {
+                    write(event);
+                }
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();

@@ -94,8 +94,15 @@ public record GroupSpec(
 
     /** Returns whether the pod is in the group's namespace and matches its selector. */
     public boolean selects(PodFact pod) {
-        return pod.namespace().equals(namespace)
-                && !selector.isEmpty()
-                && selector.stream().allMatch(r -> r.matches(pod.labels()));
+        if (!pod.namespace().equals(namespace)) {
+            return false;
+        }
+        // A loop, because a new leader calls this for every pair of group and pod in a namespace.
+        for (LabelRequirement requirement : selector) {
+            if (!requirement.matches(pod.labels())) {
+                return false;
+            }
+        }
+        return true;
     }
 }

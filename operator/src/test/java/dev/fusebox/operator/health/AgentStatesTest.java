@@ -102,11 +102,13 @@ class AgentStatesTest {
     void aVoteStandsUntilTheObserverTakesItBack() {
         attach(report(GROUP, 1, FuseState.INTACT));
         assertThat(agentStates.report("a", vote("a", 1))).isTrue();
-        assertThat(agentStates.vote("a", epoch(1), "b")).isPresent();
+        assertThat(agentStates.votes("a", epoch(1)))
+                .extracting(Evidence::getSubject)
+                .containsExactly("b");
         agentStates.report(
                 "a",
                 statement("a", 1).setWithdrawal(Withdrawal.getDefaultInstance()).build());
-        assertThat(agentStates.vote("a", epoch(1), "b")).isEmpty();
+        assertThat(agentStates.votes("a", epoch(1))).isEmpty();
     }
 
     @Test
@@ -125,8 +127,8 @@ class AgentStatesTest {
         attach(report(GROUP, 1, FuseState.INTACT));
         agentStates.report("a", vote("a", 1));
         agentStates.report("a", report(GROUP, 2, FuseState.FORMING));
-        assertThat(agentStates.vote("a", epoch(1), "b")).isEmpty();
-        assertThat(agentStates.vote("a", epoch(2), "b")).isEmpty();
+        assertThat(agentStates.votes("a", epoch(1))).isEmpty();
+        assertThat(agentStates.votes("a", epoch(2))).isEmpty();
     }
 
     @Test

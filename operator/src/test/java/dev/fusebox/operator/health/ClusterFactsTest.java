@@ -29,7 +29,7 @@ class ClusterFactsTest {
     @Test
     void alsoIfTheNodeIsKnownLater() {
         facts.pod(pod("a", "shop", "n1"));
-        assertThat(facts.node(node("n1", "z1"))).containsExactly("shop");
+        assertThat(facts.node(node("n1", "z1"))).containsExactly("a");
         assertThat(facts.pod("a").orElseThrow().zone()).isEqualTo("z1");
         assertThat(facts.pod(pod("a", "shop", "n1"))).as("the same pod again").isFalse();
     }
@@ -57,7 +57,7 @@ class ClusterFactsTest {
     void aNodeThatIsDeletedUnderItsPodsIsGoneUntilItIsBack() {
         facts.node(node("n1", ""));
         facts.pod(pod("a", "shop", "n1"));
-        assertThat(facts.nodeGone("n1")).containsExactly("shop");
+        assertThat(facts.nodeGone("n1")).containsExactly("a");
         assertThat(facts.nodesGone()).containsExactly("n1");
         assertThat(facts.node("n1")).isEmpty();
         facts.node(node("n1", ""));
@@ -69,5 +69,16 @@ class ClusterFactsTest {
         facts.node(node("n1", ""));
         assertThat(facts.nodeGone("n1")).isEmpty();
         assertThat(facts.nodesGone()).isEmpty();
+    }
+
+    @Test
+    void aNodeConcernsOnlyThePodsThatAreOnItNow() {
+        facts.pod(pod("a", "shop", ""));
+        facts.pod(pod("a", "shop", "n1"));
+        facts.pod(pod("b", "shop", "n2"));
+        facts.pod(pod("c", "shop", "n1"));
+        facts.podGone("c");
+        assertThat(facts.node(node("n1", "z1"))).containsExactly("a");
+        assertThat(facts.nodeGone("")).isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.CaseWatch;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +67,10 @@ class ProbeAssignmentsTest {
     }
 
     private List<String> due(Set<String> attached, GroupState... groups) {
-        return watches.due(List.of(groups), uid -> Optional.ofNullable(PODS.get(uid)), attached::contains).stream()
+        for (int i = 0; i < groups.length; i++) {
+            watches.update("shop/g" + i, groups[i].cases(), uid -> Optional.ofNullable(PODS.get(uid)));
+        }
+        return watches.due(attached::contains).stream()
                 .map(push -> push.uid() + " probes "
                         + push.message().getCases().getSubjectsList().stream()
                                 .map(CaseWatch.Subject::getMember)
@@ -100,6 +104,7 @@ class ProbeAssignmentsTest {
     void aNewStreamIsToldAgainAndADetachedAgentLater() {
         GroupState group = group(about("a", "b"));
         assertThat(due(Set.of(), group)).isEmpty();
+        watches.reattached("b");
         assertThat(due(ALL, group)).hasSize(1);
         watches.reattached("b");
         assertThat(due(ALL, group)).hasSize(1);
@@ -107,15 +112,23 @@ class ProbeAssignmentsTest {
 
     @Test
     void theAddressIsThatOfTheSubjectsAgent() {
-        assertThat(watches.due(
-                                List.of(group(about("a", "b"))),
-                                uid -> Optional.ofNullable(PODS.get(uid)),
-                                ALL::contains)
+        watches.update("shop/cart", List.of(about("a", "b")), uid -> Optional.ofNullable(PODS.get(uid)));
+        assertThat(watches.due(ALL::contains)
                         .get(0)
                         .message()
                         .getCases()
                         .getSubjects(0)
                         .getAddress())
                 .isEqualTo("[fd00::1]:7946");
+    }
+
+    @Test
+    void onlyTheVotersOfAChangedGroupAreVisited() {
+        due(ALL, group(about("a", "b")), group(about("x", "c")));
+        watches.update("shop/g0", List.of(about("a", "b")), uid -> Optional.ofNullable(PODS.get(uid)));
+        watches.remove("shop/g1");
+        List<String> visited = new ArrayList<>();
+        assertThat(watches.due(visited::add)).extracting(AgentPush::uid).containsExactly("c");
+        assertThat(visited).containsExactly("c");
     }
 }

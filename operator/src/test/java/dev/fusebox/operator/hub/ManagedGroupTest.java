@@ -15,6 +15,7 @@ import dev.fusebox.operator.roster.TestingSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Which pods concern a group: those that it selects, or selected once. */
@@ -76,7 +77,7 @@ class ManagedGroupTest {
         ManagedGroup group = group();
         assertThat(group.concerns(there(other("a")))).isTrue();
         group.podGone("a");
-        assertThat(group.concerns("a")).isFalse();
+        assertThat(group.podUids()).isEmpty();
     }
 
     @Test
@@ -84,5 +85,17 @@ class ManagedGroupTest {
         there(other("a"));
         Case open = new Case("a", "cart-a", "n1", "Unreachable", 2, 4, 9_000, 1, 0, Instant.EPOCH, false, List.of());
         assertThat(group(open).pods(facts)).extracting(PodFact::uid).containsExactly("a");
+    }
+
+    @Test
+    void aGroupThatWaitsForLongIsEvaluatedOncePerSecond() {
+        ManagedGroup group = group();
+        group.controller().evaluate(List.of(), Set.of(), 0, Instant.EPOCH);
+        GroupState waiting = group.state().orElseThrow();
+        group.publishIfDue(waiting, 0);
+        group.publishIfDue(waiting, 19_000_000_000L);
+        assertThat(group.periodTicks()).isOne();
+        group.publishIfDue(waiting, 20_000_000_000L);
+        assertThat(group.periodTicks()).isEqualTo(TickSchedule.TICKS_PER_SECOND);
     }
 }

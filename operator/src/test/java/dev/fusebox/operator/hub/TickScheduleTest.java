@@ -14,7 +14,7 @@ class TickScheduleTest {
         for (int tick = 0; tick < TickSchedule.TICKS; tick++) {
             schedule.next();
             turns += (int) IntStream.range(0, 100)
-                    .filter(n -> schedule.isTurnOf("shop/g" + n))
+                    .filter(n -> schedule.isTurnOf("shop/g" + n, TickSchedule.TICKS))
                     .count();
         }
         assertThat(turns).isEqualTo(100);
@@ -26,11 +26,21 @@ class TickScheduleTest {
         int without = 0;
         for (int tick = 0; tick < TickSchedule.TICKS; tick++) {
             schedule.next();
-            withCase += schedule.judges(true) ? 1 : 0;
-            without += schedule.judges(false) ? 1 : 0;
+            withCase += schedule.judges(true, TickSchedule.FEW_PODS) ? 1 : 0;
+            without += schedule.judges(false, TickSchedule.FEW_PODS) ? 1 : 0;
         }
 
         assertThat(withCase).isEqualTo(TickSchedule.TICKS);
-        assertThat(without).isEqualTo(TickSchedule.TICKS / TickSchedule.TICKS_WITHOUT_CASES);
+        assertThat(without).isEqualTo(TickSchedule.TICKS / TickSchedule.TICKS_PER_SECOND);
+    }
+
+    @Test
+    void amongManyPodsCasesAreJudgedOncePerSecond() {
+        int reviews = 0;
+        for (int tick = 0; tick < TickSchedule.TICKS_PER_SECOND; tick++) {
+            schedule.next();
+            reviews += schedule.judges(true, TickSchedule.FEW_PODS + 1) ? 1 : 0;
+        }
+        assertThat(reviews).isOne();
     }
 }

@@ -2,12 +2,14 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Agents may fill so much of it and no more; what Kubernetes says always finds room. */
 class WorkQueueTest {
-    private final WorkQueue inbox = new WorkQueue();
+    private final WorkQueue inbox = new WorkQueue(Duration.ZERO);
 
     @Test
     void whatAgentsSayIsBoundedAndMakesRoomAsItIsTaken() throws InterruptedException {
@@ -25,5 +27,21 @@ class WorkQueueTest {
     @Test
     void nothingThatWaitsIsNothingToDo() throws InterruptedException {
         assertThat(inbox.take(0)).isEmpty();
+    }
+
+    @Test
+    void anAgentWaitsForRoomInsteadOfBeingRefused() throws Exception {
+        WorkQueue queue = new WorkQueue(Duration.ofHours(1));
+        for (int i = 0; i < WorkQueue.FROM_AGENTS; i++) {
+            queue.submitFromAgent(() -> {});
+        }
+        FutureTask<Boolean> accepted = new FutureTask<>(() -> queue.submitFromAgent(() -> {}));
+        Thread agent = Thread.ofPlatform().daemon().start(accepted);
+        while (agent.isAlive() && agent.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        assertThat(accepted.isDone()).isFalse();
+        queue.take(0).forEach(Runnable::run);
+        assertThat(accepted.get()).isTrue();
     }
 }

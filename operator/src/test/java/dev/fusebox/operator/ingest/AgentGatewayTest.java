@@ -71,10 +71,19 @@ class AgentGatewayTest {
         MemberReport.Builder member = MemberReport.newBuilder()
                 .setGroupEpoch(group.getGroup().getGroupEpoch())
                 .setSubject("b");
-        AgentMessage healthy = AgentMessage.newBuilder().setMember(member.setState(MemberReport.State.HEALTHY)).build();
-        AgentMessage failed = AgentMessage.newBuilder().setMember(member.setState(MemberReport.State.FAILED)).build();
+        AgentMessage healthy = AgentMessage.newBuilder()
+                .setMember(member.setState(MemberReport.State.HEALTHY))
+                .build();
+        AgentMessage failed = AgentMessage.newBuilder()
+                .setMember(member.setState(MemberReport.State.FAILED))
+                .build();
         try (FakeAgent agent = agent()) {
-            agent.send(FakeAgent.hello("a")).send(healthy).send(group).send(failed).send(healthy).send(group);
+            agent.send(FakeAgent.hello("a"))
+                    .send(healthy)
+                    .send(group)
+                    .send(failed)
+                    .send(healthy)
+                    .send(group);
             for (String line : List.of("attached a", "a GROUP", "a MEMBER", "a MEMBER", "a GROUP")) {
                 assertThat(listener.next()).isEqualTo(line);
             }

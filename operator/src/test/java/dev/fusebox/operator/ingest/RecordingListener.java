@@ -54,4 +54,9 @@ final class RecordingListener implements AgentListener {
     int waiting() {
         return lines.size();
     }
+
+    @Override
+    public void refusedAtLimit(String uid, int limit) {
+        lines.add("refused " + uid + " at " + limit);
+    }
 }

@@ -113,15 +113,15 @@ class EventQueueTest {
 
     @Test
     void oneGroupHasNoMoreThanSoManyInAWhile() {
-        for (int member = 0; member < EventQueue.MAX_PER_GROUP + 5; member++) {
+        for (int member = 0; member < EventBacklog.MAX_PER_GROUP + 5; member++) {
             tell("cart-" + member + " is suspected");
         }
         events.offer("shop", "basket", "uid-of-basket", new GroupEvent(true, "MemberSuspected", "basket-1"));
         await(() -> written().stream().anyMatch(event -> event.get("note").equals("basket-1")));
-        assertThat(written()).hasSize(EventQueue.MAX_PER_GROUP + 1);
+        assertThat(written()).hasSize(EventBacklog.MAX_PER_GROUP + 1);
 
         clock.now = START.plusSeconds(601);
         tell("later");
-        await(() -> written().size() == EventQueue.MAX_PER_GROUP + 2);
+        await(() -> written().size() == EventBacklog.MAX_PER_GROUP + 2);
     }
 }

@@ -42,7 +42,7 @@ class NodeClocksTest {
         ClusterFacts facts = new ClusterFacts();
         facts.pod(pod);
 
-        assertThat(facts.wrongClock(pod.node(), Optional.of("behind"))).containsExactly(pod.namespace());
+        assertThat(facts.wrongClock(pod.node(), Optional.of("behind"))).containsExactly(pod.uid());
         assertThat(MissingMember.text(missing, facts.podsIn(pod.namespace())))
                 .contains("clock")
                 .doesNotContain("TCP");

@@ -38,6 +38,11 @@ public final class CaseFile {
     /** An id stands until it is known how its action ended: what is paid for and obeyed under it costs and counts once. */
     private record Attempt(String id, long notBeforeNanos) {}
 
+    /** Returns whether there is no decision to forget, and no breaker or storm that time could end. */
+    boolean isIdle() {
+        return newest.isEmpty() && !storm.active() && breaker.standing().state() == Breaker.State.CLOSED;
+    }
+
     /** All its cases were judged just now. */
     void judged(List<Decision> decisions) {
         newest = decisions;

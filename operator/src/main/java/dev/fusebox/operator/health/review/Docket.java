@@ -26,4 +26,9 @@ public record Docket(GroupSpec spec, GroupState state, CaseFile file) {
     public Optional<Case> toJudge(String caseUid) {
         return toJudge().stream().filter(c -> c.uid().equals(caseUid)).findFirst();
     }
+
+    /** Returns whether a review would change nothing: the group has no case, and no trace of one. */
+    public boolean isIdle() {
+        return toJudge().isEmpty() && file.isIdle();
+    }
 }

@@ -3,6 +3,7 @@ package dev.fusebox.operator.health.review;
 import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Suspicion;
 import dev.fusebox.operator.health.judgement.CaseFact;
 import dev.fusebox.operator.health.judgement.Channels;
@@ -19,22 +20,42 @@ import dev.fusebox.operator.health.judgement.Vote;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
-import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns what is known into questions.
- *
- * @param facts of the channels that are not ours
- * @param book of what agents said
- * @param members pods of all groups, each once
+ * Turns what is known at one moment into questions. Figures about the cluster or a group are computed once, so a
+ * question costs the same in a cluster of any size. Not thread-safe.
  */
-record Questions(ClusterFacts facts, AgentStates book, Collection<PodFact> members, long nowNanos) {
+final class Questions {
+    private final ClusterFacts facts;
+    private final AgentStates book;
+    private final Map<String, List<PodFact>> membersByNode;
+    private final long nowNanos;
+    private final Set<String> nodesNotFresh;
+    private final IdentityHashMap<GroupState, GroupFigures> figures = new IdentityHashMap<>();
+
+    /** What all cases of one group share. {@code doubted} has the members with a suspicion or a case. */
+    private record GroupFigures(
+            Set<String> nodes, Set<String> nodesNotFresh, boolean spansZones, Set<String> doubted) {}
+
+    /** {@code membersByNode} has the pods of all groups that have an agent, each once. */
+    Questions(ClusterFacts facts, AgentStates book, Map<String, List<PodFact>> membersByNode, long nowNanos) {
+        this.facts = facts;
+        this.book = book;
+        this.membersByNode = membersByNode;
+        this.nowNanos = nowNanos;
+        this.nodesNotFresh = notFresh(facts.nodes().stream().map(NodeFact::name));
+    }
+
+    long nowNanos() {
+        return nowNanos;
+    }
 
     /**
      * What to ask about a case.
@@ -67,16 +88,21 @@ record Questions(ClusterFacts facts, AgentStates book, Collection<PodFact> membe
                 nowNanos);
     }
 
-    private static CaseFact fact(Docket docket, Case open) {
-        List<PodFact> group = docket.state().selected();
-        long otherNodes = nodes(group.stream().filter(p -> !p.uid().equals(open.uid())))
-                .filter(n -> !n.equals(open.node()))
-                .count();
-        long zones = group.stream()
-                .map(PodFact::zone)
-                .filter(z -> !z.isEmpty())
-                .distinct()
-                .count();
+    private GroupFigures figures(Docket docket) {
+        return figures.computeIfAbsent(docket.state(), state -> {
+            Set<String> nodes = names(state.selected().stream().map(PodFact::node));
+            return new GroupFigures(
+                    nodes,
+                    notFresh(nodes.stream()),
+                    names(state.selected().stream().map(PodFact::zone)).size() > 1,
+                    names(Stream.concat(
+                            state.suspicions().stream().map(Suspicion::uid),
+                            state.cases().stream().map(Case::uid))));
+        });
+    }
+
+    private CaseFact fact(Docket docket, Case open) {
+        GroupFigures group = figures(docket);
         return new CaseFact(
                 open.uid(),
                 open.node(),
@@ -84,16 +110,13 @@ record Questions(ClusterFacts facts, AgentStates book, Collection<PodFact> membe
                 open.uncorroborated(),
                 open.voters(),
                 open.observers(),
-                (int) otherNodes,
-                zones > 1,
+                countOthers(group.nodes(), open),
+                group.spansZones(),
                 open.openedNanos());
     }
 
     private List<Probe> probes(Docket docket, Case open) {
-        Set<String> doubted = Stream.concat(
-                        docket.state().suspicions().stream().map(Suspicion::uid),
-                        docket.state().cases().stream().map(Case::uid))
-                .collect(Collectors.toSet());
+        Set<String> doubted = figures(docket).doubted();
         return open.voters().stream()
                 .flatMap(voter ->
                         book.probed(voter.observer(), open.uid()).stream().map(said -> probe(voter, said, doubted)))
@@ -131,28 +154,29 @@ record Questions(ClusterFacts facts, AgentStates book, Collection<PodFact> membe
     }
 
     private Surroundings surroundings(Docket docket, Case open, Set<String> confirmed) {
-        List<Surroundings.Companion> companions = members.stream()
-                .filter(p -> p.node().equals(open.node()) && !p.uid().equals(open.uid()))
-                .filter(PodFact::injected)
+        List<Surroundings.Companion> companions = membersByNode.getOrDefault(open.node(), List.of()).stream()
+                .filter(p -> !p.uid().equals(open.uid()))
                 .map(p -> new Surroundings.Companion(
                         p.uid(), confirmed.contains(p.uid()) ? ConditionStatus.TRUE : ConditionStatus.UNKNOWN))
                 .toList();
-        Predicate<String> other = n -> !n.equals(open.node());
-        int groupNotFresh = (int) nodes(docket.state().selected().stream())
-                .filter(other)
-                .filter(this::notFresh)
-                .count();
-        List<String> others =
-                facts.nodes().stream().map(NodeFact::name).filter(other).toList();
-        return new Surroundings(companions, groupNotFresh, others.size(), (int)
-                others.stream().filter(this::notFresh).count());
+        int otherNodes = facts.nodes().size() - (facts.node(open.node()).isPresent() ? 1 : 0);
+        return new Surroundings(
+                companions,
+                countOthers(figures(docket).nodesNotFresh(), open),
+                otherNodes,
+                countOthers(nodesNotFresh, open));
     }
 
-    private boolean notFresh(String node) {
-        return facts.leases().freshness(node, nowNanos) != Lease.FRESH;
+    /** Counts the nodes other than that of the case. */
+    private static int countOthers(Set<String> nodes, Case open) {
+        return nodes.size() - (nodes.contains(open.node()) ? 1 : 0);
     }
 
-    private static Stream<String> nodes(Stream<PodFact> pods) {
-        return pods.map(PodFact::node).filter(n -> !n.isEmpty()).distinct();
+    private Set<String> notFresh(Stream<String> nodes) {
+        return names(nodes.filter(node -> facts.leases().freshness(node, nowNanos) != Lease.FRESH));
+    }
+
+    private static Set<String> names(Stream<String> names) {
+        return names.filter(name -> !name.isEmpty()).collect(Collectors.toSet());
     }
 }

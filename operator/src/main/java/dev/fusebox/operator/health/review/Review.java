@@ -37,7 +37,11 @@ public final class Review {
     private final Census census = new Census();
     private final Starts starts = new Starts();
     private Set<String> confirmed = Set.of();
+    /** The selected pods of each group at the last look, from which the next two fields are derived. */
+    private List<List<PodFact>> selections = List.of();
+
     private List<PodFact> members = List.of();
+    private Map<String, List<PodFact>> membersByNode = Map.of();
 
     /**
      * The operator's own state, as far as the review does not see it itself.
@@ -57,12 +61,11 @@ public final class Review {
     }
 
     /** Judges all of them. */
-    public void look(Collection<Docket> dockets, long nowNanos) {
-        Map<String, PodFact> byUid = new LinkedHashMap<>();
-        dockets.forEach(d -> d.state().selected().forEach(p -> byUid.put(p.uid(), p)));
-        members = List.copyOf(byUid.values());
+    public void look(Collection<Docket> all, long nowNanos) {
+        indexMembers(all);
+        List<Docket> dockets = all.stream().filter(docket -> !docket.isIdle()).toList();
         Census.Count count = census.take(members, book, nowNanos);
-        Questions questions = new Questions(facts, book, members, nowNanos);
+        Questions questions = new Questions(facts, book, membersByNode, nowNanos);
         confirmed = confirmed(dockets, questions);
         restraints.observeCluster(overloaded(count), nowNanos);
         for (Docket docket : dockets) {
@@ -79,9 +82,23 @@ public final class Review {
         dockets.forEach(docket -> docket.file().judged(judge(docket, questions)));
     }
 
+    private void indexMembers(Collection<Docket> dockets) {
+        List<List<PodFact>> current =
+                dockets.stream().map(docket -> docket.state().selected()).toList();
+        if (!current.equals(selections)) {
+            Map<String, PodFact> byUid = new LinkedHashMap<>();
+            current.forEach(pods -> pods.forEach(pod -> byUid.put(pod.uid(), pod)));
+            members = List.copyOf(byUid.values());
+            membersByNode = members.stream()
+                    .filter(pod -> pod.injected() && !pod.node().isEmpty())
+                    .collect(Collectors.groupingBy(PodFact::node));
+        }
+        selections = current;
+    }
+
     /** Judges one case with what was just read. */
     public Decision again(Target target, Docket docket, Case open, Sighting seen, long nowNanos) {
-        return judge(target, docket, open, seen, new Questions(facts, book, members, nowNanos));
+        return judge(target, docket, open, seen, new Questions(facts, book, membersByNode, nowNanos));
     }
 
     private List<Decision> judge(Docket docket, Questions questions) {
@@ -148,13 +165,12 @@ public final class Review {
 
     /** A node is dead if all members on it are confirmed suspects. */
     private boolean overloaded(Census.Count count) {
-        Map<String, List<PodFact>> byNode = members.stream()
-                .filter(p -> p.injected() && !p.node().isEmpty())
-                .collect(Collectors.groupingBy(PodFact::node));
-        long dead = byNode.values().stream()
-                .filter(on -> on.stream().allMatch(p -> confirmed.contains(p.uid())))
-                .count();
-        return Overload.ofCluster(byNode.size(), (int) dead, count.known(), count.silent());
+        long dead = confirmed.isEmpty()
+                ? 0
+                : membersByNode.values().stream()
+                        .filter(on -> on.stream().allMatch(p -> confirmed.contains(p.uid())))
+                        .count();
+        return Overload.ofCluster(membersByNode.size(), (int) dead, count.known(), count.silent());
     }
 
     private Self self(OptionalLong readAgeNanos, long nowNanos) {

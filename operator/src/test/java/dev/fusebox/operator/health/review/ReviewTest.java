@@ -33,6 +33,7 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import java.time.Instant;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -53,6 +54,19 @@ class ReviewTest {
     private final Restraints restraints = new Restraints();
     private final CaseFile file = new CaseFile();
     private final List<PodFact> pods = new ArrayList<>();
+    private int podReads;
+    private final List<PodFact> countedPods = new AbstractList<>() {
+        @Override
+        public PodFact get(int index) {
+            podReads++;
+            return pods.get(index);
+        }
+
+        @Override
+        public int size() {
+            return pods.size();
+        }
+    };
     private final List<Case> cases = new ArrayList<>();
     private final List<Case> fates = new ArrayList<>();
     private final Set<String> deadNodes = new HashSet<>();
@@ -140,7 +154,7 @@ class ReviewTest {
                 1,
                 Fuse.INTACT,
                 2,
-                pods,
+                countedPods,
                 pods.stream().map(PodFact::uid).toList(),
                 List.of(),
                 MEMBERS,
@@ -386,5 +400,25 @@ class ReviewTest {
         pass(60);
         assertThat(restraints.clusterBreaker()).isEqualTo(Breaker.State.OPEN);
         assertThat(worthTrying()).isEmpty();
+    }
+
+    private int podReadsOfOneLook() {
+        podReads = 0;
+        pass(1);
+        return podReads;
+    }
+
+    @Test
+    void theMembersAreNotReadAgainForEachCase() {
+        verdict(0, "Unreachable");
+        int withOneCase = podReadsOfOneLook();
+        nodeDies(1);
+        nodeDies(2);
+        assertThat(podReadsOfOneLook()).isEqualTo(withOneCase);
+    }
+
+    @Test
+    void anUnchangedGroupWithoutCasesIsNotRead() {
+        assertThat(podReadsOfOneLook()).isZero();
     }
 }

@@ -1,0 +1,57 @@
+package dev.fusebox.operator.hub;
+
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.NameList;
+import dev.fusebox.operator.health.RemediationView.Stall;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reports the groups that are incomplete because the group or the operator is full. Not thread-safe. */
+final class SizeLimits {
+    /** UIDs of existing pods whose agent was refused and has not attached since. */
+    private final Set<String> refused = new HashSet<>();
+
+    private int maxAgents;
+
+    /** Records that the pod's agent was refused because {@code limit} agents are attached. */
+    void refused(String uid, int limit) {
+        refused.add(uid);
+        maxAgents = limit;
+    }
+
+    /** Forgets a refusal, because the agent attached or its pod is gone. */
+    void forget(String uid) {
+        refused.remove(uid);
+    }
+
+    void clear() {
+        refused.clear();
+    }
+
+    /** Returns the stall to report on the group; empty if no limit affects it. */
+    Optional<Stall> stall(GroupState group) {
+        if (group.selected().size() > GroupSpec.MAX_MEMBERS) {
+            return Optional.of(new Stall(
+                    Stall.Kind.TOO_MANY_MEMBERS,
+                    "the selector matches more than the " + GroupSpec.MAX_MEMBERS
+                            + " pods that a group can have, so the others are not watched:"
+                            + " narrow the selector, or split the group"));
+        }
+        List<String> names = group.selected().stream()
+                .filter(pod -> refused.contains(pod.uid()))
+                .map(PodFact::name)
+                .toList();
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Stall(
+                Stall.Kind.AGENT_LIMIT_REACHED,
+                "the operator has reached its limit of " + maxAgents + " agents and refuses those of "
+                        + NameList.of(names) + ", which keep trying: remove agents from other pods,"
+                        + " or divide the namespaces among several releases with watchNamespaces"));
+    }
+}

@@ -1,0 +1,105 @@
+package dev.fusebox.operator.hub;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.health.AgentStates;
+import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.Fuse;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.RemediationView.Stall;
+import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.review.Review;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.roster.TestingSpec;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** When groups of different sizes are evaluated, and what they report at a limit. */
+class LargeGroupsTest {
+    private static final GroupSpec SPEC = new TestingSpec().spec();
+
+    private final ClusterFacts facts = new ClusterFacts();
+    private final AgentStates agents = new AgentStates();
+    private final ManagedGroups groups = new ManagedGroups(agents, facts);
+    private final Remedies remedies =
+            new Remedies(facts, agents, () -> new Review.Post(true, 0, 0), () -> 0, (spec, event) -> {});
+
+    private PodFact pod(int number) {
+        PodFact pod = new TestingPod("p" + number)
+                .named("cart-" + number)
+                .labels(Map.of("app", "cart"))
+                .fact();
+        facts.pod(pod);
+        return pod;
+    }
+
+    private ManagedGroup group(int pods) {
+        for (int number = 0; number < pods; number++) {
+            pod(number);
+        }
+        groups.put(SPEC, RestoredStatus.of(new GroupState.EpochState(0, Fuse.NONE)), 0);
+        return groups.drainDirty().getFirst();
+    }
+
+    private Optional<Stall> stall(ManagedGroup group) {
+        group.controller().evaluate(group.pods(facts), Set.of(), 0, Instant.EPOCH);
+        return remedies.view(group.docket().orElseThrow(), List.of()).stall();
+    }
+
+    @Test
+    void aSmallGroupIsEvaluatedAfterEachReport() {
+        ManagedGroup group = group(ManagedGroups.SMALL_GROUP);
+        groups.agentChanged("p0");
+        assertThat(groups.drainDirty()).containsExactly(group);
+    }
+
+    @Test
+    void aLargeGroupGathersReportsUntilTheNextTickButNotChangesOfPods() {
+        ManagedGroup group = group(ManagedGroups.SMALL_GROUP + 1);
+        groups.agentChanged("p0");
+        assertThat(groups.drainDirty()).isEmpty();
+        groups.tick(new TickSchedule());
+        assertThat(groups.drainDirty()).containsExactly(group);
+        groups.podChanged(pod(0));
+        assertThat(groups.drainDirty()).containsExactly(group);
+    }
+
+    @Test
+    void aPodLeadsToItsGroupWhileBothExist() {
+        ManagedGroup group = group(1);
+        groups.podChanged(pod(1));
+        groups.podGone("p0");
+        assertThat(groups.of("p0")).isEmpty();
+        assertThat(groups.of("p1")).containsExactly(group);
+        groups.remove(SPEC.key());
+        groups.podChanged(pod(2));
+        assertThat(groups.podCount()).isZero();
+        assertThat(groups.drainDirty()).isEmpty();
+    }
+
+    @Test
+    void aGroupWithTooManyPodsIsStalled() {
+        ManagedGroup group = group(GroupSpec.MAX_MEMBERS);
+        assertThat(stall(group)).isEmpty();
+        groups.podChanged(pod(GroupSpec.MAX_MEMBERS));
+        assertThat(stall(group).map(Stall::kind)).contains(Stall.Kind.TOO_MANY_MEMBERS);
+    }
+
+    @Test
+    void aGroupIsStalledWhileTheOperatorHasNoRoomForItsAgent() {
+        ManagedGroup group = group(3);
+        remedies.sizeLimits().refused("p1", 77);
+        assertThat(stall(group).map(Stall::kind)).contains(Stall.Kind.AGENT_LIMIT_REACHED);
+        assertThat(stall(group).orElseThrow().message())
+                .contains("limit of 77 agents", "cart-1")
+                .doesNotContain("cart-0");
+        remedies.sizeLimits().forget("p1");
+        assertThat(stall(group)).isEmpty();
+    }
+}
