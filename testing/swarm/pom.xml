@@ -26,6 +26,10 @@
       <groupId>dev.fusebox</groupId>
       <artifactId>fusebox-proto</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.fusebox</groupId>
+      <artifactId>fusebox-identity</artifactId>
+    </dependency>
     <!-- Commands, metrics and percentiles of the tests of the whole. -->
     <dependency>
       <groupId>dev.fusebox</groupId>
@@ -50,6 +54,10 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
   </dependencies>
 

@@ -53,7 +53,7 @@ public final class Main implements Callable<Integer> {
             names = "--steady-seconds",
             paramLabel = "S",
             defaultValue = "60",
-            description = "how long the idle operator is measured (60)")
+            description = "how long the idle operator is measured; 0: not at all (60)")
     private int steadySeconds;
 
     @Option(
@@ -69,6 +69,34 @@ public final class Main implements Callable<Integer> {
             defaultValue = "0",
             description = "pods of others that the API server has as well (0)")
     private int strangers;
+
+    @Option(
+            names = "--stranger-changes",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "changes per second of pods of others, while the idle operator is measured (0)")
+    private int strangerChanges;
+
+    @Option(
+            names = "--lose-node",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "lose one node and bring it back, N times (0)")
+    private int nodeLosses;
+
+    @Option(
+            names = "--lose-zone",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "lose a third of the nodes at once and bring them back, N times (0)")
+    private int zoneLosses;
+
+    @Option(
+            names = "--replace",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "replace N pods of the first group, one after the other (0)")
+    private int replaced;
 
     @Option(names = "--burns", paramLabel = "N", defaultValue = "120", description = "fuses to burn; 0: none (120)")
     private int burns;
@@ -144,6 +172,15 @@ public final class Main implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--agents must be a multiple of --group-size, and " + agents + " is none of " + groupSize);
         }
+        if (replaced > groupSize) {
+            throw new IllegalArgumentException("--replace must not exceed --group-size");
+        }
+        if (strangerChanges > 0 && strangers < 1) {
+            throw new IllegalArgumentException("--stranger-changes needs --strangers");
+        }
+        if (nodeLosses + zoneLosses > 0 && groupSize < 4) {
+            throw new IllegalArgumentException("--lose-node and --lose-zone need a --group-size of at least 4");
+        }
         Layout layout = new Layout(agents / groupSize, groupSize, namespaces);
         CountDownLatch ended = new CountDownLatch(1);
         cleanUpWhenInterrupted(ended);
@@ -156,6 +193,10 @@ public final class Main implements Callable<Integer> {
                         Duration.ofSeconds(settleSeconds),
                         Duration.ofSeconds(steadySeconds),
                         strangers,
+                        strangerChanges,
+                        nodeLosses,
+                        zoneLosses,
+                        replaced,
                         burns,
                         !noTakeover,
                         seed),

@@ -4,6 +4,7 @@ import dev.fusebox.e2e.command.CommandFailure;
 import dev.fusebox.e2e.command.Pause;
 import dev.fusebox.swarm.agents.Member;
 import dev.fusebox.swarm.agents.Swarm;
+import dev.fusebox.swarm.cluster.Certificates;
 import dev.fusebox.swarm.cluster.ControlPlane;
 import dev.fusebox.swarm.cluster.Kubelets;
 import dev.fusebox.swarm.cluster.Layout;
@@ -15,6 +16,8 @@ import dev.fusebox.swarm.cluster.Strangers;
 import dev.fusebox.swarm.measure.Bound;
 import dev.fusebox.swarm.measure.Latency;
 import dev.fusebox.swarm.measure.Lines;
+import dev.fusebox.swarm.measure.NodeLoss;
+import dev.fusebox.swarm.measure.RollingUpdate;
 import dev.fusebox.swarm.measure.StatusWatch;
 import dev.fusebox.swarm.measure.StatusWrites;
 import dev.fusebox.swarm.measure.Steady;
@@ -28,6 +31,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One run from an empty machine to the figures, and back. */
@@ -46,6 +54,10 @@ final class Run {
      * @param settle from the last group's becoming intact to the measurement
      * @param steady how long the idle operator is measured
      * @param strangers pods of others
+     * @param strangerChanges changes of such pods per second, while the idle operator is measured
+     * @param nodeLosses how often one node is lost
+     * @param zoneLosses how often a third of the nodes is lost
+     * @param replaced pods to replace in a rolling update
      * @param burns fuses to burn
      * @param takeover whether leaders are ended
      * @param seed of everything random in the swarm
@@ -57,6 +69,10 @@ final class Run {
             Duration settle,
             Duration steady,
             int strangers,
+            int strangerChanges,
+            int nodeLosses,
+            int zoneLosses,
+            int replaced,
             int burns,
             boolean takeover,
             long seed) {}
@@ -99,7 +115,8 @@ final class Run {
             try (Kubelets kubelets = new Kubelets(client, layout);
                     StatusWatch watch = new StatusWatch(client);
                     Service service = new Service(operators::all);
-                    Swarm swarm = new Swarm(Service.ADDRESS, service::route, plan.seed())) {
+                    Swarm swarm =
+                            new Swarm(Service.ADDRESS, service::route, new Certificates(client)::of, plan.seed())) {
                 lines.say("starting two operators");
                 operators.complete();
                 lines.say("starting " + layout.agents() + " agents within " + spreadMilliseconds() / 1_000 + " s");
@@ -107,6 +124,13 @@ final class Run {
                     swarm.add(layout.key(g), members.get(g), spreadMilliseconds());
                 }
                 List<Bound> bounds = measure(plane, client, operators, watch, swarm);
+                bounds.addAll(loseNodes(
+                        members, () -> new NodeLoss(client, swarm, watch, kubelets, operators.complete(), lines)));
+                if (plan.replaced() > 0) {
+                    bounds.add(new RollingUpdate(new Population(client, layout), swarm, layout)
+                            .measure(members.getFirst().subList(0, plan.replaced()), lines));
+                }
+                operators.all().forEach(OperatorReplica::mustRun);
                 if (kubelets.missed() > 0) {
                     lines.say("Leases that could not be renewed in time: " + kubelets.missed());
                 }
@@ -122,18 +146,23 @@ final class Run {
         Layout layout = plan.layout();
         Steady steady = new Steady(plane, client);
         List<Bound> bounds = new ArrayList<>();
-        awaitIntact(watch);
+        awaitIntact(watch, operators);
         lines.say("all groups are intact, after "
                 + Math.round(StatusWrites.read(client).requests()) + " status writes; letting things settle for "
                 + plan.settle().toSeconds() + " s");
         Pause.sleep(plan.settle());
-        OperatorReplica leader = operators.complete();
-        lines.say("measuring the idle operators for " + plan.steady().toSeconds() + " s");
-        bounds.addAll(steady.measure(leader, operators.all(), plan.steady(), lines));
+        operators.all().forEach(OperatorReplica::mustRun);
+        if (plan.steady().isPositive()) {
+            lines.say("measuring the idle operators for " + plan.steady().toSeconds() + " s");
+            try (Strangers changing = new Strangers(client, plan.strangers(), plan.strangerChanges())) {
+                bounds.addAll(steady.measure(operators.complete(), operators.all(), plan.steady(), lines));
+                lines.say("pods of others changed " + changing.changesPerSecond() + " times per second");
+            }
+        }
         if (plan.burns() > 0) {
             lines.say("burning " + plan.burns() + " fuses");
             bounds.add(new Latency(client, swarm, watch, layout, plan.seed()).measure(plan.burns(), lines));
-            awaitIntact(watch);
+            awaitIntact(watch, operators);
         }
         if (plan.takeover()) {
             for (boolean gracefully : new boolean[] {true, false}) {
@@ -143,18 +172,28 @@ final class Run {
         return bounds;
     }
 
+    private List<Bound> loseNodes(List<List<Member>> members, Supplier<NodeLoss> loss) {
+        Layout layout = plan.layout();
+        Map<String, List<Member>> groups =
+                IntStream.range(0, layout.groups()).boxed().collect(Collectors.toMap(layout::key, members::get));
+        List<Bound> bounds = new ArrayList<>(loss.get()
+                .measure("node lost", plan.nodeLosses(), groups, round -> Set.of(layout.node(round % layout.nodes()))));
+        bounds.addAll(loss.get().measure("zone lost", plan.zoneLosses(), groups, layout::zone));
+        return bounds;
+    }
+
     private Bound takeOver(KubernetesClient client, Operators operators, StatusWatch watch, boolean gracefully) {
         int burnt = watch.burnt();
         OperatorReplica leader = operators.complete();
         lines.say("ending the leader by " + (gracefully ? "SIGTERM" : "SIGKILL"));
         Bound bound = new Takeover(client, operators, plan.layout().agents()).measure(leader, gracefully, lines);
         operators.complete();
-        awaitIntact(watch);
+        awaitIntact(watch, operators);
         lines.say("all groups are intact; burnt by the change: " + (watch.burnt() - burnt));
         return bound;
     }
 
-    private void awaitIntact(StatusWatch watch) {
+    private void awaitIntact(StatusWatch watch, Operators operators) {
         Layout layout = plan.layout();
         long deadline = System.nanoTime() + INTACT_LIMIT.toNanos();
         while (watch.intact(layout.groupSize()) < layout.groups()) {
@@ -162,6 +201,7 @@ final class Run {
                 throw new CommandFailure("only " + watch.intact(layout.groupSize()) + " of " + layout.groups()
                         + " groups are intact after " + INTACT_LIMIT.toSeconds() + " s");
             }
+            operators.all().forEach(OperatorReplica::mustRun);
             Pause.sleep(LOOK);
         }
     }

@@ -1,6 +1,7 @@
 package dev.fusebox.swarm.agents;
 
 import dev.fusebox.core.roster.GroupEpoch;
+import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -9,13 +10,14 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 
@@ -30,7 +32,10 @@ public final class Swarm implements AutoCloseable {
 
     private final EventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(THREADS, Swarm::daemon, NioIoHandler.newFactory());
-    private final Map<String, SwarmGroup> groups = new HashMap<>();
+    private final Map<String, SwarmGroup> groups = new ConcurrentHashMap<>();
+    private final LongAdder receivedBytes = new LongAdder();
+    private final LongAdder connections = new LongAdder();
+    private final Function<Member, ChannelCredentials> credentials;
     private final String operator;
     private final UnaryOperator<String> route;
     private final SplittableRandom random;
@@ -43,19 +48,29 @@ public final class Swarm implements AutoCloseable {
      * @param seed of everything that is random here
      */
     public Swarm(String operator, UnaryOperator<String> route, long seed) {
+        this(operator, route, member -> InsecureChannelCredentials.create(), seed);
+    }
+
+    /** A swarm whose agents connect with these credentials. */
+    public Swarm(
+            String operator, UnaryOperator<String> route, Function<Member, ChannelCredentials> credentials, long seed) {
+        this.credentials = credentials;
         this.operator = operator;
         this.route = route;
         this.random = new SplittableRandom(seed);
     }
 
-    /** Adds the agents of one group. They attach some time within that period from now. */
+    /** Adds agents to a group. They attach some time within that period from now. */
     public void add(String group, List<Member> members, long withinMilliseconds) {
-        EventLoop loop = loops.next();
-        SwarmGroup together = new SwarmGroup(loop);
-        groups.put(group, together);
+        SwarmGroup together = groups.computeIfAbsent(group, key -> new SwarmGroup(loops.next()));
+        EventLoop loop = together.loop();
         for (Member member : members) {
             SplittableRandom own = random.split();
-            SwarmAgent agent = new SwarmAgent(member, loop, operator, target -> open(loop, target), together, own);
+            Wire wire = new Wire(receivedBytes, connections);
+            ChannelCredentials security = credentials.apply(member);
+            boolean tls = !(security instanceof InsecureChannelCredentials);
+            SwarmAgent agent = new SwarmAgent(
+                    member, tls, wire, operator, target -> open(loop, wire, security, target), together, own);
             together.add(agent);
             agent.start(own.nextLong(withinMilliseconds + 1));
         }
@@ -63,11 +78,26 @@ public final class Swarm implements AutoCloseable {
 
     /** Lets the group reach a verdict about one of its members and burn, if it is intact; see {@link SwarmGroup#burn}. */
     public void burn(String group, int subject, ObjLongConsumer<GroupEpoch> burning) {
+        group(group).burn(subject, burning);
+    }
+
+    /** Returns the bytes that all agents have received from operators, including those of TLS and HTTP/2. */
+    public long receivedBytes() {
+        return receivedBytes.sum();
+    }
+
+    /** Returns the number of connections that agents have opened. */
+    public long connections() {
+        return connections.sum();
+    }
+
+    /** Returns the group {@code namespace/name}. */
+    public SwarmGroup group(String group) {
         SwarmGroup chosen = groups.get(group);
         if (chosen == null) {
             throw new IllegalArgumentException("no group " + group + " in the swarm");
         }
-        chosen.burn(subject, burning);
+        return chosen;
     }
 
     @Override
@@ -75,12 +105,11 @@ public final class Swarm implements AutoCloseable {
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
     }
 
-    private ManagedChannel open(EventLoop loop, String target) {
+    private ManagedChannel open(EventLoop loop, Wire wire, ChannelCredentials security, String target) {
         String[] to = route.apply(target).split(":", 2);
-        return NettyChannelBuilder.forAddress(
-                        new InetSocketAddress(to[0], Integer.parseInt(to[1])), InsecureChannelCredentials.create())
+        return NettyChannelBuilder.forAddress(new InetSocketAddress(to[0], Integer.parseInt(to[1])), security)
                 .eventLoopGroup(loop)
-                .channelType(NioSocketChannel.class)
+                .channelFactory(wire::newChannel)
                 .directExecutor()
                 .disableRetry()
                 .disableServiceConfigLookUp()

@@ -22,6 +22,7 @@ import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
@@ -32,7 +33,9 @@ import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -43,7 +46,8 @@ import java.util.random.RandomGenerator;
  * {@link SwarmGroup} dictates. Confined to its event loop's thread.
  */
 final class SwarmAgent implements AgentInfo, OperatorCommandListener {
-    private static final int OBSERVERS = 5;
+    static final int OBSERVERS = 5;
+    private static final int PEER_PORT = 7946;
     private static final int LEVEL_MILLI = 8_000;
     private static final int MAX_TOMBSTONES = 64;
 
@@ -55,6 +59,8 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
     private final EventLoop loop;
     private final SwarmGroup group;
     private final OperatorLink link;
+    private final Wire wire;
+    private final Map<MemberId, VerdictKind> verdicts = new HashMap<>();
     private final Deque<GroupEpoch> tombstones = new ArrayDeque<>();
     private final List<Evidence> ownStatements = new ArrayList<>();
     private Optional<Roster> roster = Optional.empty();
@@ -66,13 +72,15 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
 
     SwarmAgent(
             Member member,
-            EventLoop loop,
+            boolean tls,
+            Wire wire,
             String operator,
             Function<String, ManagedChannel> connect,
             SwarmGroup group,
             RandomGenerator random) {
         this.id = new MemberId(member.uid());
-        this.loop = loop;
+        this.loop = group.loop();
+        this.wire = wire;
         this.group = group;
         this.self = AgentHello.newBuilder()
                 .setProtocolVersion(RosterCodec.PROTOCOL_VERSION)
@@ -81,6 +89,8 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
                 .setNamespace(member.namespace())
                 .setPodName(member.name())
                 .setNode(member.node())
+                .setPeerPort(PEER_PORT)
+                .setPeerTls(tls)
                 .setSession(GroupCodec.encode(new Session(1, random.nextLong())))
                 .build();
         this.link = new OperatorLink(
@@ -116,6 +126,32 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
         roster.ifPresent(r -> tell(new Notice.MemberJoined(r.groupEpoch(), other)));
     }
 
+    /** Learns of another member's planned leave. */
+    void left(MemberId other) {
+        roster.ifPresent(r -> tell(new Notice.MemberLeft(r.groupEpoch(), other)));
+    }
+
+    Wire wire() {
+        return wire;
+    }
+
+    /** Falls silent. Like an agent that restarts, it keeps only the tombstone of its epoch. */
+    void lose() {
+        wire.cut();
+        roster.ifPresent(r -> bury(r.groupEpoch()));
+        roster = Optional.empty();
+        ownStatements.clear();
+        watched = List.of();
+    }
+
+    private void bury(GroupEpoch epoch) {
+        fuse = FuseState.BURNT;
+        tombstones.addLast(epoch);
+        if (tombstones.size() > MAX_TOMBSTONES) {
+            tombstones.removeFirst();
+        }
+    }
+
     /** Everyone is there. */
     void becomeIntact() {
         if (fuse == FuseState.FORMING) {
@@ -124,42 +160,47 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
         }
     }
 
-    /** Votes against the subject if it is one of its observers, and says that it is suspected. */
+    /** Votes against the subject as one of its observers, and says that it is suspected. */
     void suspect(MemberId subject) {
         roster.filter(r -> fuse == FuseState.INTACT).ifPresent(r -> {
-            int distance = Math.floorMod(r.numberOf(subject) - r.numberOf(id), r.size());
-            if (distance >= 1 && distance <= OBSERVERS) {
-                Evidence vote = new Evidence(
-                        r.groupEpoch(), id, subject, ++evidenceSequence, 0, new Evidence.Vote(1, LEVEL_MILLI, 1));
-                ownStatements.add(vote);
-                link.report(vote);
-            }
+            Evidence vote = new Evidence(
+                    r.groupEpoch(), id, subject, ++evidenceSequence, 0, new Evidence.Vote(1, LEVEL_MILLI, 1));
+            ownStatements.add(vote);
+            link.report(vote);
             tell(new Notice.MemberSuspected(r.groupEpoch(), subject, observers(r), observers(r), LEVEL_MILLI));
         });
     }
 
-    /** Reaches the verdict and burns. */
-    void burn(MemberId subject, MemberId origin, long detectionNanos) {
+    /** Reaches a verdict about each subject; the first one burns the fuse. */
+    void burn(List<MemberId> subjects, MemberId origin, long detectionNanos) {
         roster.filter(r -> fuse == FuseState.INTACT).ifPresent(r -> {
-            VerdictKind kind = subject.equals(id) ? VerdictKind.ISOLATED : VerdictKind.UNREACHABLE;
-            BurnCause why = new BurnCause(
-                    BurnCause.Kind.VERDICT,
-                    Optional.of(kind),
-                    List.of(subject),
-                    origin,
-                    "as the swarm was told to",
-                    false);
-            fuse = FuseState.BURNT;
-            cause = Optional.of(why);
-            tombstones.addLast(r.groupEpoch());
-            if (tombstones.size() > MAX_TOMBSTONES) {
-                tombstones.removeFirst();
+            for (MemberId subject : subjects) {
+                VerdictKind kind = subject.equals(id) ? VerdictKind.ISOLATED : VerdictKind.UNREACHABLE;
+                Verdict verdict = new Verdict(subject, kind, false, "as the swarm was told to");
+                verdicts.put(subject, kind);
+                tell(new Notice.MemberFailed(r.groupEpoch(), verdict, observers(r), observers(r), LEVEL_MILLI));
+                if (fuse == FuseState.INTACT) {
+                    BurnCause why = new BurnCause(
+                            BurnCause.Kind.VERDICT,
+                            Optional.of(kind),
+                            List.of(subject),
+                            origin,
+                            verdict.detail(),
+                            false);
+                    cause = Optional.of(why);
+                    bury(r.groupEpoch());
+                    tell(new Notice.FuseBurnt(r.groupEpoch(), why, detectionNanos));
+                }
             }
-            Verdict verdict = new Verdict(subject, kind, false, why.detail());
-            tell(new Notice.MemberFailed(r.groupEpoch(), verdict, observers(r), observers(r), LEVEL_MILLI));
-            tell(new Notice.FuseBurnt(r.groupEpoch(), why, detectionNanos));
-            tell(new Notice.MembersReported(r.groupEpoch(), List.of(subject)));
+            tell(new Notice.MembersReported(r.groupEpoch(), subjects));
         });
+    }
+
+    private MemberView view(RosterMember member, Roster in) {
+        Optional<VerdictKind> verdict = Optional.ofNullable(verdicts.get(member.id()));
+        boolean heard = fuse != FuseState.FORMING || group.heard(member.id(), in.groupEpoch());
+        MemberState alive = heard ? MemberState.HEALTHY : MemberState.FORMING;
+        return new MemberView(member, verdict.isPresent() ? MemberState.FAILED : alive, verdict, 0, 0, observers(in));
     }
 
     @Override
@@ -175,15 +216,7 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
                         r.revision(),
                         fuse,
                         cause,
-                        r.members().stream()
-                                .map(m -> new MemberView(
-                                        m,
-                                        group.heard(m.id(), r.groupEpoch()) ? MemberState.HEALTHY : MemberState.FORMING,
-                                        Optional.empty(),
-                                        0,
-                                        0,
-                                        observers(r)))
-                                .toList()))
+                        r.members().stream().map(m -> view(m, r)).toList()))
                 .stream()
                 .toList();
     }
@@ -244,7 +277,7 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
         long forMilliseconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - probedSinceNanos);
         watched.forEach(subject -> link.probed(CaseReport.newBuilder()
                 .setSubject(subject.member().value())
-                .setReachable(true)
+                .setReachable(group.isReachable(subject.member()))
                 .setForMilliseconds(forMilliseconds)
                 .build()));
     }
@@ -270,6 +303,7 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
             fuse = FuseState.FORMING;
             cause = Optional.empty();
             ownStatements.clear();
+            verdicts.clear();
         }
         tell(new Notice.RosterAcknowledged(newer.groupEpoch(), newer.revision()));
         group.acknowledged(this, newer, begins);

@@ -1,5 +1,6 @@
 package dev.fusebox.swarm.agents;
 
+import dev.fusebox.core.overlay.WatchGraph;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
@@ -8,11 +9,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
 
-/** The agents of one group, on one event loop: what their protocol would agree on, they see at once. */
-final class SwarmGroup {
+/** The agents of one group, on one event loop: what their protocol would agree on, they see at once. Public methods are thread-safe. */
+public final class SwarmGroup {
     /** From the first vote to the verdict. */
     private static final int SUSPICION_MILLISECONDS = 250;
 
@@ -20,17 +23,76 @@ final class SwarmGroup {
 
     private final EventLoop loop;
     private final Map<MemberId, SwarmAgent> agents = new LinkedHashMap<>();
+    private volatile long intactAtNanos;
 
     SwarmGroup(EventLoop loop) {
         this.loop = loop;
     }
 
+    EventLoop loop() {
+        return loop;
+    }
+
     void add(SwarmAgent agent) {
-        agents.put(agent.id(), agent);
+        loop.execute(() -> agents.put(agent.id(), agent));
+    }
+
+    /** Silences these members. The others suspect them, and burn the fuse a while later. */
+    public void lose(List<Member> members) {
+        List<MemberId> lost =
+                members.stream().map(member -> new MemberId(member.uid())).toList();
+        loop.execute(() -> {
+            lost.stream().map(agents::get).forEach(SwarmAgent::lose);
+            fail(lost, (epoch, nanos) -> {});
+        });
+    }
+
+    /** Lets the lost members reach the operator again. */
+    public void restore() {
+        loop.execute(() -> agents.values().stream()
+                .map(SwarmAgent::wire)
+                .filter(Wire::isCut)
+                .forEach(Wire::restore));
+    }
+
+    /** Ends the member's agent after a planned leave. */
+    public void leave(Member member) {
+        loop.execute(() -> Optional.ofNullable(agents.remove(new MemberId(member.uid())))
+                .ifPresent(agent -> {
+                    agents.values().forEach(other -> other.left(agent.id()));
+                    agent.lose();
+                    agent.wire().disconnect();
+                }));
+    }
+
+    /** Returns whether exactly that many agents are intact with a roster of that size. */
+    public boolean isWhole(int members) {
+        return CompletableFuture.supplyAsync(
+                        () -> agents.values().stream()
+                                        .filter(SwarmAgent::intact)
+                                        .flatMap(agent -> agent.roster().stream())
+                                        .filter(roster -> roster.size() == members)
+                                        .count()
+                                == members,
+                        loop)
+                .join();
+    }
+
+    /** Returns {@link System#nanoTime()} when members last became intact. */
+    public long intactAtNanos() {
+        return intactAtNanos;
+    }
+
+    boolean isReachable(MemberId member) {
+        SwarmAgent agent = agents.get(member);
+        return agent != null && !agent.wire().isCut();
     }
 
     /** An agent took a roster. */
     void acknowledged(SwarmAgent agent, Roster roster, boolean begins) {
+        if (agent.intact()) {
+            return;
+        }
         List<SwarmAgent> others = agents.values().stream()
                 .filter(a -> a != agent && a.isIn(roster.groupEpoch()))
                 .toList();
@@ -43,6 +105,7 @@ final class SwarmGroup {
         if (roster.members().stream().allMatch(m -> heard(m.id(), roster.groupEpoch()))) {
             agent.becomeIntact();
             others.forEach(SwarmAgent::becomeIntact);
+            intactAtNanos = System.nanoTime();
         }
     }
 
@@ -59,14 +122,23 @@ final class SwarmGroup {
      * @param burning takes the epoch and {@link System#nanoTime()} of the verdict, before the first agent tells of it
      */
     void burn(int subject, ObjLongConsumer<GroupEpoch> burning) {
-        loop.execute(() -> {
-            MemberId about = new ArrayList<>(agents.keySet()).get(subject);
-            agents.values().stream().filter(a -> !a.id().equals(about)).forEach(a -> a.suspect(about));
-            loop.schedule(() -> verdict(about, burning), SUSPICION_MILLISECONDS, TimeUnit.MILLISECONDS);
-        });
+        loop.execute(() -> fail(List.of(new ArrayList<>(agents.keySet()).get(subject)), burning));
     }
 
-    private void verdict(MemberId about, ObjLongConsumer<GroupEpoch> burning) {
+    private void fail(List<MemberId> subjects, ObjLongConsumer<GroupEpoch> burning) {
+        agents.values().stream()
+                .flatMap(agent -> agent.roster().stream())
+                .findFirst()
+                .ifPresent(roster -> {
+                    WatchGraph graph = new WatchGraph(roster.groupEpoch(), roster.members(), SwarmAgent.OBSERVERS);
+                    subjects.forEach(subject -> graph.observersOf(subject).stream()
+                            .map(agents::get)
+                            .forEach(observer -> observer.suspect(subject)));
+                });
+        loop.schedule(() -> verdict(subjects, burning), SUSPICION_MILLISECONDS, TimeUnit.MILLISECONDS);
+    }
+
+    private void verdict(List<MemberId> about, ObjLongConsumer<GroupEpoch> burning) {
         List<SwarmAgent> intact =
                 agents.values().stream().filter(SwarmAgent::intact).toList();
         if (intact.isEmpty()) {

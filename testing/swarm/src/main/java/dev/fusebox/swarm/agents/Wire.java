@@ -1,55 +1,89 @@
 package dev.fusebox.swarm.agents;
 
-import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
-import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.ChannelDuplexHandler;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import java.util.concurrent.atomic.LongAdder;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.ReferenceCountUtil;
 import java.net.ConnectException;
 import java.net.SocketAddress;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The network between one agent and the operator. It counts traffic, and can fall silent like a lost node, which closes
  * no connection. Confined to the agent's event loop.
  */
 final class Wire {
-private final LongAdder receivedBytes;
-private final LongAdder connections;
-private Optional<ChannelHandlerContext> current = Optional.empty();
-private boolean cut;
+    private final LongAdder receivedBytes;
+    private final LongAdder connections;
+    private Optional<ChannelHandlerContext> current = Optional.empty();
+    private boolean cut;
 
-Wire(LongAdder receivedBytes, LongAdder connections) { this.receivedBytes = receivedBytes; this.connections = connections; }
+    Wire(LongAdder receivedBytes, LongAdder connections) {
+        this.receivedBytes = receivedBytes;
+        this.connections = connections;
+    }
 
-Channel newChannel() { Channel channel = new NioSocketChannel(); channel.pipeline().addFirst(new Filter()); return channel; }
+    Channel newChannel() {
+        Channel channel = new NioSocketChannel();
+        channel.pipeline().addFirst(new Filter());
+        return channel;
+    }
 
-boolean isCut() { return cut; }
+    boolean isCut() {
+        return cut;
+    }
 
-void cut() { cut = true; }
+    void cut() {
+        cut = true;
+    }
 
-/** Ends the silence. The old connection has lost bytes, so it is closed. */
-void restore() { cut = false; disconnect(); }
+    /** Ends the silence. The old connection has lost bytes, so it is closed. */
+    void restore() {
+        cut = false;
+        disconnect();
+    }
 
-void disconnect() { current.ifPresent(ChannelHandlerContext::close); }
+    void disconnect() {
+        current.ifPresent(ChannelHandlerContext::close);
+    }
 
-private final class Filter extends ChannelDuplexHandler {
-@Override public void connect(ChannelHandlerContext context, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
-if (cut) { promise.setFailure(new ConnectException("the node is lost")); return; }
-connections.increment();
-current = Optional.of(context);
-context.connect(remote, local, promise);
-}
+    private final class Filter extends ChannelDuplexHandler {
+        @Override
+        public void connect(
+                ChannelHandlerContext context, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
+            if (cut) {
+                promise.setFailure(new ConnectException("the node is lost"));
+                return;
+            }
+            connections.increment();
+            current = Optional.of(context);
+            context.connect(remote, local, promise);
+        }
 
-@Override public void channelRead(ChannelHandlerContext context, Object message) {
-if (message instanceof ByteBuf bytes) { receivedBytes.add(bytes.readableBytes()); }
-if (cut) { ReferenceCountUtil.release(message); } else { context.fireChannelRead(message); }
-}
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            if (message instanceof ByteBuf bytes) {
+                receivedBytes.add(bytes.readableBytes());
+            }
+            if (cut) {
+                ReferenceCountUtil.release(message);
+            } else {
+                context.fireChannelRead(message);
+            }
+        }
 
-@Override public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-if (cut) { ReferenceCountUtil.release(message); promise.trySuccess(); } else { context.write(message, promise); }
-}
-}
+        @Override
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            if (cut) {
+                ReferenceCountUtil.release(message);
+                promise.trySuccess();
+            } else {
+                context.write(message, promise);
+            }
+        }
+    }
 }

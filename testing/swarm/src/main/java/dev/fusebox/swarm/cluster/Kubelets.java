@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +30,7 @@ public final class Kubelets implements AutoCloseable {
     });
     private final KubernetesClient client;
     private final AtomicLong missed = new AtomicLong();
+    private volatile Set<String> lost = Set.of();
 
     /** Begins to write, each node at its own time. */
     public Kubelets(KubernetesClient client, Layout layout) {
@@ -38,6 +40,11 @@ public final class Kubelets implements AutoCloseable {
             every(RENEW_MILLISECONDS, n, layout.nodes(), () -> renew(node));
             every(STATUS_MILLISECONDS, n, layout.nodes(), () -> report(node));
         }
+    }
+
+    /** Sets the nodes whose kubelets write nothing. */
+    public void lost(Set<String> nodes) {
+        lost = Set.copyOf(nodes);
     }
 
     /** Writes that failed; each is done again at its next time. */
@@ -60,6 +67,9 @@ public final class Kubelets implements AutoCloseable {
     }
 
     private void renew(String node) {
+        if (lost.contains(node)) {
+            return;
+        }
         client.resource(new LeaseBuilder()
                         .withNewMetadata()
                         .withNamespace(NAMESPACE)
@@ -76,6 +86,9 @@ public final class Kubelets implements AutoCloseable {
     }
 
     private void report(String node) {
+        if (lost.contains(node)) {
+            return;
+        }
         Node heartbeat = new NodeBuilder()
                 .withNewMetadata()
                 .withName(node)

@@ -1,6 +1,8 @@
 package dev.fusebox.swarm.cluster;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -11,6 +13,7 @@ import java.util.stream.IntStream;
  * @param namespaces over which groups are spread
  */
 public record Layout(int groups, int groupSize, int namespaces) {
+    static final int ZONES = 3;
     private static final int PODS_PER_NODE = 8;
 
     /** Checks that this can be. */
@@ -58,5 +61,13 @@ public record Layout(int groups, int groupSize, int namespaces) {
 
     public String nodeOf(int group, int member) {
         return node((group * groupSize + member) % nodes());
+    }
+
+    /** Returns the nodes of one of the three zones. */
+    public Set<String> zone(int zone) {
+        return IntStream.range(0, nodes())
+                .filter(n -> n % ZONES == zone % ZONES)
+                .mapToObj(this::node)
+                .collect(Collectors.toSet());
     }
 }

@@ -37,6 +37,7 @@ public final class OperatorReplica implements AutoCloseable {
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(options);
         words.addAll(List.of("-cp", libraries + "/*", "dev.fusebox.operator.Main", "--insecure"));
+        words.add("--trust-domain=" + Certificates.TRUST_DOMAIN);
         words.add("--agents-port=" + agentsPort);
         words.add("--metrics-port=" + metricsPort);
         words.add("--probes-port=" + probesPort);
@@ -91,6 +92,20 @@ public final class OperatorReplica implements AutoCloseable {
     /** Its own metrics, if it answers. */
     public Optional<Metrics> metrics() {
         return get(metricsPort, "/metrics").map(Metrics::new);
+    }
+
+    /** Returns the time since its loop last turned, or since the request if there is no answer. */
+    public double loopLagSeconds() {
+        String metric = "fusebox_loop_lag_seconds";
+        long begun = System.nanoTime();
+        return get(metricsPort, "/metrics?name%5B%5D=" + metric)
+                .map(text -> new Metrics(text).sum(metric, Map.of()))
+                .orElseGet(() -> (System.nanoTime() - begun) / 1e9);
+    }
+
+    /** Fails the run if the process has ended. */
+    public void mustRun() {
+        daemon.mustRun();
     }
 
     /** How memory and processor time are counted. */

@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -29,6 +31,15 @@ import java.util.stream.IntStream;
  */
 public final class Population {
     private static final int AT_ONCE = 16;
+    /** From this volume the operator infers that the pod's agent uses TLS. */
+    private static final Volume TOKEN = new VolumeBuilder()
+            .withName("token")
+            .withNewProjected()
+            .addNewSource()
+            .withNewServiceAccountToken("fusebox.dev", 3_600L, "token")
+            .endSource()
+            .endProjected()
+            .build();
 
     private final KubernetesClient client;
     private final Layout layout;
@@ -72,7 +83,7 @@ public final class Population {
         Node made = client.resource(new NodeBuilder()
                         .withNewMetadata()
                         .withName(layout.node(number))
-                        .addToLabels("topology.kubernetes.io/zone", "zone-" + number % 3)
+                        .addToLabels("topology.kubernetes.io/zone", "zone-" + number % Layout.ZONES)
                         .endMetadata()
                         .build())
                 .create();
@@ -89,7 +100,22 @@ public final class Population {
                 .updateStatus();
     }
 
-    private Member pod(int group, int member) {
+    /** Begins the deletion of a pod, which stays until {@link #remove}. */
+    public void terminate(Member pod) {
+        client.pods().inNamespace(pod.namespace()).withName(pod.name()).delete();
+    }
+
+    /** Removes a terminating pod, as its kubelet would. */
+    public void remove(Member pod) {
+        client.pods()
+                .inNamespace(pod.namespace())
+                .withName(pod.name())
+                .withGracePeriod(0)
+                .delete();
+    }
+
+    /** Makes one running pod. */
+    public Member pod(int group, int member) {
         Pod made = client.resource(new PodBuilder()
                         .withNewMetadata()
                         .withNamespace(layout.namespace(group))
@@ -102,7 +128,13 @@ public final class Population {
                         .withName("fusebox-agent")
                         .withImage("fusebox/agent")
                         .withRestartPolicy("Always")
+                        .addNewVolumeMount()
+                        .withName(TOKEN.getName())
+                        .withMountPath("/token")
+                        .endVolumeMount()
                         .endInitContainer()
+                        .withVolumes(TOKEN)
+                        .withServiceAccountName("default")
                         .addNewContainer()
                         .withName("app")
                         .withImage("app")

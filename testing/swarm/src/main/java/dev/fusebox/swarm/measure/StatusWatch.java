@@ -47,6 +47,12 @@ public final class StatusWatch implements AutoCloseable {
         return Optional.ofNullable(burntAtNanos.get(groupEpoch));
     }
 
+    /** Returns the group's epoch; 0 before the first. */
+    public long epoch(String key) {
+        Seen seen = newest.get(key);
+        return seen == null ? 0 : seen.epoch();
+    }
+
     /** Epochs that were seen burnt. */
     public int burnt() {
         return burntAtNanos.size();

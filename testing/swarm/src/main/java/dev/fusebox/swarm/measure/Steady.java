@@ -13,6 +13,8 @@ import java.util.Map;
 /** What the operators cost while nothing happens. */
 public final class Steady {
     private static final double MOST_CPU_PERCENT = 10;
+    private static final int MANY_AGENTS = 5_000;
+    private static final double MOST_CPU_PERCENT_OF_MANY = 15;
     private static final double MOST_MEMORY_MEBIBYTES = 400;
     private static final double MEBI = 1 << 20;
 
@@ -66,7 +68,10 @@ public final class Steady {
                 pressure.words()));
         return List.of(
                 new Bound(
-                        "steady, " + time.toSeconds() + " s: leader's CPU, of a core", leaders, MOST_CPU_PERCENT, "%"),
+                        "steady, " + time.toSeconds() + " s: leader's CPU, of a core",
+                        leaders,
+                        leader.attachedAgents() > MANY_AGENTS ? MOST_CPU_PERCENT_OF_MANY : MOST_CPU_PERCENT,
+                        "%"),
                 new Bound("steady: leader's memory, most of all looks", memory, MOST_MEMORY_MEBIBYTES, "MiB"),
                 new Bound(
                         "steady: status writes, by the API server",

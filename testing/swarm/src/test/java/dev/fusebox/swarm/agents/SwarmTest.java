@@ -86,6 +86,25 @@ class SwarmTest {
         }
     }
 
+    @Test
+    void aLostMemberIsLeftOutOfTheNextEpochAndJoinsWhenItIsBack() throws Exception {
+        try (TestingOperator operator = new TestingOperator();
+                Swarm swarm = new Swarm("operator:1", target -> operator.address(), 4)) {
+            operator.leads(MEMBERS);
+            swarm.add(TestingOperator.KEY, MEMBERS, 100);
+            operator.tells(s -> s.epoch() == 1 && isWhole(s));
+
+            swarm.group(TestingOperator.KEY).lose(MEMBERS.subList(0, 1));
+            GroupState without = operator.tells(s -> s.epoch() == 2 && s.fuse() == Fuse.INTACT);
+            swarm.group(TestingOperator.KEY).restore();
+            operator.tells(s -> s.epoch() == 2 && s.healthy() == AGENTS);
+
+            assertThat(without.roster()).hasSize(AGENTS - 1).doesNotContain("uid-0");
+            assertThat(swarm.receivedBytes()).isPositive();
+            assertThat(operator.refused()).isEmpty();
+        }
+    }
+
     private static boolean isWhole(GroupState state) {
         return state.fuse() == Fuse.INTACT && state.reporting() == AGENTS;
     }
