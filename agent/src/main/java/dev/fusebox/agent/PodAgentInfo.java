@@ -11,6 +11,7 @@ import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
@@ -70,8 +71,8 @@ final class PodAgentInfo implements AgentInfo {
     }
 
     @Override
-    public List<String> groups() {
-        return loop.rosters().stream().map(r -> r.groupEpoch().group()).toList();
+    public List<Roster> rosters() {
+        return loop.rosters();
     }
 
     @Override

@@ -43,8 +43,16 @@ public final class AgentMetrics {
         suspicions(text, "confirmed", MetricCounter.SUSPICIONS_CONFIRMED);
         counter(text, "own_stalls", "Times that this agent itself stood still.", MetricCounter.OWN_STALLS);
         rare(text, "probe_rounds", "Probe rounds begun.", counts.of(MetricCounter.PROBE_ROUNDS));
-        rare(text, "retransmissions", "Messages sent again for want of an acknowledgement.", counts.of(MetricCounter.RETRANSMISSIONS));
-        rare(text, "streams_renewed", "Streams dropped because they were silent.", counts.of(MetricCounter.STREAMS_RENEWED));
+        rare(
+                text,
+                "retransmissions",
+                "Messages sent again for want of an acknowledgement.",
+                counts.of(MetricCounter.RETRANSMISSIONS));
+        rare(
+                text,
+                "streams_renewed",
+                "Streams dropped because they were silent.",
+                counts.of(MetricCounter.STREAMS_RENEWED));
         drops(text);
         text.single("fusebox_local_health_score", "gauge", "Local health, 0 (well) to 8.", agent.localHealth());
         text.single(
@@ -58,9 +66,7 @@ public final class AgentMetrics {
                         "gauge",
                         "Seconds until this agent's certificate ends. It is renewed when half of its day is over.",
                         left.toSeconds()));
-        rare(text, "application_progress",
-                "Times that the application said it makes progress.",
-                agent.progress());
+        rare(text, "application_progress", "Times that the application said it makes progress.", agent.progress());
         restarts(text, agent);
         String checks = "fusebox_application_checks_total";
         text.head(checks, "counter", "Looks at the application, from the first that found it well.");
@@ -91,7 +97,8 @@ public final class AgentMetrics {
         text.head(name, "counter", "What was dropped, by reason.");
         for (MetricCounter counter : MetricCounter.values()) {
             if (counter.name().startsWith(DROPPED_PREFIX)) {
-                text.sampleUnlessZero(name, reason(counter.name().substring(DROPPED_PREFIX.length())), counts.of(counter));
+                text.sampleUnlessZero(
+                        name, reason(counter.name().substring(DROPPED_PREFIX.length())), counts.of(counter));
             }
         }
         for (DropReason drop : DropReason.values()) {
@@ -127,7 +134,7 @@ public final class AgentMetrics {
                 long members =
                         view.members().stream().filter(m -> m.state() == state).count();
                 if (members > 0 || state == MemberState.HEALTHY) {
-                text.sample("fusebox_group_members", labels(view, GroupJson.apiName(state)), members);
+                    text.sample("fusebox_group_members", labels(view, GroupJson.apiName(state)), members);
                 }
             }
         }

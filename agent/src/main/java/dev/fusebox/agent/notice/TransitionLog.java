@@ -81,7 +81,10 @@ public final class TransitionLog implements NoticeListener {
         log.intact |= notice instanceof Notice.FuseIntact;
         if (!log.intact
                 && notice instanceof Notice.MemberJoined joined
-                && roster.get().member(joined.subject()).filter(RosterMember::isFounder).isPresent()) {
+                && roster.get()
+                        .member(joined.subject())
+                        .filter(RosterMember::isFounder)
+                        .isPresent()) {
             // The line about the intact fuse stands for all of these.
             return;
         }
@@ -94,7 +97,8 @@ public final class TransitionLog implements NoticeListener {
 
     private Optional<Roster> roster(Notice notice) {
         return rosters.get().stream()
-                .filter(roster -> roster.groupEpoch().group().equals(notice.groupEpoch().group()))
+                .filter(roster ->
+                        roster.groupEpoch().group().equals(notice.groupEpoch().group()))
                 .findFirst();
     }
 
@@ -103,20 +107,30 @@ public final class TransitionLog implements NoticeListener {
             case Notice.MemberSuspected n -> add(log, Level.INFO, "suspected", n.subject());
             case Notice.MemberRefuted n -> add(log, Level.INFO, "refuted", n.subject());
             case Notice.MemberFailed n ->
-                add(log, Level.WARNING, "failed (" + n.verdict().kind() + ")", n.verdict().subject());
+                add(
+                        log,
+                        Level.WARNING,
+                        "failed (" + n.verdict().kind() + ")",
+                        n.verdict().subject());
             case Notice.MemberLeft n -> add(log, Level.INFO, "left", n.subject());
             case Notice.MemberRecovered n -> add(log, Level.INFO, "recovered", n.subject());
             case Notice.MemberJoined n -> add(log, Level.INFO, "joined", n.subject());
             case Notice.MemberMissing n ->
                 add(log, Level.WARNING, cannotConnect.test(n.subject()) ? "no connection to" : "missing", n.subject());
             case Notice.LinkDegraded n ->
-                add(log, Level.WARNING, n.blindObservers().isEmpty() ? "links well again" : "bad links to", n.subject());
+                add(
+                        log,
+                        Level.WARNING,
+                        n.blindObservers().isEmpty() ? "links well again" : "bad links to",
+                        n.subject());
             case Notice.MembersReported n -> {}
             case Notice.RosterAcknowledged n -> {}
             case Notice.RemovedFromGroup n -> logAlone(n);
             case Notice.FuseIntact n -> logAlone(n);
             case Notice.FuseBurnt n -> {
-                n.cause().verdict().ifPresent(verdict -> log.namedByBurn = n.cause().subjects());
+                n.cause()
+                        .verdict()
+                        .ifPresent(verdict -> log.namedByBurn = n.cause().subjects());
                 logAlone(n);
             }
         }
@@ -166,7 +180,14 @@ public final class TransitionLog implements NoticeListener {
                         n.reason().planned() ? Level.INFO : Level.WARNING,
                         n,
                         "this member was removed (" + n.reason() + ") and no longer watches the group");
-            case Notice.FuseIntact n -> log(Level.INFO, n, "fuse intact, revision " + n.revision() + roster(n).map(r -> ", " + r.size() + " members").orElse(""));
+            case Notice.FuseIntact n ->
+                log(
+                        Level.INFO,
+                        n,
+                        "fuse intact, revision " + n.revision()
+                                + roster(n)
+                                        .map(r -> ", " + r.size() + " members")
+                                        .orElse(""));
             case Notice.FuseBurnt n ->
                 log(
                         Level.WARNING,

@@ -4,6 +4,7 @@ import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.IdleSummary;
@@ -16,8 +17,8 @@ public interface AgentInfo {
 
     List<GroupView> views();
 
-    /** Returns the names of the groups that this agent is in. */
-    List<String> groups();
+    /** Returns the rosters of the groups that this agent is in. */
+    List<Roster> rosters();
 
     /** Returns whether this agent's attempts to connect to the member are failing. */
     boolean cannotConnect(MemberId member);

@@ -5,7 +5,6 @@ import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.wire.OperatorCodec;
-import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
@@ -23,9 +22,7 @@ import dev.fusebox.proto.v1.OrderResult;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.netty.channel.EventLoop;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -42,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class OperatorLink implements NoticeListener, OperatorStream.Callbacks {
     private static final long ATTACH_TIMEOUT_SECONDS = 5;
     private static final long IDLE_SECONDS = 10;
+    private static final long RETRY_SECONDS = 60;
     private static final long APPLICATION_MILLISECONDS = 500;
     private static final Logger LOG = Logger.getLogger(OperatorLink.class.getName());
 
@@ -57,10 +55,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private final ReportBuilder reports = new ReportBuilder();
     private final MemberReportFilter memberReports;
     private final ReportQueue queue;
-
-    /** The last roster of each group on the current stream, to which the next difference applies. */
-    private final Map<String, Roster> bases = new HashMap<>();
-
+    private StreamRosters rosters = new StreamRosters();
     private @Nullable OperatorStream current;
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
     private boolean outageLogged;
@@ -101,6 +96,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     public void start() {
         begun = true;
         attach(operator);
+        eventLoop.scheduleAtFixedRate(this::retryRefusedGroups, RETRY_SECONDS, RETRY_SECONDS, TimeUnit.SECONDS);
         eventLoop.scheduleAtFixedRate(this::idle, IDLE_SECONDS, IDLE_SECONDS, TimeUnit.SECONDS);
         eventLoop.scheduleAtFixedRate(
                 this::applicationChanged, APPLICATION_MILLISECONDS, APPLICATION_MILLISECONDS, TimeUnit.MILLISECONDS);
@@ -221,7 +217,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             case OperatorCodec.MemberInput forMember -> {
                 inputs.accept(forMember.input());
                 if (forMember.input() instanceof Input.GroupRemoved removed) {
-                    bases.remove(removed.group());
+                    rosters.remove(removed.group());
                     pod.removed(removed.group());
                 }
             }
@@ -236,22 +232,24 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
 
     private void apply(OperatorStream stream, OperatorCodec.RosterChanged changed, Detection detection) {
         String group = changed.diff().changed().groupEpoch().group();
-        Optional<Roster> roster = Optional.ofNullable(bases.get(group)).flatMap(changed.diff()::applyTo);
+        Optional<Roster> roster = rosters.complete(changed.diff());
         if (roster.isPresent()) {
             apply(roster.get(), changed.rules(), detection);
-        } else {
+        } else if (!rosters.isRefused(group)) {
             counts.count(DropReason.OPERATOR_MALFORMED);
             stream.cancel("a change does not fit the roster of " + group + "; a new stream brings the whole roster");
         }
     }
 
     private void apply(Roster roster, PodRules rules, Detection detection) {
-        if (isOneTooMany(roster)) {
-            LOG.warning(roster.groupEpoch().group() + " does without this pod: it is in "
-                        + FuseTable.MAX_ADVERTISED + " groups, and that is the most");
+        Optional<String> excess = AgentLimits.exceededBy(roster, agent.rosters());
+        if (excess.isPresent()) {
+            refuse(roster.groupEpoch().group(), excess.get());
             return;
         }
-        bases.put(roster.groupEpoch().group(), roster);
+        if (rosters.accept(roster)) {
+            idle();
+        }
         reports.remember(roster.groupEpoch(), detection);
         // Apply the pod rules first: the roster itself may burn the previous epoch.
         pod.rules(rules);
@@ -264,7 +262,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             return;
         }
         current = null;
-        bases.clear();
+        rosters = new StreamRosters();
         queue.clear();
         if (refused.isPresent()) {
             OperatorCodec.Refused refusal = refused.get();
@@ -283,14 +281,24 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         attachAfter(operator, reconnect.nextMilliseconds());
     }
 
-    /**
-     * Returns whether the roster exceeds the group limit. Members advertise a limited number of epochs; one more would
-     * displace another, which peers would treat as lost.
-     */
-    private boolean isOneTooMany(Roster roster) {
-        List<String> groups = agent.groups();
-        return groups.size() >= FuseTable.MAX_ADVERTISED
-                && !groups.contains(roster.groupEpoch().group());
+    /** Stays out of the group, or leaves it: with an outdated roster this member would watch the wrong peers. */
+    private void refuse(String group, String excess) {
+        if (agent.rosters().stream().anyMatch(held -> held.groupEpoch().group().equals(group))) {
+            inputs.accept(new Input.GroupRemoved(group));
+            pod.removed(group);
+        }
+        if (rosters.refuse(group)) {
+            LOG.warning("this pod takes no part in " + group + ": its agent would have " + excess
+                    + ". Its other groups go on. Select the pod in fewer or smaller groups");
+            idle();
+        }
+    }
+
+    private void retryRefusedGroups() {
+        OperatorStream stream = current;
+        if (stream != null && rosters.mayHaveRoom()) {
+            stream.cancel("a refused group may fit now; a new stream brings its roster");
+        }
     }
 
     private void attachAfter(String target, long afterMilliseconds) {
@@ -322,7 +330,9 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         reportedApplication = agent.application();
         put(
                 new ReportQueue.Topic.Idle(),
-                AgentMessage.newBuilder().setIdle(agent.idle()).build());
+                AgentMessage.newBuilder()
+                        .setIdle(agent.idle().toBuilder().addAllRefusedGroups(rosters.refused()))
+                        .build());
     }
 
     private void put(GroupEpoch in, MemberReport report) {

@@ -22,8 +22,7 @@ class HealthApiTest {
     private final TestingAgent agent = new TestingAgent();
     private final List<String> answers = new ArrayList<>();
     private final AgentCounters counts = new AgentCounters();
-    private final HealthApi api =
-            new HealthApi(new AgentMetrics("1", counts, new DetectionLatency()), agent);
+    private final HealthApi api = new HealthApi(new AgentMetrics("1", counts, new DetectionLatency()), agent);
 
     private void get(String path) {
         api.handle(new Request("GET", List.of(path), Map.of(), Map.of(), ""), new HttpResponder() {
@@ -65,7 +64,10 @@ class HealthApiTest {
 
     private List<String> series() {
         get("metrics");
-        return answers.getLast().lines().filter(line -> line.startsWith("fusebox_")).toList();
+        return answers.getLast()
+                .lines()
+                .filter(line -> line.startsWith("fusebox_"))
+                .toList();
     }
 
     @Test

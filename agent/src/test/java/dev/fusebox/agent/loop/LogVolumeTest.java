@@ -28,7 +28,8 @@ class LogVolumeTest {
     /** Starts members 0 to size - 1, and one more that can replace a member. */
     private void start(int members) {
         size = members;
-        loops = new VirtualLoops(IntStream.rangeClosed(0, size).mapToObj(i -> "m" + i).toArray(String[]::new));
+        loops = new VirtualLoops(
+                IntStream.rangeClosed(0, size).mapToObj(i -> "m" + i).toArray(String[]::new));
         DelayScheduler later = (nanos, action) -> {
             summariesDue.add(action);
             return () -> {};
@@ -36,7 +37,8 @@ class LogVolumeTest {
         IntStream.rangeClosed(0, size).forEach(i -> {
             Station station = loops.station("m" + i);
             station.listeners.add(new TransitionLog(
-                    station.loop::rosters, station.loop::cannotConnect, later, (level, line) -> linesOf(i).add(line)));
+                    station.loop::rosters, station.loop::cannotConnect, later, (level, line) -> linesOf(i)
+                            .add(line)));
             station.begin();
         });
     }
@@ -46,8 +48,8 @@ class LogVolumeTest {
     }
 
     private void push(long epoch, long revision, Fate fate, IntStream numbers) {
-        List<RosterMember> members = numbers.mapToObj(
-                        i -> new RosterMember(new MemberId("m" + i), "", "m" + i + ":1", "n" + i, "", i == size ? 2 : 1))
+        List<RosterMember> members = numbers.mapToObj(i ->
+                        new RosterMember(new MemberId("m" + i), "", "m" + i + ":1", "n" + i, "", i == size ? 2 : 1))
                 .toList();
         Roster roster = new Roster(
                 new GroupEpoch(VirtualLoops.GROUP, epoch), revision, members, DetectionSettings.DEFAULTS, fate, false);
@@ -79,8 +81,12 @@ class LogVolumeTest {
         for (int i = 1; i < size; i++) {
             assertThat(linesOf(i))
                     .satisfiesExactly(
-                            line -> assertThat(line).startsWith("g#1 fuse burnt").contains("[m0]"),
-                            line -> assertThat(line).startsWith("g#2 fuse intact").contains("299 members"),
+                            line -> assertThat(line)
+                                    .startsWith("g#1 fuse burnt")
+                                    .contains("[m0]"),
+                            line -> assertThat(line)
+                                    .startsWith("g#2 fuse intact")
+                                    .contains("299 members"),
                             line -> assertThat(line).isEqualTo("g#2 joined: m300"));
         }
         assertThat(linesOf(size)).hasSizeBetween(2, 3);

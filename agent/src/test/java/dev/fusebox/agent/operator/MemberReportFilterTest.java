@@ -9,6 +9,7 @@ import dev.fusebox.core.member.GroupView.MemberView;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
@@ -63,7 +64,8 @@ class MemberReportFilterTest {
 
         assertThat(witnesses).hasSize(64).isEqualTo(reporters(LARGE, report("y", State.MISSING)));
         assertThat(List.of(0, 1, 2))
-                .allSatisfy(zone -> assertThat(witnesses).filteredOn(i -> i % 3 == zone).hasSizeBetween(21, 22));
+                .allSatisfy(zone ->
+                        assertThat(witnesses).filteredOn(i -> i % 3 == zone).hasSizeBetween(21, 22));
     }
 
     @Test
@@ -86,8 +88,12 @@ class MemberReportFilterTest {
         assertThat(List.of(
                         report(ORDINARY, State.FAILED),
                         report("m1", State.FAILED),
-                        report("m2", State.MISSING).toBuilder().setUnconnected(true).build(),
-                        report("m3", State.HEALTHY).toBuilder().addBlindObservers("m4").build()))
+                        report("m2", State.MISSING).toBuilder()
+                                .setUnconnected(true)
+                                .build(),
+                        report("m3", State.HEALTHY).toBuilder()
+                                .addBlindObservers("m4")
+                                .build()))
                 .allMatch(report -> filter.admit(G, report));
     }
 
@@ -98,8 +104,8 @@ class MemberReportFilterTest {
         }
 
         @Override
-        public List<String> groups() {
-            return List.of(G.group());
+        public List<Roster> rosters() {
+            return List.of();
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.fusebox.agent.peer.LoopThread;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.wire.GroupCodec;
+import dev.fusebox.agent.wire.RosterCodec;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.FuseTable;
@@ -41,6 +42,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -81,8 +83,10 @@ class OperatorLinkTest {
         }
 
         @Override
-        public List<String> groups() {
-            return groups;
+        public List<dev.fusebox.core.roster.Roster> rosters() {
+            return groups.stream()
+                    .map(name -> AgentLimitsTest.group(name, 8, name))
+                    .toList();
         }
 
         @Override
@@ -420,7 +424,8 @@ class OperatorLinkTest {
     }
 
     private static Roster.Builder roster(long revision, String... members) {
-        Roster.Builder roster = Roster.newBuilder().setGroupEpoch(GroupCodec.encode(G)).setFate(Fate.NOTIFY);
+        Roster.Builder roster =
+                Roster.newBuilder().setGroupEpoch(GroupCodec.encode(G)).setFate(Fate.NOTIFY);
         List.of(members).forEach(id -> roster.addMembersBuilder().setId(id).setJoinedRevision(revision));
         return roster.setRevision(revision);
     }
@@ -431,9 +436,11 @@ class OperatorLinkTest {
         attach(operator.address());
         assertThat(operator.next().getHello().getRosterDiffs()).isTrue();
         StreamObserver<OperatorMessage> down = operator.awaitAttached();
-        down.onNext(OperatorMessage.newBuilder().setRoster(roster(1, "b", "c", "d")).build());
+        down.onNext(
+                OperatorMessage.newBuilder().setRoster(roster(1, "b", "c", "d")).build());
         nextInput();
-        RosterDiff.Builder diff = RosterDiff.newBuilder().setChanged(roster(2, "a", "d")).addRemoved("c");
+        RosterDiff.Builder diff =
+                RosterDiff.newBuilder().setChanged(roster(2, "a", "d")).addRemoved("c");
         diff.setBaseEpoch(2).setBaseRevision(1).setSize(3);
         down.onNext(OperatorMessage.newBuilder().setRosterDiff(diff).build());
 
@@ -446,5 +453,37 @@ class OperatorLinkTest {
         down.onNext(OperatorMessage.newBuilder().setRosterDiff(diff).build());
         nextOf(AgentMessage.BodyCase.HELLO);
         assertThat(inputs).isEmpty();
+    }
+
+    @Test
+    void aGroupThatOutgrowsTheLimitsIsLeftAndNamedToTheOperatorUntilItFits() throws Exception {
+        IntStream.range(1, AgentLimits.MAX_GROUPS).forEach(i -> groups.add("team/g" + i));
+        attach(operator.address());
+        StreamObserver<OperatorMessage> down = operator.awaitAttached();
+        down.onNext(OperatorMessage.newBuilder()
+                .setRoster(RosterCodec.encode(AgentLimitsTest.group("team/g", 64, "m")))
+                .build());
+
+        assertThat(nextInput()).isEqualTo(new Input.GroupRemoved("team/g"));
+        assertThat(pod.received()).containsExactly("removed team/g");
+        awaitRefused(List.of("team/g"));
+
+        down.onNext(OperatorMessage.newBuilder()
+                .setRosterDiff(RosterDiff.newBuilder()
+                        .setBaseEpoch(1)
+                        .setBaseRevision(1)
+                        .setChanged(roster(2)))
+                .build());
+        down.onNext(OperatorMessage.newBuilder().setRoster(roster(3, "self")).build());
+        assertThat(nextInput()).isInstanceOf(Input.RosterReceived.class);
+        awaitRefused(List.of());
+        assertThat(counts.of(DropReason.OPERATOR_MALFORMED)).isZero();
+    }
+
+    private void awaitRefused(List<String> expected) throws InterruptedException {
+        List<String> refused;
+        do {
+            refused = nextOf(AgentMessage.BodyCase.IDLE).getIdle().getRefusedGroupsList();
+        } while (!expected.equals(refused));
     }
 }

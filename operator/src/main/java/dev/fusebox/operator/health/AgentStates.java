@@ -54,6 +54,7 @@ public final class AgentStates {
         String peerAddress = "";
         int peerPort;
         boolean peerTls;
+        Set<String> refusedGroups = Set.of();
         /**
          * The pod's IP on the API server when the agent attached. If it changes, it overrides the agent's own address.
          */
@@ -158,6 +159,7 @@ public final class AgentStates {
         agent.members.clear();
         agent.votes.clear();
         agent.probed.clear();
+        agent.refusedGroups = Set.of();
         String own = hello.getNamespace() + "/";
         hello.getGroupsList().stream()
                 .filter(report -> report.getGroupEpoch().getGroup().startsWith(own))
@@ -262,6 +264,16 @@ public final class AgentStates {
         long age = Math.clamp(report.getForMilliseconds(), 0, MAX_AGE_MILLISECONDS) * 1_000_000L;
         ProbeResult result = new ProbeResult(report.getReachable(), nowNanos - age, nowNanos);
         agent(uid).ifPresent(a -> a.probed.put(report.getSubject(), result));
+    }
+
+    /** Stores the groups that exceed the agent's limits. The next evaluation of each group shows them. */
+    public void refusedGroups(String uid, List<String> groups) {
+        agent(uid).ifPresent(a -> a.refusedGroups = Set.copyOf(groups));
+    }
+
+    /** Returns whether the group exceeds the agent's limits. */
+    boolean refuses(String uid, String group) {
+        return agent(uid).filter(a -> a.refusedGroups.contains(group)).isPresent();
     }
 
     /** Stores the state of the agent's application. Returns whether it changed. */

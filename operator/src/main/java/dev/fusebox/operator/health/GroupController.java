@@ -3,7 +3,6 @@ package dev.fusebox.operator.health;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.Cause;
-import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.OperatorMessage;
@@ -188,12 +187,12 @@ public final class GroupController {
         events.addAll(cases.update(epoch, suspicions.all(), recovered(), byUid, nowNanos, wall));
         if (warm && fuse == Fuse.FORMING) {
             Set<String> silent =
-                    uids(members.firstMembers(), uid -> currentReport(uid).isEmpty());
+                    uids(members.firstMembers(), uid -> reports().of(uid).isEmpty());
             waiting.onFirstMembers(
                     epoch,
                     selected,
                     silent,
-                    suspicions.missing(),
+                    reports().missing(members.uids(), suspicions.missing()),
                     members.uids().size(),
                     nowNanos);
         }
@@ -218,23 +217,17 @@ public final class GroupController {
         return of.stream().filter(which).collect(Collectors.toSet());
     }
 
-    /** Returns the agent's latest report, if it is about the current epoch. */
-    private Optional<GroupReport> currentReport(String uid) {
-        return agentStates.report(uid, spec.key(), epoch);
-    }
-
-    private boolean reportsIntact(String uid) {
-        return currentReport(uid).filter(r -> r.getFuse() == FuseState.INTACT).isPresent();
-    }
-
-    /** Returns whether the agent is attached, reports the current epoch, and its application has not failed. */
-    private boolean isPresent(String uid) {
-        return agentStates.isAttached(uid) && currentReport(uid).isPresent() && !agentStates.applicationFailed(uid);
+    private EpochReports reports() {
+        return new EpochReports(spec.key(), epoch, agentStates);
     }
 
     /** Returns the members that take part in the intact group. */
     private Set<String> recovered() {
-        return fuse == Fuse.INTACT ? uids(members.uids(), uid -> isPresent(uid) && reportsIntact(uid)) : Set.of();
+        return fuse == Fuse.INTACT
+                ? uids(
+                        members.uids(),
+                        uid -> reports().isPresent(uid) && reports().isIntact(uid))
+                : Set.of();
     }
 
     /**
@@ -261,7 +254,7 @@ public final class GroupController {
         }
         warm = true;
         if (fuse == Fuse.FORMING || fuse == Fuse.INTACT) {
-            members = EpochMembers.reported(epoch, spec, candidates, this::currentReport);
+            members = EpochMembers.reported(epoch, spec, candidates, reports()::of);
             absentAtTakeover = absent(candidates);
         }
     }
@@ -406,7 +399,7 @@ public final class GroupController {
     }
 
     private void becomeIntact() {
-        if (fuse == Fuse.FORMING && members.firstMembers().stream().allMatch(this::reportsIntact)) {
+        if (fuse == Fuse.FORMING && members.firstMembers().stream().allMatch(reports()::isIntact)) {
             fuse = Fuse.INTACT;
             waiting.on("");
         }
@@ -475,11 +468,11 @@ public final class GroupController {
                 spec.minMembers(),
                 selected,
                 List.copyOf(members.uids()),
-                members.uids().stream().filter(this::isPresent).toList(),
+                members.uids().stream().filter(reports()::isPresent).toList(),
                 (int) selected.stream()
                         .filter(p -> agentStates.isAttached(p.uid()))
                         .count(),
-                suspicions.missing(),
+                reports().missing(members.uids(), suspicions.missing()),
                 suspicions.all(),
                 suspicions.blindLinks(),
                 incidents.all(),

@@ -101,7 +101,7 @@ final class WaitReason {
                 .map(PodFact::name)
                 .toList();
         on(NameList.of(names), names.size(), members);
-        if (missing.stream().anyMatch(MissingMember::unconnected)) {
+        if (missing.stream().anyMatch(one -> one.unconnected() || one.refused())) {
             what += ": " + MissingMember.text(missing, selected);
         }
     }

@@ -29,6 +29,7 @@ record AgentReports(
                         message.getEvidence().getGroupEpoch(),
                         () -> agentStates.report(uid, message.getEvidence()));
             case IDLE -> {
+                agentStates.refusedGroups(uid, message.getIdle().getRefusedGroupsList());
                 if (agentStates.application(uid, message.getIdle().getApplication())) {
                     groups.agentChanged(uid);
                 }

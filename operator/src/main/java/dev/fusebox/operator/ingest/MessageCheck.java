@@ -85,7 +85,7 @@ final class MessageCheck {
             case GROUP -> group(message.getGroup());
             case MEMBER -> member(message.getMember());
             case EVIDENCE -> evidence(message.getEvidence());
-            case IDLE -> Optional.empty();
+            case IDLE -> refusedGroups(message.getIdle().getRefusedGroupsList());
             case PROBED -> id(message.getProbed().getSubject(), "probed.subject");
             case ORDER_RESULT -> id(message.getOrderResult().getId(), "order_result.id");
             case BODY_NOT_SET -> Optional.of("empty message");
@@ -104,6 +104,12 @@ final class MessageCheck {
             fault = fault.or(() -> group(report));
         }
         return fault;
+    }
+
+    private static Optional<String> refusedGroups(List<String> groups) {
+        return groups.size() > MAX_GROUPS || groups.stream().anyMatch(group -> group.length() > MAX_GROUP)
+                ? Optional.of("refused_groups out of range")
+                : Optional.empty();
     }
 
     private static Optional<String> group(GroupReport report) {

@@ -174,7 +174,8 @@ class EpochMembersTest {
 
     @Test
     void podsAboveTheLimitStayOutsideUntilAMemberLeaves() {
-        List<PodFact> pods = List.copyOf(new VirtualCluster().pods(GroupSpec.MAX_MEMBERS + 1).pods.values());
+        List<PodFact> pods = List.copyOf(
+                new VirtualCluster().pods(GroupSpec.MAX_MEMBERS + 1).pods.values());
         EpochMembers members = EpochMembers.first(1, notify(RemediationPolicy.DEFAULT), pods);
 
         members.revise(pods, Set.of());

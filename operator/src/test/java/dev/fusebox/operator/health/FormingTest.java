@@ -256,4 +256,24 @@ class FormingTest {
         List<Roster> sent = cluster.rosters(0);
         return sent.get(sent.size() - 1);
     }
+
+    @Test
+    void anAgentWithoutRoomForTheGroupIsNamed() {
+        VirtualCluster cluster = forming(3, 2);
+        report(cluster, FuseState.FORMING, 0, 1);
+        cluster.agentStates.refusedGroups(uid(2), List.of(VirtualCluster.KEY));
+
+        assertThat(cluster.run(3_000).waitingFor()).contains("(1 of 3): no room for this group in the agent of ");
+    }
+
+    @Test
+    void aMemberIsMissingWhileItsAgentRefusesTheIntactGroup() {
+        VirtualCluster cluster = VirtualCluster.intact(3);
+        cluster.agentStates.refusedGroups(uid(2), List.of(VirtualCluster.KEY));
+        assertThat(cluster.run(100).missing()).containsExactly(new MissingMember(uid(2), false, true));
+        assertThat(cluster.state().healthy()).isEqualTo(2);
+
+        cluster.agentStates.refusedGroups(uid(2), List.of());
+        assertThat(cluster.run(100).missing()).isEmpty();
+    }
 }

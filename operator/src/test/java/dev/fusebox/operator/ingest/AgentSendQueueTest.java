@@ -70,7 +70,8 @@ class AgentSendQueueTest {
 
     @Test
     void aRosterIsSentWholeAfterARemovalOrIfThatIsSmaller() {
-        queue.offer(AgentPush.dismissal("b", GROUP, GroupRemoved.Reason.NOT_SELECTED).message());
+        queue.offer(AgentPush.dismissal("b", GROUP, GroupRemoved.Reason.NOT_SELECTED)
+                .message());
         queue.offer(lettered(2, "bcdfg"));
         queue.offer(lettered(3, "xy"));
 
@@ -82,7 +83,9 @@ class AgentSendQueueTest {
         stream.ready = false;
         queue.offer(lettered(2, "xy"));
         for (int i = 0; i < 333; i++) {
-            queue.offer(OperatorMessage.newBuilder().setFact(ReportedFact.newBuilder().setMember("m" + i)).build());
+            queue.offer(OperatorMessage.newBuilder()
+                    .setFact(ReportedFact.newBuilder().setMember("m" + i))
+                    .build());
         }
         stream.ready = true;
         queue.drain();

@@ -25,7 +25,7 @@ import java.util.TreeSet;
  */
 public final class MembershipView {
     /** Up to this size a group is a full mesh. In larger groups a member connects only to nearby members. */
-    static final int MESH_SIZE = 64;
+    public static final int MESH_SIZE = 64;
 
     private final MemberId self;
     private final EpochFuse fuse;

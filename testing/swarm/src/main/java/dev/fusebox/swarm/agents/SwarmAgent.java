@@ -222,8 +222,8 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
     }
 
     @Override
-    public List<String> groups() {
-        return roster.map(r -> r.groupEpoch().group()).stream().toList();
+    public List<Roster> rosters() {
+        return roster.stream().toList();
     }
 
     @Override
