@@ -3,16 +3,20 @@ package dev.fusebox.agent.operator;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.wire.OperatorCodec;
-import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.message.Evidence;
+import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;
+import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
 import io.grpc.ManagedChannel;
@@ -35,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class OperatorLink implements NoticeListener, OperatorStream.Callbacks {
     private static final long ATTACH_TIMEOUT_SECONDS = 5;
     private static final long IDLE_SECONDS = 10;
+    private static final long RETRY_SECONDS = 60;
     private static final long APPLICATION_MILLISECONDS = 500;
     private static final Logger LOG = Logger.getLogger(OperatorLink.class.getName());
 
@@ -48,7 +53,9 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private final AgentCounters counts;
     private final ReconnectBackoff reconnect;
     private final ReportBuilder reports = new ReportBuilder();
+    private final MemberReportFilter memberReports;
     private final ReportQueue queue;
+    private StreamRosters rosters = new StreamRosters();
     private final ProgressReporter progress = new ProgressReporter();
     private @Nullable OperatorStream current;
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
@@ -82,6 +89,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         this.clock = clock;
         this.counts = counts;
         this.reconnect = new ReconnectBackoff(random);
+        this.memberReports = new MemberReportFilter(agent);
         this.queue = new ReportQueue(() -> counts.count(dev.fusebox.core.member.MetricCounter.DROPPED_QUEUE_FULL));
     }
 
@@ -89,6 +97,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     public void start() {
         begun = true;
         attach(operator);
+        eventLoop.scheduleAtFixedRate(this::retryRefusedGroups, RETRY_SECONDS, RETRY_SECONDS, TimeUnit.SECONDS);
         eventLoop.scheduleAtFixedRate(this::idle, IDLE_SECONDS, IDLE_SECONDS, TimeUnit.SECONDS);
         eventLoop.scheduleAtFixedRate(
                 this::applicationChanged, APPLICATION_MILLISECONDS, APPLICATION_MILLISECONDS, TimeUnit.MILLISECONDS);
@@ -120,14 +129,13 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             applicationChanged();
         }
         ReportBuilder.member(notice, agent::cannotConnect)
-                .ifPresentOrElse(
-                        report -> put(
-                                new ReportQueue.Topic.OfMember(
-                                        notice.groupEpoch(), new dev.fusebox.core.roster.MemberId(report.getSubject())),
-                                ReportBuilder.message(report)),
-                        () -> agent.views().stream()
-                                .filter(view -> view.groupEpoch().equals(notice.groupEpoch()))
-                                .forEach(this::put));
+                .ifPresentOrElse(report -> put(notice.groupEpoch(), report), () -> groupChanged(notice.groupEpoch()));
+    }
+
+    private void groupChanged(GroupEpoch changed) {
+        List<GroupView> views = agent.views();
+        memberReports.retain(views);
+        views.stream().filter(view -> view.groupEpoch().equals(changed)).forEach(this::put);
     }
 
     /**
@@ -172,6 +180,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                             view.groupEpoch(),
                             member,
                             agent.cannotConnect(member.member().id()))
+                    .filter(report -> memberReports.admit(view.groupEpoch(), report))
                     .ifPresent(report -> queue.put(
                             new ReportQueue.Topic.OfMember(
                                     view.groupEpoch(), member.member().id()),
@@ -203,20 +212,14 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             return;
         }
         switch (command.get()) {
-            case OperatorCodec.RosterPushed pushed
-            when isOneTooMany(pushed.roster()) ->
-                LOG.warning(pushed.roster().groupEpoch().group() + " does without this pod: it is in "
-                        + FuseTable.MAX_ADVERTISED + " groups, and that is the most");
-            case OperatorCodec.RosterPushed pushed -> {
-                reports.remember(
-                        pushed.roster().groupEpoch(), message.getRoster().getDetection());
-                // Apply the pod rules first: the roster itself may burn the previous epoch.
-                pod.rules(pushed.rules());
-                inputs.accept(new Input.RosterReceived(pushed.roster()));
-            }
+            case OperatorCodec.RosterPushed pushed ->
+                apply(pushed.roster(), pushed.rules(), message.getRoster().getDetection());
+            case OperatorCodec.RosterChanged changed ->
+                apply(stream, changed, message.getRosterDiff().getChanged().getDetection());
             case OperatorCodec.MemberInput forMember -> {
                 inputs.accept(forMember.input());
                 if (forMember.input() instanceof Input.GroupRemoved removed) {
+                    rosters.remove(removed.group());
                     pod.removed(removed.group());
                 }
             }
@@ -229,12 +232,39 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         }
     }
 
+    private void apply(OperatorStream stream, OperatorCodec.RosterChanged changed, Detection detection) {
+        String group = changed.diff().changed().groupEpoch().group();
+        Optional<Roster> roster = rosters.complete(changed.diff());
+        if (roster.isPresent()) {
+            apply(roster.get(), changed.rules(), detection);
+        } else if (!rosters.isRefused(group)) {
+            counts.count(DropReason.OPERATOR_MALFORMED);
+            stream.cancel("a change does not fit the roster of " + group + "; a new stream brings the whole roster");
+        }
+    }
+
+    private void apply(Roster roster, PodRules rules, Detection detection) {
+        Optional<String> excess = AgentLimits.exceededBy(roster, agent.rosters());
+        if (excess.isPresent()) {
+            refuse(roster.groupEpoch().group(), excess.get());
+            return;
+        }
+        if (rosters.accept(roster)) {
+            idle();
+        }
+        reports.remember(roster.groupEpoch(), detection);
+        // Apply the pod rules first: the roster itself may burn the previous epoch.
+        pod.rules(rules);
+        inputs.accept(new Input.RosterReceived(roster));
+    }
+
     @Override
     public void onEnd(OperatorStream stream, Status why) {
         if (stream != current) {
             return;
         }
         current = null;
+        rosters = new StreamRosters();
         queue.clear();
         if (refused.isPresent()) {
             OperatorCodec.Refused refusal = refused.get();
@@ -253,14 +283,24 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         attachAfter(operator, reconnect.nextMilliseconds());
     }
 
-    /**
-     * Returns whether the roster exceeds the group limit. Members advertise a limited number of epochs; one more would
-     * displace another, which peers would treat as lost.
-     */
-    private boolean isOneTooMany(Roster roster) {
-        List<String> groups = agent.groups();
-        return groups.size() >= FuseTable.MAX_ADVERTISED
-                && !groups.contains(roster.groupEpoch().group());
+    /** Stays out of the group, or leaves it: with an outdated roster this member would watch the wrong peers. */
+    private void refuse(String group, String excess) {
+        if (agent.rosters().stream().anyMatch(held -> held.groupEpoch().group().equals(group))) {
+            inputs.accept(new Input.GroupRemoved(group));
+            pod.removed(group);
+        }
+        if (rosters.refuse(group)) {
+            LOG.warning("this pod takes no part in " + group + ": its agent would have " + excess
+                    + ". Its other groups go on. Select the pod in fewer or smaller groups");
+            idle();
+        }
+    }
+
+    private void retryRefusedGroups() {
+        OperatorStream stream = current;
+        if (stream != null && rosters.mayHaveRoom()) {
+            stream.cancel("a refused group may fit now; a new stream brings its roster");
+        }
     }
 
     private void attachAfter(String target, long afterMilliseconds) {
@@ -293,8 +333,15 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         put(
                 new ReportQueue.Topic.Idle(),
                 AgentMessage.newBuilder()
-                        .setIdle(progress.addTo(agent.idle(), agent.progress()))
+                        .setIdle(progress.addTo(agent.idle(), agent.progress()).toBuilder()
+                                .addAllRefusedGroups(rosters.refused()))
                         .build());
+    }
+
+    private void put(GroupEpoch in, MemberReport report) {
+        if (memberReports.admit(in, report)) {
+            put(new ReportQueue.Topic.OfMember(in, new MemberId(report.getSubject())), ReportBuilder.message(report));
+        }
     }
 
     private void put(GroupView view) {

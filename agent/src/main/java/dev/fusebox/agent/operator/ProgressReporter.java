@@ -10,7 +10,7 @@ import java.util.Map;
 /** Adds the groups' progress to the summary for the operator, and tells when that must not wait. Not thread-safe. */
 final class ProgressReporter {
     /** Leaves room in the operator's limit of 64 KiB for a message. */
-    private static final int MAX_BYTES = 48 * 1024;
+    private static final int MAX_BYTES = 40 * 1024;
 
     private Map<GroupEpoch, Progress> reported = Map.of();
 

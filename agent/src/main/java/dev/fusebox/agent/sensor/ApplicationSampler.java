@@ -1,9 +1,9 @@
 package dev.fusebox.agent.sensor;
 
-import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.Input;
+import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import io.netty.channel.EventLoop;
@@ -78,7 +78,9 @@ public final class ApplicationSampler {
     /** Waking the loop costs more than a sample does, so the task waits for the next heartbeat if that is near. */
     private void submit(Runnable task) {
         List<Roster> current = rosters;
-        boolean wakesSoon = !current.isEmpty() && current.get(0).size() > 1 && current.get(0).detection().intervalNanos() <= DetectionSettings.DEFAULTS.intervalNanos();
+        boolean wakesSoon = !current.isEmpty()
+                && current.get(0).size() > 1
+                && current.get(0).detection().intervalNanos() <= DetectionSettings.DEFAULTS.intervalNanos();
         if (wakesSoon && eventLoop instanceof AbstractEventExecutor executor) {
             executor.lazyExecute(task);
         } else {

@@ -8,6 +8,7 @@ import dev.fusebox.agent.peer.LoopThread;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.wire.GroupCodec;
+import dev.fusebox.agent.wire.RosterCodec;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.FuseTable;
@@ -30,6 +31,7 @@ import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.Refusal;
 import dev.fusebox.proto.v1.RestartOrder;
 import dev.fusebox.proto.v1.Roster;
+import dev.fusebox.proto.v1.RosterDiff;
 import dev.fusebox.proto.v1.RosterMember;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.stub.StreamObserver;
@@ -40,9 +42,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class OperatorLinkTest {
@@ -78,8 +83,10 @@ class OperatorLinkTest {
         }
 
         @Override
-        public List<String> groups() {
-            return groups;
+        public List<dev.fusebox.core.roster.Roster> rosters() {
+            return groups.stream()
+                    .map(name -> AgentLimitsTest.group(name, 8, name))
+                    .toList();
         }
 
         @Override
@@ -401,5 +408,82 @@ class OperatorLinkTest {
         uplink.put(new ReportQueue.Topic.Idle(), AgentMessage.getDefaultInstance());
         assertThat(uplink.poll()).isPresent();
         assertThat(uplink.poll()).isEmpty();
+    }
+
+    @Test
+    void aHealthyMemberIsReportedOnlyToTakeAReportBack() throws Exception {
+        view = MemberReportFilterTest.healthyGroup(G, 8);
+        OperatorLink link = attach(operator.address());
+        operator.next();
+        loop.run(() -> link.onNotice(new Notice.MemberJoined(G, PEER), 0));
+        loop.run(() -> link.onNotice(new Notice.MemberSuspected(G, PEER, 1, 4, 9_000), 0));
+        assertThat(nextOf(AgentMessage.BodyCase.MEMBER).getMember().getState()).isEqualTo(MemberReport.State.SUSPECTED);
+
+        loop.run(() -> link.onNotice(new Notice.MemberRefuted(G, PEER), 0));
+        assertThat(nextOf(AgentMessage.BodyCase.MEMBER).getMember().getState()).isEqualTo(MemberReport.State.HEALTHY);
+    }
+
+    private static Roster.Builder roster(long revision, String... members) {
+        Roster.Builder roster =
+                Roster.newBuilder().setGroupEpoch(GroupCodec.encode(G)).setFate(Fate.NOTIFY);
+        List.of(members).forEach(id -> roster.addMembersBuilder().setId(id).setJoinedRevision(revision));
+        return roster.setRevision(revision);
+    }
+
+    @ParameterizedTest(name = "then epoch {0}, revision {1}, size {2}")
+    @CsvSource({"1, 2, 3", "2, 1, 3", "2, 2, 4"})
+    void aDifferenceIsAppliedAndOneThatDoesNotFitOpensANewStream(long epoch, long revision, int size) throws Exception {
+        attach(operator.address());
+        assertThat(operator.next().getHello().getRosterDiffs()).isTrue();
+        StreamObserver<OperatorMessage> down = operator.awaitAttached();
+        down.onNext(
+                OperatorMessage.newBuilder().setRoster(roster(1, "b", "c", "d")).build());
+        nextInput();
+        RosterDiff.Builder diff =
+                RosterDiff.newBuilder().setChanged(roster(2, "a", "d")).addRemoved("c");
+        diff.setBaseEpoch(2).setBaseRevision(1).setSize(3);
+        down.onNext(OperatorMessage.newBuilder().setRosterDiff(diff).build());
+
+        assertThat(((Input.RosterReceived) nextInput()).roster().members())
+                .map(member -> member.id().value() + member.joinedRevision())
+                .containsExactly("a2", "b1", "d2");
+        assertThat(pod.received()).as("the rules of both rosters").hasSize(2);
+
+        diff.setBaseEpoch(epoch).setBaseRevision(revision).setSize(size);
+        down.onNext(OperatorMessage.newBuilder().setRosterDiff(diff).build());
+        nextOf(AgentMessage.BodyCase.HELLO);
+        assertThat(inputs).isEmpty();
+    }
+
+    @Test
+    void aGroupThatOutgrowsTheLimitsIsLeftAndNamedToTheOperatorUntilItFits() throws Exception {
+        IntStream.range(1, AgentLimits.MAX_GROUPS).forEach(i -> groups.add("team/g" + i));
+        attach(operator.address());
+        StreamObserver<OperatorMessage> down = operator.awaitAttached();
+        down.onNext(OperatorMessage.newBuilder()
+                .setRoster(RosterCodec.encode(AgentLimitsTest.group("team/g", 64, "m")))
+                .build());
+
+        assertThat(nextInput()).isEqualTo(new Input.GroupRemoved("team/g"));
+        assertThat(pod.received()).containsExactly("removed team/g");
+        awaitRefused(List.of("team/g"));
+
+        down.onNext(OperatorMessage.newBuilder()
+                .setRosterDiff(RosterDiff.newBuilder()
+                        .setBaseEpoch(1)
+                        .setBaseRevision(1)
+                        .setChanged(roster(2)))
+                .build());
+        down.onNext(OperatorMessage.newBuilder().setRoster(roster(3, "self")).build());
+        assertThat(nextInput()).isInstanceOf(Input.RosterReceived.class);
+        awaitRefused(List.of());
+        assertThat(counts.of(DropReason.OPERATOR_MALFORMED)).isZero();
+    }
+
+    private void awaitRefused(List<String> expected) throws InterruptedException {
+        List<String> refused;
+        do {
+            refused = nextOf(AgentMessage.BodyCase.IDLE).getIdle().getRefusedGroupsList();
+        } while (!expected.equals(refused));
     }
 }

@@ -1,15 +1,17 @@
 package dev.fusebox.core.hang;
 
-import java.util.ArrayList;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.fusebox.core.roster.MemberId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /**
  * A member is written as its role (Waits, Blocks, Tied), "u" for unread data, the milliseconds at which it last sent
  * and, if later, received, and "@step".
@@ -19,11 +21,24 @@ class BlockersTest {
 
     private static Blockers among(String members, boolean complete) {
         List<TimedActivity> all = new ArrayList<>();
-        MEMBER.matcher(members).results().forEach(m -> all.add(new TimedActivity(
-                new Activity(new MemberId("m" + all.size()), Activity.Signal.STEADY, 0, 1, 1,
-                        Activity.Role.values()["WBT".indexOf(m.group(1))], !m.group(2).isEmpty(),
-                        m.group(5) == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(m.group(5))), 0, PauseHistory.NONE, Diagnosis.NONE),
-                5_000, Long.parseLong(Objects.requireNonNullElse(m.group(4), m.group(3))), Long.parseLong(m.group(3)))));
+        MEMBER.matcher(members)
+                .results()
+                .forEach(m -> all.add(new TimedActivity(
+                        new Activity(
+                                new MemberId("m" + all.size()),
+                                Activity.Signal.STEADY,
+                                0,
+                                1,
+                                1,
+                                Activity.Role.values()["WBT".indexOf(m.group(1))],
+                                !m.group(2).isEmpty(),
+                                m.group(5) == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(m.group(5))),
+                                0,
+                                PauseHistory.NONE,
+                                Diagnosis.NONE),
+                        5_000,
+                        Long.parseLong(Objects.requireNonNullElse(m.group(4), m.group(3))),
+                        Long.parseLong(m.group(3)))));
         return Blockers.among(all, complete);
     }
 

@@ -1,25 +1,34 @@
 package dev.fusebox.core.hang;
 
-import java.util.Arrays;
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.HangSettings;
-import java.util.stream.IntStream;
 import dev.fusebox.core.roster.MemberId;
-import java.util.OptionalLong;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
+import java.util.Arrays;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** The last progress is at time 0, and m0 blocks. Whole jobs are in the simulator's JobHangTest. */
 class HangDetectorTest {
-    private static final Roster ROSTER = new Roster(new GroupEpoch("g", 1), 1,
-            IntStream.range(0, 3).mapToObj(i -> new RosterMember(new MemberId("m" + i), "trainer-" + i, "", "", "", 1)).toList(),
-            new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, 250, 30, false, 2_000, new HangSettings(2, 10)), Fate.NOTIFY, false);
+    private static final Roster ROSTER = new Roster(
+            new GroupEpoch("g", 1),
+            1,
+            IntStream.range(0, 3)
+                    .mapToObj(i -> new RosterMember(new MemberId("m" + i), "trainer-" + i, "", "", "", 1))
+                    .toList(),
+            new DetectionSettings(
+                    DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, 250, 30, false, 2_000, new HangSettings(2, 10)),
+            Fate.NOTIFY,
+            false);
 
     private final HangDetector detector = new HangDetector();
     private final int[] blockingSamples = new int[3];
@@ -29,8 +38,20 @@ class HangDetectorTest {
 
     private Progress at(long millis, int... reporters) {
         for (int i : reporters) {
-            detector.record(new Activity(new MemberId("m" + i), signal, 0, millis, millis + (i == 0 ? leadMillis : 0),
-                    i == 0 ? Activity.Role.BLOCKS : Activity.Role.WAITS, false, OptionalLong.empty(), blockingSamples[i], pauses, new Diagnosis("sleeping", "", "")), millis);
+            detector.record(
+                    new Activity(
+                            new MemberId("m" + i),
+                            signal,
+                            0,
+                            millis,
+                            millis + (i == 0 ? leadMillis : 0),
+                            i == 0 ? Activity.Role.BLOCKS : Activity.Role.WAITS,
+                            false,
+                            OptionalLong.empty(),
+                            blockingSamples[i],
+                            pauses,
+                            new Diagnosis("sleeping", "", "")),
+                    millis);
         }
         return detector.evaluate(ROSTER, member -> false, millis);
     }
@@ -48,7 +69,9 @@ class HangDetectorTest {
         leadMillis = lead;
 
         assertThat(at(limitMillis - 1, 0, 1, 2).state()).as(name).isEqualTo(Progress.State.PROGRESSING);
-        assertThat(at(limitMillis, 0, 1, 2).hang().map(Hang::text)).hasValue("No progress for " + limitMillis / 1_000 + " s. 2 members wait for trainer-0. It is sleeping.");
+        assertThat(at(limitMillis, 0, 1, 2).hang().map(Hang::text))
+                .hasValue(
+                        "No progress for " + limitMillis / 1_000 + " s. 2 members wait for trainer-0. It is sleeping.");
     }
 
     @Test

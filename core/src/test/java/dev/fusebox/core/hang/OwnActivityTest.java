@@ -1,23 +1,31 @@
 package dev.fusebox.core.hang;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
-import java.util.HashMap;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
 import dev.fusebox.core.roster.MemberId;
-import dev.fusebox.core.time.Nanos;
-import java.util.Optional;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
+import dev.fusebox.core.time.Nanos;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class OwnActivityTest {
     private static final MemberId PEER = new MemberId("peer");
-    private static final Roster ROSTER = new Roster(new GroupEpoch("g", 1), 1, List.of(new RosterMember(PEER, "", "", "", "", 1)), DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
+    private static final Roster ROSTER = new Roster(
+            new GroupEpoch("g", 1),
+            1,
+            List.of(new RosterMember(PEER, "", "", "", "", 1)),
+            DetectionSettings.DEFAULTS,
+            Fate.NOTIFY,
+            false);
     private static final int WORK = 1_000_000;
 
     private final OwnActivity own = new OwnActivity(new MemberId("self"));
@@ -67,7 +75,16 @@ class OwnActivityTest {
             eachSecond.run();
             nowMillis += 1_000;
             List<Sample.Connection> connections = new ArrayList<>();
-            sockets.forEach((id, s) -> connections.add(new Sample.Connection(id, s.peer, nowMillis - s.sentMillis, nowMillis - s.receivedMillis, s.sent, s.received, s.segments, s.unread, s.unsent)));
+            sockets.forEach((id, s) -> connections.add(new Sample.Connection(
+                    id,
+                    s.peer,
+                    nowMillis - s.sentMillis,
+                    nowMillis - s.receivedMillis,
+                    s.sent,
+                    s.received,
+                    s.segments,
+                    s.unread,
+                    s.unsent)));
             own.update(new Sample(Nanos.ofMillis(nowMillis), connections, Optional.empty(), step), ROSTER);
         }
         return own.report(PauseHistory.NONE, Diagnosis.NONE, Nanos.ofMillis(nowMillis));
@@ -100,7 +117,9 @@ class OwnActivityTest {
 
     @Test
     void manySmallMessagesAreWork() {
-        assertThat(after(10, () -> IntStream.range(0, 10).forEach(i -> socket(1).ask(8))).signal()).isEqualTo(Activity.Signal.STEADY);
+        assertThat(after(10, () -> IntStream.range(0, 10).forEach(i -> socket(1).ask(8)))
+                        .signal())
+                .isEqualTo(Activity.Signal.STEADY);
     }
 
     @Test
@@ -144,7 +163,9 @@ class OwnActivityTest {
 
     @Test
     void aRepeatedStepIsNoProgress() {
-        assertThat(after(3, () -> step = Optional.of(new Sample.Step(nowMillis, Nanos.ofMillis(nowMillis)))).signal()).isEqualTo(Activity.Signal.STEADY);
+        assertThat(after(3, () -> step = Optional.of(new Sample.Step(nowMillis, Nanos.ofMillis(nowMillis))))
+                        .signal())
+                .isEqualTo(Activity.Signal.STEADY);
         Activity stuck = after(4, () -> step = Optional.of(new Sample.Step(2_000, Nanos.ofMillis(nowMillis))));
 
         assertThat(stuck.step()).hasValue(2_000);

@@ -1,20 +1,22 @@
 package dev.fusebox.lab.sim;
 
-import java.util.ArrayList;
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.roster.Session;
+import dev.fusebox.lab.sim.scenario.ScenarioFile;
+import dev.fusebox.lab.sim.watch.RunListener;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import dev.fusebox.core.member.Notice;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import dev.fusebox.lab.sim.watch.RunListener;
-import dev.fusebox.lab.sim.scenario.ScenarioFile;
-import dev.fusebox.core.roster.Session;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Hang detection by real members, over the simulator's model of a job. */
 class JobHangTest {
     /** Collects what each member is notified of. */
@@ -43,7 +45,9 @@ class JobHangTest {
 
     private static Notices run(String yaml, long seed) {
         Notices notices = new Notices();
-        assertThat(ScenarioRun.of(ScenarioFile.parse("test.yaml", yaml), seed, notices).invariantsViolated()).isEmpty();
+        assertThat(ScenarioRun.of(ScenarioFile.parse("test.yaml", yaml), seed, notices)
+                        .invariantsViolated())
+                .isEmpty();
         return notices;
     }
 
@@ -51,7 +55,10 @@ class JobHangTest {
     @ValueSource(strings = {"AllReduce", "Pipeline", "Server"})
     void eachHungMemberIsNamedToAllAndNothingBurns(String pattern) {
         for (int seed = 0; seed < 18; seed++) {
-            Notices notices = run("{members: 6, duration: 30s, job: {pattern: %s, step: 50ms, pauses: [{at: 15s, members: [m%d]}]}}".formatted(pattern, seed % 6), seed);
+            Notices notices = run(
+                    "{members: 6, duration: 30s, job: {pattern: %s, step: 50ms, pauses: [{at: 15s, members: [m%d]}]}}"
+                            .formatted(pattern, seed % 6),
+                    seed);
 
             notices.allAre("hang [m" + seed % 6 + "]");
             assertThat(notices.lastDetectionSeconds).isBetween(17.0, 18.5);
@@ -82,13 +89,20 @@ class JobHangTest {
 
     @Test
     void noShorterPauseIsReportedOrBurns() {
-        run("{members: 4, detection: {hang: {reportAfterSeconds: 30, burnAfterSeconds: 5}}, job: {pauses: [{at: 15s, members: [m1], for: 29s}]}}", 1).allAre();
+        run(
+                        "{members: 4, detection: {hang: {reportAfterSeconds: 30, burnAfterSeconds: 5}}, job: {pauses: [{at: 15s, members: [m1], for: 29s}]}}",
+                        1)
+                .allAre();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"AllReduce", "Pipeline", "Server"})
     void slowStepsAreNoHangs(String pattern) {
-        run("{members: 4, duration: 20min, job: {pattern: %s, step: 10s, pauses: [{at: 15min, members: [m2]}]}}".formatted(pattern), 1).allAre("hang [m2]");
+        run(
+                        "{members: 4, duration: 20min, job: {pattern: %s, step: 10s, pauses: [{at: 15min, members: [m2]}]}}"
+                                .formatted(pattern),
+                        1)
+                .allAre("hang [m2]");
     }
 
     @Test
@@ -101,7 +115,8 @@ class JobHangTest {
 
     @Test
     void anotherMemberCoordinatesWhenTheFirstLeaves() {
-        Notices notices = run("{members: 6, faults: [{at: 15s, leave: [m0]}], job: {pauses: [{at: 20s, members: [m3]}]}}", 1);
+        Notices notices =
+                run("{members: 6, faults: [{at: 15s, leave: [m0]}], job: {pauses: [{at: 20s, members: [m3]}]}}", 1);
         notices.byMember.remove(0);
 
         notices.allAre("hang [m3]");

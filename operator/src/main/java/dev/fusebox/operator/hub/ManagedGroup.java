@@ -14,6 +14,7 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,9 @@ import java.util.Set;
  * new instance. Not thread-safe, except for {@link #published}.
  */
 final class ManagedGroup {
+    /** The short timers of an epoch have all run out after this time without a change. */
+    private static final long SETTLED_NANOS = 20_000_000_000L;
+
     private final GroupController controller;
     private final ProgressTracker progress = new ProgressTracker();
     private final CaseFile file = new CaseFile();
@@ -32,7 +36,9 @@ final class ManagedGroup {
     private final Set<String> pods = new LinkedHashSet<>();
 
     private boolean judged;
-    private boolean atRest;
+    private boolean evaluatedSinceJudged;
+    private int periodTicks = 1;
+    private long changedNanos;
 
     /** Restores a group from its status. The subjects of its open cases are tracked along with the selected pods. */
     ManagedGroup(
@@ -68,23 +74,15 @@ final class ManagedGroup {
         return pods.contains(pod.uid());
     }
 
-    boolean concerns(String podUid) {
-        return pods.contains(podUid);
-    }
-
-    /** Records that the pod's agent has a new stream. Returns whether the pod is tracked. */
-    boolean reattached(String podUid) {
-        boolean concerned = concerns(podUid);
-        if (concerned) {
-            controller.reattached(podUid);
-        }
-        return concerned;
+    /** Returns a view of the UIDs of the tracked pods. */
+    Set<String> podUids() {
+        return Collections.unmodifiableSet(pods);
     }
 
     /** Stores a member's report about the application's progress. Returns whether the status changes. */
     boolean onProgress(String podUid, ProgressReport report, long nowNanos) {
         // A new leader may get the report before the first evaluation.
-        boolean member = concerns(podUid)
+        boolean member = pods.contains(podUid)
                 && state().map(s ->
                                 s.selected().stream().anyMatch(pod -> pod.uid().equals(podUid)))
                         .orElse(true);
@@ -93,9 +91,9 @@ final class ManagedGroup {
                 && progress.record(podUid, report, nowNanos);
     }
 
-    /** Forgets a deleted pod. Returns whether it was tracked. */
-    boolean podGone(String uid) {
-        return pods.remove(uid);
+    /** Forgets a deleted pod. */
+    void podGone(String uid) {
+        pods.remove(uid);
     }
 
     /** Returns the current state of the tracked pods. */
@@ -120,7 +118,17 @@ final class ManagedGroup {
     /** Passes the result of an evaluation to the debounce. Returns whether the status must be written now. */
     boolean publishIfDue(GroupState state, long nowNanos) {
         StatusDebounce.Outcome outcome = debounce.update(state.with(progress.of(state.life(), nowNanos)), nowNanos);
-        atRest = outcome != StatusDebounce.Outcome.DEFERRED && state.atRest();
+        evaluatedSinceJudged = true;
+        if (outcome != StatusDebounce.Outcome.UNCHANGED) {
+            changedNanos = nowNanos;
+        }
+        if (outcome == StatusDebounce.Outcome.DEFERRED) {
+            periodTicks = 1;
+        } else if (state.atRest()) {
+            periodTicks = TickSchedule.TICKS;
+        } else {
+            periodTicks = nowNanos - changedNanos >= SETTLED_NANOS ? TickSchedule.TICKS_PER_SECOND : 1;
+        }
         return outcome == StatusDebounce.Outcome.PUBLISHED;
     }
 
@@ -128,6 +136,7 @@ final class ManagedGroup {
     boolean judged(RemediationView view) {
         boolean first = !judged;
         judged = true;
+        evaluatedSinceJudged = false;
         return controller.remediation(view) || first;
     }
 
@@ -138,11 +147,17 @@ final class ManagedGroup {
 
     /** Schedules another evaluation for the next tick, because the state cannot be published yet. */
     void postpone() {
-        atRest = false;
+        periodTicks = 1;
+        evaluatedSinceJudged = true;
     }
 
-    /** Returns whether time alone cannot change the group. */
-    boolean atRest() {
-        return atRest;
+    /** Returns whether the group was evaluated after the last call of {@link #judged}. */
+    boolean evaluatedSinceJudged() {
+        return evaluatedSinceJudged;
+    }
+
+    /** Returns the number of ticks between two evaluations without input. */
+    int periodTicks() {
+        return periodTicks;
     }
 }

@@ -13,6 +13,7 @@ import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.RestartRule;
 import dev.fusebox.proto.v1.Roster;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -159,5 +160,29 @@ class EpochMembersTest {
         assertThat(sent(members, FIRST).getApplication()).isEqualTo(check);
         assertThat(sent(members(RemediationPolicy.DEFAULT), FIRST).hasApplication())
                 .isFalse();
+    }
+
+    @Test
+    void membersThatMustNotRestartShareOneMessage() {
+        EpochMembers members = members(policy(Mode.ENFORCE, 4));
+        members.spare();
+
+        List<AgentPush> pushes = members.rostersDue(uid -> true);
+
+        assertThat(pushes.get(0).message()).isSameAs(pushes.get(1).message());
+    }
+
+    @Test
+    void podsAboveTheLimitStayOutsideUntilAMemberLeaves() {
+        List<PodFact> pods = List.copyOf(
+                new VirtualCluster().pods(GroupSpec.MAX_MEMBERS + 1).pods.values());
+        EpochMembers members = EpochMembers.first(1, notify(RemediationPolicy.DEFAULT), pods);
+
+        members.revise(pods, Set.of());
+        assertThat(sent(members, FIRST).getMembersCount()).isEqualTo(GroupSpec.MAX_MEMBERS);
+        assertThat(sent(members, FIRST).getRevision()).isEqualTo(1);
+
+        members.revise(pods.subList(1, pods.size()), Set.of(pods.getFirst().uid()));
+        assertThat(members.contains(pods.getLast().uid())).isTrue();
     }
 }

@@ -7,6 +7,7 @@ import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.Refusal;
 import dev.fusebox.proto.v1.ReportedFact;
@@ -62,6 +63,48 @@ class AgentGatewayTest {
             assertThat(listener.next()).isEqualTo("a GROUP");
         }
         assertThat(listener.next()).isEqualTo("detached a");
+    }
+
+    @Test
+    void aHealthyMemberIsPassedOnOnlyAfterAProblem() throws InterruptedException {
+        AgentMessage group = FakeAgent.report(GROUP, 1, FuseState.INTACT);
+        MemberReport.Builder member = MemberReport.newBuilder()
+                .setGroupEpoch(group.getGroup().getGroupEpoch())
+                .setSubject("b");
+        AgentMessage healthy = AgentMessage.newBuilder()
+                .setMember(member.setState(MemberReport.State.HEALTHY))
+                .build();
+        AgentMessage failed = AgentMessage.newBuilder()
+                .setMember(member.setState(MemberReport.State.FAILED))
+                .build();
+        try (FakeAgent agent = agent()) {
+            agent.send(FakeAgent.hello("a"))
+                    .send(healthy)
+                    .send(group)
+                    .send(failed)
+                    .send(healthy)
+                    .send(group);
+            for (String line : List.of("attached a", "a GROUP", "a MEMBER", "a MEMBER", "a GROUP")) {
+                assertThat(listener.next()).isEqualTo(line);
+            }
+        }
+    }
+
+    @Test
+    void onlyAnAgentThatAsksForThemGetsDifferencesOfRosters() throws InterruptedException {
+        for (boolean asks : List.of(true, false)) {
+            try (FakeAgent agent = agent()) {
+                AgentMessage.Builder hello = FakeAgent.hello("a").toBuilder();
+                hello.getHelloBuilder().setRosterDiffs(asks);
+                agent.send(hello.build());
+                assertThat(listener.next()).isEqualTo("attached a");
+                gateway.push("a", AgentSendQueueTest.lettered(1, "abc"));
+                assertThat(agent.hears().hasRoster()).isTrue();
+                gateway.push("a", AgentSendQueueTest.lettered(2, "abcd"));
+                assertThat(agent.hears().hasRosterDiff()).isEqualTo(asks);
+            }
+            assertThat(listener.next()).isEqualTo("detached a");
+        }
     }
 
     @Test

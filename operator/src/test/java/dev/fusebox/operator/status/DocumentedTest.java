@@ -38,7 +38,9 @@ class DocumentedTest {
             "NodeUncordoned",
             "BudgetExhausted",
             "StormStarted",
-            "PauseRemoved", "MemberHangs", "MemberStraggles",
+            "PauseRemoved",
+            "MemberHangs",
+            "MemberStraggles",
             "ReporterQuarantined");
 
     private static String section(String title) throws IOException {
