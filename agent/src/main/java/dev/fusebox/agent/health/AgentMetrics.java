@@ -42,15 +42,15 @@ public final class AgentMetrics {
         suspicions(text, "refuted", MetricCounter.SUSPICIONS_REFUTED);
         suspicions(text, "confirmed", MetricCounter.SUSPICIONS_CONFIRMED);
         counter(text, "own_stalls", "Times that this agent itself stood still.", MetricCounter.OWN_STALLS);
-        rare(text, "probe_rounds", "Probe rounds begun.", counts.of(MetricCounter.PROBE_ROUNDS));
+        rare(text, "fusebox_probe_rounds_total", "Probe rounds begun.", counts.of(MetricCounter.PROBE_ROUNDS));
         rare(
                 text,
-                "retransmissions",
+                "fusebox_retransmissions_total",
                 "Messages sent again for want of an acknowledgement.",
                 counts.of(MetricCounter.RETRANSMISSIONS));
         rare(
                 text,
-                "streams_renewed",
+                "fusebox_streams_renewed_total",
                 "Streams dropped because they were silent.",
                 counts.of(MetricCounter.STREAMS_RENEWED));
         drops(text);
@@ -66,7 +66,11 @@ public final class AgentMetrics {
                         "gauge",
                         "Seconds until this agent's certificate ends. It is renewed when half of its day is over.",
                         left.toSeconds()));
-        rare(text, "application_progress", "Times that the application said it makes progress.", agent.progress());
+        rare(
+                text,
+                "fusebox_application_progress_total",
+                "Times that the application said it makes progress.",
+                agent.progress());
         restarts(text, agent);
         String checks = "fusebox_application_checks_total";
         text.head(checks, "counter", "Looks at the application, from the first that found it well.");
@@ -84,8 +88,8 @@ public final class AgentMetrics {
     }
 
     private static void rare(MetricsText text, String name, String help, long value) {
-        text.head("fusebox_" + name + "_total", "counter", help);
-        text.sampleUnlessZero("fusebox_" + name + "_total", "", value);
+        text.head(name, "counter", help);
+        text.sampleUnlessZero(name, "", value);
     }
 
     private void suspicions(MetricsText text, String outcome, MetricCounter counter) {
