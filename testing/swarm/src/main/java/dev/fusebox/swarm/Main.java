@@ -42,6 +42,12 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--group-size", paramLabel = "N", defaultValue = "8", description = "members of each group (8)")
     private int groupSize;
 
+@Option(names = "--nodes", paramLabel = "N", defaultValue = "0", description = "nodes (one for 8 pods, but at least one for each member of a group)")
+private int nodes;
+
+@Option(names = "--tls", description = "agents connect with certificates")
+private boolean tls;
+
     @Option(
             names = "--namespaces",
             paramLabel = "N",
@@ -78,11 +84,11 @@ public final class Main implements Callable<Integer> {
     private int strangerChanges;
 
     @Option(
-            names = "--lose-node",
+            names = "--lose-member",
             paramLabel = "N",
             defaultValue = "0",
-            description = "lose one node and bring it back, N times (0)")
-    private int nodeLosses;
+            description = "lose one member and bring it back, N times (0)")
+    private int memberLosses;
 
     @Option(
             names = "--lose-zone",
@@ -178,10 +184,10 @@ public final class Main implements Callable<Integer> {
         if (strangerChanges > 0 && strangers < 1) {
             throw new IllegalArgumentException("--stranger-changes needs --strangers");
         }
-        if (nodeLosses + zoneLosses > 0 && groupSize < 4) {
-            throw new IllegalArgumentException("--lose-node and --lose-zone need a --group-size of at least 4");
+        if (memberLosses + zoneLosses > 0 && groupSize < 4) {
+            throw new IllegalArgumentException("--lose-member and --lose-zone need a --group-size of at least 4");
         }
-        Layout layout = new Layout(agents / groupSize, groupSize, namespaces);
+        Layout layout = nodes > 0 ? new Layout(agents / groupSize, groupSize, namespaces, nodes) : new Layout(agents / groupSize, groupSize, namespaces);
         CountDownLatch ended = new CountDownLatch(1);
         cleanUpWhenInterrupted(ended);
         long begun = System.nanoTime();
@@ -194,11 +200,11 @@ public final class Main implements Callable<Integer> {
                         Duration.ofSeconds(steadySeconds),
                         strangers,
                         strangerChanges,
-                        nodeLosses,
+                        memberLosses,
                         zoneLosses,
                         replaced,
                         burns,
-                        !noTakeover,
+                        !noTakeover, tls,
                         seed),
                 text -> System.err.printf("[%5d s] %s%n", (System.nanoTime() - begun) / 1_000_000_000, text));
         List<Bound> bounds;

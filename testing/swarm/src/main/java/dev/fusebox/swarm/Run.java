@@ -1,5 +1,6 @@
 package dev.fusebox.swarm;
 
+import io.grpc.InsecureChannelCredentials;
 import dev.fusebox.e2e.command.CommandFailure;
 import dev.fusebox.e2e.command.Pause;
 import dev.fusebox.swarm.agents.Member;
@@ -43,7 +44,10 @@ final class Run {
     private static final Duration LOOK = Duration.ofMillis(500);
     private static final Duration INTACT_LIMIT = Duration.ofSeconds(300);
 
-    private final Plan plan;
+    /** At most a hundred agents start per second, as in a cluster of many nodes. */
+private static final Duration START_GAP = Duration.ofMillis(10);
+
+private final Plan plan;
     private final Lines lines;
 
     /**
@@ -55,12 +59,13 @@ final class Run {
      * @param steady how long the idle operator is measured
      * @param strangers pods of others
      * @param strangerChanges changes of such pods per second, while the idle operator is measured
-     * @param nodeLosses how often one node is lost
+     * @param memberLosses how often one member is lost
      * @param zoneLosses how often a third of the nodes is lost
      * @param replaced pods to replace in a rolling update
      * @param burns fuses to burn
      * @param takeover whether leaders are ended
-     * @param seed of everything random in the swarm
+     * @param tls whether agents have certificates
+ * @param seed of everything random in the swarm
      */
     record Plan(
             Layout layout,
@@ -70,11 +75,11 @@ final class Run {
             Duration steady,
             int strangers,
             int strangerChanges,
-            int nodeLosses,
+            int memberLosses,
             int zoneLosses,
             int replaced,
             int burns,
-            boolean takeover,
+            boolean takeover, boolean tls,
             long seed) {}
 
     Run(Plan plan, Lines lines) {
@@ -104,10 +109,10 @@ final class Run {
         lines.say("starting etcd and an API server");
         try (ControlPlane plane = new ControlPlane(plan.programs(), work);
                 KubernetesClient client = plane.client();
-                Operators operators = new Operators(plan.root(), work, plane, client)) {
+                Operators operators = new Operators(plan.root(), work, plane, client, plan.tls())) {
             lines.say("making " + layout.nodes() + " nodes, " + layout.agents() + " pods and " + layout.groups()
                     + " groups in " + layout.namespaces() + " namespaces");
-            List<List<Member>> members = new Population(client, layout).make();
+            List<List<Member>> members = new Population(client, layout, plan.tls()).make();
             if (plan.strangers() > 0) {
                 lines.say("making " + plan.strangers() + " pods of others");
                 Strangers.make(client, plan.strangers());
@@ -116,18 +121,14 @@ final class Run {
                     StatusWatch watch = new StatusWatch(client);
                     Service service = new Service(operators::all);
                     Swarm swarm =
-                            new Swarm(Service.ADDRESS, service::route, new Certificates(client)::of, plan.seed())) {
+                            new Swarm(Service.ADDRESS, service::route, plan.tls() ? new Certificates(client)::of : member -> InsecureChannelCredentials.create(), plan.seed())) {
                 lines.say("starting two operators");
                 operators.complete();
-                lines.say("starting " + layout.agents() + " agents within " + spreadMilliseconds() / 1_000 + " s");
-                for (int g = 0; g < layout.groups(); g++) {
-                    swarm.add(layout.key(g), members.get(g), spreadMilliseconds());
-                }
-                List<Bound> bounds = measure(plane, client, operators, watch, swarm);
+                startAgents(swarm, members);List<Bound> bounds = measure(plane, client, operators, watch, swarm);
                 bounds.addAll(loseNodes(
                         members, () -> new NodeLoss(client, swarm, watch, kubelets, operators.complete(), lines)));
                 if (plan.replaced() > 0) {
-                    bounds.add(new RollingUpdate(new Population(client, layout), swarm, layout)
+                    bounds.add(new RollingUpdate(new Population(client, layout, plan.tls()), swarm, layout)
                             .measure(members.getFirst().subList(0, plan.replaced()), lines));
                 }
                 operators.all().forEach(OperatorReplica::mustRun);
@@ -177,8 +178,8 @@ final class Run {
         Map<String, List<Member>> groups =
                 IntStream.range(0, layout.groups()).boxed().collect(Collectors.toMap(layout::key, members::get));
         List<Bound> bounds = new ArrayList<>(loss.get()
-                .measure("node lost", plan.nodeLosses(), groups, round -> Set.of(layout.node(round % layout.nodes()))));
-        bounds.addAll(loss.get().measure("zone lost", plan.zoneLosses(), groups, layout::zone));
+                .measure("member lost", plan.memberLosses(), groups, round -> members.getFirst().get(round % layout.groupSize())::equals));
+        bounds.addAll(loss.get().measure("zone lost", plan.zoneLosses(), groups, round -> { Set<String> zone = layout.zone(round); return member -> zone.contains(member.node()); }));
         return bounds;
     }
 
@@ -206,12 +207,19 @@ final class Run {
         }
     }
 
-    /** A hundred per second and more, as a cluster of many nodes would start them. */
-    private long spreadMilliseconds() {
-        return Math.max(1_000, plan.layout().agents() * 10L);
-    }
+    private void startAgents(Swarm swarm, List<List<Member>> members) {
+lines.say("starting " + plan.layout().agents() + " agents");
+for (int group = 0; group < members.size(); group++) {
+for (Member member : members.get(group)) {
+long next = System.nanoTime() + START_GAP.toNanos();
+swarm.add(plan.layout().key(group), List.of(member), 0);
+Pause.until(next);
+}
+}
+lines.say("all agents have started");
+}
 
-    private static void remove(Path folder) {
+private static void remove(Path folder) {
         try (Stream<Path> below = Files.walk(folder)) {
             for (Path path : below.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(path);

@@ -1,5 +1,6 @@
 package dev.fusebox.swarm.agents;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import dev.fusebox.core.roster.GroupEpoch;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
@@ -36,7 +37,8 @@ public final class Swarm implements AutoCloseable {
     private final LongAdder receivedBytes = new LongAdder();
     private final LongAdder connections = new LongAdder();
     private final Function<Member, ChannelCredentials> credentials;
-    private final String operator;
+    private final AtomicInteger agents = new AtomicInteger();
+private final String operator;
     private final UnaryOperator<String> route;
     private final SplittableRandom random;
 
@@ -66,7 +68,7 @@ public final class Swarm implements AutoCloseable {
         EventLoop loop = together.loop();
         for (Member member : members) {
             SplittableRandom own = random.split();
-            Wire wire = new Wire(receivedBytes, connections);
+            Wire wire = new Wire(agents.getAndIncrement(), receivedBytes, connections);
             ChannelCredentials security = credentials.apply(member);
             boolean tls = !(security instanceof InsecureChannelCredentials);
             SwarmAgent agent = new SwarmAgent(

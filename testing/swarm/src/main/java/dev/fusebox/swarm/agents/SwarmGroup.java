@@ -33,8 +33,8 @@ public final class SwarmGroup {
         return loop;
     }
 
-    void add(SwarmAgent agent) {
-        loop.execute(() -> agents.put(agent.id(), agent));
+    /** Waits for the loop, so that agents start no faster than it can serve them. */
+void add(SwarmAgent agent) { loop.submit(() -> agents.put(agent.id(), agent)).syncUninterruptibly();
     }
 
     /** Silences these members. The others suspect them, and burn the fuse a while later. */

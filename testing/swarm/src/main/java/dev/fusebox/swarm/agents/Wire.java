@@ -1,5 +1,6 @@
 package dev.fusebox.swarm.agents;
 
+import java.net.InetSocketAddress;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
@@ -20,9 +21,12 @@ final class Wire {
     private final LongAdder receivedBytes;
     private final LongAdder connections;
     private Optional<ChannelHandlerContext> current = Optional.empty();
-    private boolean cut;
+    private final SocketAddress source;
+private boolean cut;
 
-    Wire(LongAdder receivedBytes, LongAdder connections) {
+    /** Gives each agent a loopback address of its own, because the operator limits new connections per address. */
+Wire(int number, LongAdder receivedBytes, LongAdder connections) {
+this.source = new InetSocketAddress("127.1." + number / 250 + "." + (1 + number % 250), 0);
         this.receivedBytes = receivedBytes;
         this.connections = connections;
     }
@@ -61,7 +65,7 @@ final class Wire {
             }
             connections.increment();
             current = Optional.of(context);
-            context.connect(remote, local, promise);
+            context.connect(remote, source, promise);
         }
 
         @Override

@@ -11,8 +11,9 @@ import java.util.stream.IntStream;
  * @param groups how many
  * @param groupSize members of each
  * @param namespaces over which groups are spread
+ * @param nodes over which pods are spread
  */
-public record Layout(int groups, int groupSize, int namespaces) {
+public record Layout(int groups, int groupSize, int namespaces, int nodes) {
     static final int ZONES = 3;
     private static final int PODS_PER_NODE = 8;
 
@@ -24,14 +25,12 @@ public record Layout(int groups, int groupSize, int namespaces) {
         }
     }
 
-    /** All agents. */
+    /** A layout with enough nodes that no two members of a group share one. */
+public Layout(int groups, int groupSize, int namespaces) { this(groups, groupSize, namespaces, Math.max(groupSize, Math.ceilDiv(groups * groupSize, PODS_PER_NODE))); }
+
+/** All agents. */
     public int agents() {
         return groups * groupSize;
-    }
-
-    /** Enough that no two members of a group share one. */
-    public int nodes() {
-        return Math.max(groupSize, (agents() + PODS_PER_NODE - 1) / PODS_PER_NODE);
     }
 
     public List<String> namespaceNames() {

@@ -31,13 +31,13 @@ public final class OperatorReplica implements AutoCloseable {
      * @param libraries folder with its jars
      * @param options of the JVM
      */
-    OperatorReplica(String name, Path libraries, List<String> options, Path kubeconfig, Path work) {
+    OperatorReplica(String name, Path libraries, List<String> options, boolean tls, Path kubeconfig, Path work) {
         this.name = name;
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(options);
         words.addAll(List.of("-cp", libraries + "/*", "dev.fusebox.operator.Main", "--insecure"));
-        words.add("--trust-domain=" + Certificates.TRUST_DOMAIN);
+        if (tls) { words.add("--trust-domain=" + Certificates.TRUST_DOMAIN); }
         words.add("--agents-port=" + agentsPort);
         words.add("--metrics-port=" + metricsPort);
         words.add("--probes-port=" + probesPort);

@@ -38,10 +38,11 @@ public final class Operators implements AutoCloseable {
     private final Path root;
     private final Path work;
     private final Path kubeconfig;
-    private int started;
+    private final boolean tls;
+private int started;
 
     /** Installs the chart's objects; no replica runs yet. */
-    public Operators(Path root, Path work, ControlPlane plane, KubernetesClient client) {
+    public Operators(Path root, Path work, ControlPlane plane, KubernetesClient client, boolean tls) { this.tls = tls;
         this.root = root;
         this.work = work;
         this.kubeconfig = work.resolve("operator.kubeconfig");
@@ -84,8 +85,7 @@ public final class Operators implements AutoCloseable {
             replicas.add(new OperatorReplica(
                     "fusebox-operator-" + ++started,
                     root.resolve("operator/target/fusebox-operator/lib"),
-                    options(),
-                    kubeconfig,
+                    options(), tls, kubeconfig,
                     work));
         }
         long deadline = System.nanoTime() + PATIENCE.toNanos();

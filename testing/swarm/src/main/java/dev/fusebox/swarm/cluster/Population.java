@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  */
 public final class Population {
     private static final int AT_ONCE = 16;
-    /** From this volume the operator infers that the pod's agent uses TLS. */
+    /** From this volume the operator infers that the pod's agent can use TLS. */
     private static final Volume TOKEN = new VolumeBuilder()
             .withName("token")
             .withNewProjected()
@@ -42,9 +42,9 @@ public final class Population {
             .build();
 
     private final KubernetesClient client;
-    private final Layout layout;
+    private final Layout layout; private final boolean tls;
 
-    public Population(KubernetesClient client, Layout layout) {
+    public Population(KubernetesClient client, Layout layout, boolean tls) { this.tls = tls;
         this.client = client;
         this.layout = layout;
     }
@@ -126,7 +126,7 @@ public final class Population {
                         .withNodeName(layout.nodeOf(group, member))
                         .addNewInitContainer()
                         .withName("fusebox-agent")
-                        .withImage("fusebox/agent")
+                        .withImage("fusebox/agent").withArgs(tls ? List.of() : List.of("--insecure"))
                         .withRestartPolicy("Always")
                         .addNewVolumeMount()
                         .withName(TOKEN.getName())

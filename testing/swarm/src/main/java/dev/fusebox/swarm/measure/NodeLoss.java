@@ -21,9 +21,9 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Silences nodes, measures how soon their groups are intact without them, and brings the nodes back. Used once. */
+/** Silences members, measures how soon their groups are intact without them, and brings them back. Used once. */
 public final class NodeLoss {
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration LOOK = Duration.ofMillis(200);
     private static final Duration EVENT_LOOK = Duration.ofSeconds(3);
     private static final Duration EVENT_LIMIT = Duration.ofSeconds(90);
     private static final Duration LIMIT = Duration.ofSeconds(300);
@@ -65,18 +65,21 @@ public final class NodeLoss {
      * Runs the rounds, and returns the worst figures of all.
      *
      * @param groups the members by {@code namespace/name}
-     * @param nodes the nodes to lose in each round
+     * @param victims the members to lose in each round; a node that loses all its members stops renewing its Lease
      */
     public List<Bound> measure(
-            String what, int rounds, Map<String, List<Member>> groups, IntFunction<Set<String>> nodes) {
+            String what, int rounds, Map<String, List<Member>> groups, IntFunction<Predicate<Member>> victims) {
         if (rounds == 0) {
             return List.of();
         }
         for (int round = 0; round < rounds; round++) {
-            Set<String> lost = nodes.apply(round);
-            List<Hit> hits = hits(groups, lost);
-            lines.say("losing " + lost.size() + " nodes, with members of " + hits.size() + " groups");
-            kubelets.lost(lost);
+            Predicate<Member> isLost = victims.apply(round);
+Map<Boolean, Set<String>> nodes = groups.values().stream().flatMap(List::stream).collect(Collectors.partitioningBy(isLost, Collectors.mapping(Member::node, Collectors.toSet())));
+Set<String> lost = new HashSet<>(nodes.getOrDefault(true, Set.of()));
+lost.removeAll(nodes.getOrDefault(false, Set.of()));
+List<Hit> hits = hits(groups, isLost);
+lines.say(what + ": " + hits.size() + " groups and " + lost.size() + " whole nodes are affected");
+kubelets.lost(lost);
             lose(hits);
             kubelets.lost(Set.of());
             restore(hits);
@@ -100,11 +103,11 @@ public final class NodeLoss {
                 new Bound(what + ": groups without FuseBurnt or GroupReformed", withoutEvents, 0, ""));
     }
 
-    private List<Hit> hits(Map<String, List<Member>> groups, Set<String> nodes) {
+    private List<Hit> hits(Map<String, List<Member>> groups, Predicate<Member> isLost) {
         List<Hit> hits = new ArrayList<>();
         groups.forEach((key, members) -> {
             List<Member> lost = members.stream()
-                    .filter(member -> nodes.contains(member.node()))
+                    .filter(isLost)
                     .toList();
             if (!lost.isEmpty()) {
                 hits.add(new Hit(key, watch.epoch(key), lost, members.size()));
@@ -149,7 +152,7 @@ public final class NodeLoss {
                 hit -> watch.intact(hit.key(), hit.size())
                         && swarm.group(hit.key()).isWhole(hit.size()));
         lines.say("all members have joined again " + (System.nanoTime() - begun) / MILLION
-                + " ms after the nodes' return");
+                + " ms after their return");
     }
 
     private void await(List<Hit> hits, Predicate<Hit> done) {
