@@ -58,7 +58,13 @@ final class ControllerManager implements AutoCloseable {
         operator.start();
     }
 
-    /** Returns whether all caches have synced once. Stays true during a later outage of the API server. */
+    /**
+ * Waits until all caches have synced. The pods of a large cluster take longer to list than {@link #start} waits, and
+ * a leader would take the members that are not listed yet for deleted.
+ */
+void awaitSynced() throws InterruptedException { while (!synced()) { TimeUnit.MILLISECONDS.sleep(FIRST_WAIT_MILLISECONDS); } }
+
+/** Returns whether all caches have synced once. Stays true during a later outage of the API server. */
     boolean synced() {
         if (!synced) {
             RuntimeInfo now = operator.getRuntimeInfo();

@@ -1,5 +1,6 @@
 package dev.fusebox.operator;
 
+import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.GroupState;
@@ -352,4 +353,12 @@ class ControllerManagerTest {
         api.remove(GROUP);
         await(() -> hub.all().isEmpty());
     }
+
+@Test void aCandidateWaitsForTheFirstLists() throws Exception {
+FutureTask<Boolean> synced = new FutureTask<>(() -> { cluster.awaitSynced(); return cluster.synced(); });
+Thread candidate = Thread.ofPlatform().daemon().start(synced);
+await(() -> synced.isDone() || candidate.getState() == Thread.State.TIMED_WAITING);
+cluster.start();
+assertThat(synced.get()).isTrue();
+}
 }
