@@ -1,5 +1,6 @@
 package dev.fusebox.operator;
 
+import dev.fusebox.operator.kubernetes.GroupStore;
 import dev.fusebox.operator.kubernetes.ErrorText;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -42,6 +43,8 @@ final class ControllerManager implements AutoCloseable {
                     .setMaxInterval(LONGEST_WAIT_MILLISECONDS)
                     .withoutMaxAttempts());
             config.withInformerListLimit(GROUP_PAGE_SIZE);
+// The SDK would share the store among the informers of several namespaces, which then delete each other's groups.
+if (namespaces.size() <= 1) { config.withItemStore(new GroupStore()); }
             if (!namespaces.isEmpty()) {
                 config.settingNamespaces(namespaces);
             }
