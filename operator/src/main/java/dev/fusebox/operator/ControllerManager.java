@@ -1,8 +1,8 @@
 package dev.fusebox.operator;
 
-import dev.fusebox.operator.kubernetes.GroupStore;
 import dev.fusebox.operator.kubernetes.ErrorText;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
+import dev.fusebox.operator.kubernetes.GroupStore;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
 final class ControllerManager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerManager.class);
     private static final long GROUP_PAGE_SIZE = 100;
+    /** When many groups fail at once, the SDK's 50 threads take the processor from the gateway and the hub. */
+    private static final int RECONCILER_THREADS = 10;
+
     private static final long FIRST_WAIT_MILLISECONDS = 250;
     private static final long LONGEST_WAIT_MILLISECONDS = 5_000;
 
@@ -34,6 +37,7 @@ final class ControllerManager implements AutoCloseable {
         this.client = client;
         this.operator = new Operator(o -> o.withKubernetesClient(client)
                 .withCloseClientOnStop(false)
+                .withConcurrentReconciliationThreads(RECONCILER_THREADS)
                 .withStopOnInformerErrorDuringStartup(false)
                 .withCacheSyncTimeout(FIRST_LIST_TIMEOUT)
                 .withUseSSAToPatchPrimaryResource(true));
@@ -43,8 +47,11 @@ final class ControllerManager implements AutoCloseable {
                     .setMaxInterval(LONGEST_WAIT_MILLISECONDS)
                     .withoutMaxAttempts());
             config.withInformerListLimit(GROUP_PAGE_SIZE);
-// The SDK would share the store among the informers of several namespaces, which then delete each other's groups.
-if (namespaces.size() <= 1) { config.withItemStore(new GroupStore()); }
+            // The SDK would share the store among the informers of several namespaces, which then delete each other's
+            // groups.
+            if (namespaces.size() <= 1) {
+                config.withItemStore(new GroupStore());
+            }
             if (!namespaces.isEmpty()) {
                 config.settingNamespaces(namespaces);
             }
@@ -62,12 +69,16 @@ if (namespaces.size() <= 1) { config.withItemStore(new GroupStore()); }
     }
 
     /**
- * Waits until all caches have synced. The pods of a large cluster take longer to list than {@link #start} waits, and
- * a leader would take the members that are not listed yet for deleted.
- */
-void awaitSynced() throws InterruptedException { while (!synced()) { TimeUnit.MILLISECONDS.sleep(FIRST_WAIT_MILLISECONDS); } }
+     * Waits until all caches have synced. The pods of a large cluster take longer to list than {@link #start} waits, and
+     * a leader would take the members that are not listed yet for deleted.
+     */
+    void awaitSynced() throws InterruptedException {
+        while (!synced()) {
+            TimeUnit.MILLISECONDS.sleep(FIRST_WAIT_MILLISECONDS);
+        }
+    }
 
-/** Returns whether all caches have synced once. Stays true during a later outage of the API server. */
+    /** Returns whether all caches have synced once. Stays true during a later outage of the API server. */
     boolean synced() {
         if (!synced) {
             RuntimeInfo now = operator.getRuntimeInfo();

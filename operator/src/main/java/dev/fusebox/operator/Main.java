@@ -198,7 +198,8 @@ public final class Main implements Callable<Integer> {
                     Set.copyOf(nodeActionNamespaces));
             try (ControllerManager running = new ControllerManager(client, Set.copyOf(watchNamespaces), groups)) {
                 cluster = Optional.of(running);
-                running.start(); running.awaitSynced();
+                running.start();
+                running.awaitSynced();
                 if (noLeaderElection) {
                     handover.leading(leadership.term());
                 } else {

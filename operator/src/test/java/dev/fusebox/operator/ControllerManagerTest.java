@@ -1,6 +1,5 @@
 package dev.fusebox.operator;
 
-import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.GroupState;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -354,11 +354,15 @@ class ControllerManagerTest {
         await(() -> hub.all().isEmpty());
     }
 
-@Test void aCandidateWaitsForTheFirstLists() throws Exception {
-FutureTask<Boolean> synced = new FutureTask<>(() -> { cluster.awaitSynced(); return cluster.synced(); });
-Thread candidate = Thread.ofPlatform().daemon().start(synced);
-await(() -> synced.isDone() || candidate.getState() == Thread.State.TIMED_WAITING);
-cluster.start();
-assertThat(synced.get()).isTrue();
-}
+    @Test
+    void aCandidateWaitsForTheFirstLists() throws Exception {
+        FutureTask<Boolean> synced = new FutureTask<>(() -> {
+            cluster.awaitSynced();
+            return cluster.synced();
+        });
+        Thread candidate = Thread.ofPlatform().daemon().start(synced);
+        await(() -> synced.isDone() || candidate.getState() == Thread.State.TIMED_WAITING);
+        cluster.start();
+        assertThat(synced.get()).isTrue();
+    }
 }

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class AgentGateway implements AgentSession.Sessions, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentGateway.class);
     /** What the image's heap holds: an agent with TLS takes about 20 KB of it. */
-static final int MAX_AGENTS = 5_000;
+    static final int MAX_AGENTS = 5_000;
 
     /** Agents refused for overload retry at a random time within this period. */
     private static final int OVERLOAD_MILLISECONDS = 10_000;

@@ -42,11 +42,15 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--group-size", paramLabel = "N", defaultValue = "8", description = "members of each group (8)")
     private int groupSize;
 
-@Option(names = "--nodes", paramLabel = "N", defaultValue = "0", description = "nodes (one for 8 pods, but at least one for each member of a group)")
-private int nodes;
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "nodes (one for 8 pods, but at least one for each member of a group)")
+    private int nodes;
 
-@Option(names = "--tls", description = "agents connect with certificates")
-private boolean tls;
+    @Option(names = "--tls", description = "agents connect with certificates")
+    private boolean tls;
 
     @Option(
             names = "--namespaces",
@@ -187,7 +191,9 @@ private boolean tls;
         if (memberLosses + zoneLosses > 0 && groupSize < 4) {
             throw new IllegalArgumentException("--lose-member and --lose-zone need a --group-size of at least 4");
         }
-        Layout layout = nodes > 0 ? new Layout(agents / groupSize, groupSize, namespaces, nodes) : new Layout(agents / groupSize, groupSize, namespaces);
+        Layout layout = nodes > 0
+                ? new Layout(agents / groupSize, groupSize, namespaces, nodes)
+                : new Layout(agents / groupSize, groupSize, namespaces);
         CountDownLatch ended = new CountDownLatch(1);
         cleanUpWhenInterrupted(ended);
         long begun = System.nanoTime();
@@ -204,7 +210,8 @@ private boolean tls;
                         zoneLosses,
                         replaced,
                         burns,
-                        !noTakeover, tls,
+                        !noTakeover,
+                        tls,
                         seed),
                 text -> System.err.printf("[%5d s] %s%n", (System.nanoTime() - begun) / 1_000_000_000, text));
         List<Bound> bounds;

@@ -1,6 +1,5 @@
 package dev.fusebox.swarm;
 
-import io.grpc.InsecureChannelCredentials;
 import dev.fusebox.e2e.command.CommandFailure;
 import dev.fusebox.e2e.command.Pause;
 import dev.fusebox.swarm.agents.Member;
@@ -24,6 +23,7 @@ import dev.fusebox.swarm.measure.StatusWrites;
 import dev.fusebox.swarm.measure.Steady;
 import dev.fusebox.swarm.measure.Takeover;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.grpc.InsecureChannelCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,9 +45,9 @@ final class Run {
     private static final Duration INTACT_LIMIT = Duration.ofSeconds(300);
 
     /** At most a hundred agents start per second, as in a cluster of many nodes. */
-private static final Duration START_GAP = Duration.ofMillis(10);
+    private static final Duration START_GAP = Duration.ofMillis(10);
 
-private final Plan plan;
+    private final Plan plan;
     private final Lines lines;
 
     /**
@@ -65,7 +65,7 @@ private final Plan plan;
      * @param burns fuses to burn
      * @param takeover whether leaders are ended
      * @param tls whether agents have certificates
- * @param seed of everything random in the swarm
+     * @param seed of everything random in the swarm
      */
     record Plan(
             Layout layout,
@@ -79,7 +79,8 @@ private final Plan plan;
             int zoneLosses,
             int replaced,
             int burns,
-            boolean takeover, boolean tls,
+            boolean takeover,
+            boolean tls,
             long seed) {}
 
     Run(Plan plan, Lines lines) {
@@ -120,11 +121,15 @@ private final Plan plan;
             try (Kubelets kubelets = new Kubelets(client, layout);
                     StatusWatch watch = new StatusWatch(client);
                     Service service = new Service(operators::all);
-                    Swarm swarm =
-                            new Swarm(Service.ADDRESS, service::route, plan.tls() ? new Certificates(client)::of : member -> InsecureChannelCredentials.create(), plan.seed())) {
+                    Swarm swarm = new Swarm(
+                            Service.ADDRESS,
+                            service::route,
+                            plan.tls() ? new Certificates(client)::of : member -> InsecureChannelCredentials.create(),
+                            plan.seed())) {
                 lines.say("starting two operators");
                 operators.complete();
-                startAgents(swarm, members);List<Bound> bounds = measure(plane, client, operators, watch, swarm);
+                startAgents(swarm, members);
+                List<Bound> bounds = measure(plane, client, operators, watch, swarm);
                 bounds.addAll(loseNodes(
                         members, () -> new NodeLoss(client, swarm, watch, kubelets, operators.complete(), lines)));
                 if (plan.replaced() > 0) {
@@ -178,8 +183,15 @@ private final Plan plan;
         Map<String, List<Member>> groups =
                 IntStream.range(0, layout.groups()).boxed().collect(Collectors.toMap(layout::key, members::get));
         List<Bound> bounds = new ArrayList<>(loss.get()
-                .measure("member lost", plan.memberLosses(), groups, round -> members.getFirst().get(round % layout.groupSize())::equals));
-        bounds.addAll(loss.get().measure("zone lost", plan.zoneLosses(), groups, round -> { Set<String> zone = layout.zone(round); return member -> zone.contains(member.node()); }));
+                .measure(
+                        "member lost",
+                        plan.memberLosses(),
+                        groups,
+                        round -> members.getFirst().get(round % layout.groupSize())::equals));
+        bounds.addAll(loss.get().measure("zone lost", plan.zoneLosses(), groups, round -> {
+            Set<String> zone = layout.zone(round);
+            return member -> zone.contains(member.node());
+        }));
         return bounds;
     }
 
@@ -208,18 +220,18 @@ private final Plan plan;
     }
 
     private void startAgents(Swarm swarm, List<List<Member>> members) {
-lines.say("starting " + plan.layout().agents() + " agents");
-for (int group = 0; group < members.size(); group++) {
-for (Member member : members.get(group)) {
-long next = System.nanoTime() + START_GAP.toNanos();
-swarm.add(plan.layout().key(group), List.of(member), 0);
-Pause.until(next);
-}
-}
-lines.say("all agents have started");
-}
+        lines.say("starting " + plan.layout().agents() + " agents");
+        for (int group = 0; group < members.size(); group++) {
+            for (Member member : members.get(group)) {
+                long next = System.nanoTime() + START_GAP.toNanos();
+                swarm.add(plan.layout().key(group), List.of(member), 0);
+                Pause.until(next);
+            }
+        }
+        lines.say("all agents have started");
+    }
 
-private static void remove(Path folder) {
+    private static void remove(Path folder) {
         try (Stream<Path> below = Files.walk(folder)) {
             for (Path path : below.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(path);

@@ -1,6 +1,5 @@
 package dev.fusebox.swarm.agents;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.fusebox.core.roster.GroupEpoch;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
@@ -28,7 +28,7 @@ public final class Swarm implements AutoCloseable {
 
     // As the agent's own channels have it.
     private static final int MAX_MESSAGE_BYTES = 256 * 1024;
-    private static final int CONNECT_TIMEOUT_MILLISECONDS = 3_000;
+    static final int CONNECT_TIMEOUT_MILLISECONDS = 3_000;
     private static final int KEEP_ALIVE_SECONDS = 20;
 
     private final EventLoopGroup loops =
@@ -38,7 +38,7 @@ public final class Swarm implements AutoCloseable {
     private final LongAdder connections = new LongAdder();
     private final Function<Member, ChannelCredentials> credentials;
     private final AtomicInteger agents = new AtomicInteger();
-private final String operator;
+    private final String operator;
     private final UnaryOperator<String> route;
     private final SplittableRandom random;
 

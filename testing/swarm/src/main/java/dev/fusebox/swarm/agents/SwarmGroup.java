@@ -34,7 +34,8 @@ public final class SwarmGroup {
     }
 
     /** Waits for the loop, so that agents start no faster than it can serve them. */
-void add(SwarmAgent agent) { loop.submit(() -> agents.put(agent.id(), agent)).syncUninterruptibly();
+    void add(SwarmAgent agent) {
+        loop.submit(() -> agents.put(agent.id(), agent)).syncUninterruptibly();
     }
 
     /** Silences these members. The others suspect them, and burn the fuse a while later. */

@@ -1,6 +1,5 @@
 package dev.fusebox.swarm.agents;
 
-import java.net.InetSocketAddress;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
@@ -9,8 +8,10 @@ import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.ReferenceCountUtil;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -22,11 +23,11 @@ final class Wire {
     private final LongAdder connections;
     private Optional<ChannelHandlerContext> current = Optional.empty();
     private final SocketAddress source;
-private boolean cut;
+    private boolean cut;
 
     /** Gives each agent a loopback address of its own, because the operator limits new connections per address. */
-Wire(int number, LongAdder receivedBytes, LongAdder connections) {
-this.source = new InetSocketAddress("127.1." + number / 250 + "." + (1 + number % 250), 0);
+    Wire(int number, LongAdder receivedBytes, LongAdder connections) {
+        this.source = new InetSocketAddress("127.1." + number / 250 + "." + (1 + number % 250), 0);
         this.receivedBytes = receivedBytes;
         this.connections = connections;
     }
@@ -60,7 +61,14 @@ this.source = new InetSocketAddress("127.1." + number / 250 + "." + (1 + number 
         public void connect(
                 ChannelHandlerContext context, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
             if (cut) {
-                promise.setFailure(new ConnectException("the node is lost"));
+                context.executor()
+                        .schedule(
+                                () -> {
+                                    promise.tryFailure(new ConnectException("the node is lost"));
+                                    context.close();
+                                },
+                                Swarm.CONNECT_TIMEOUT_MILLISECONDS,
+                                TimeUnit.MILLISECONDS);
                 return;
             }
             connections.increment();

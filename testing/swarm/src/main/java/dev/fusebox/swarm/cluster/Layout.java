@@ -26,9 +26,11 @@ public record Layout(int groups, int groupSize, int namespaces, int nodes) {
     }
 
     /** A layout with enough nodes that no two members of a group share one. */
-public Layout(int groups, int groupSize, int namespaces) { this(groups, groupSize, namespaces, Math.max(groupSize, Math.ceilDiv(groups * groupSize, PODS_PER_NODE))); }
+    public Layout(int groups, int groupSize, int namespaces) {
+        this(groups, groupSize, namespaces, Math.max(groupSize, Math.ceilDiv(groups * groupSize, PODS_PER_NODE)));
+    }
 
-/** All agents. */
+    /** All agents. */
     public int agents() {
         return groups * groupSize;
     }

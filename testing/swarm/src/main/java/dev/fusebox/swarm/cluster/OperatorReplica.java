@@ -37,7 +37,9 @@ public final class OperatorReplica implements AutoCloseable {
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(options);
         words.addAll(List.of("-cp", libraries + "/*", "dev.fusebox.operator.Main", "--insecure"));
-        if (tls) { words.add("--trust-domain=" + Certificates.TRUST_DOMAIN); }
+        if (tls) {
+            words.add("--trust-domain=" + Certificates.TRUST_DOMAIN);
+        }
         words.add("--agents-port=" + agentsPort);
         words.add("--metrics-port=" + metricsPort);
         words.add("--probes-port=" + probesPort);

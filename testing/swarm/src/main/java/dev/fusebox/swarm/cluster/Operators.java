@@ -39,10 +39,11 @@ public final class Operators implements AutoCloseable {
     private final Path work;
     private final Path kubeconfig;
     private final boolean tls;
-private int started;
+    private int started;
 
     /** Installs the chart's objects; no replica runs yet. */
-    public Operators(Path root, Path work, ControlPlane plane, KubernetesClient client, boolean tls) { this.tls = tls;
+    public Operators(Path root, Path work, ControlPlane plane, KubernetesClient client, boolean tls) {
+        this.tls = tls;
         this.root = root;
         this.work = work;
         this.kubeconfig = work.resolve("operator.kubeconfig");
@@ -85,7 +86,9 @@ private int started;
             replicas.add(new OperatorReplica(
                     "fusebox-operator-" + ++started,
                     root.resolve("operator/target/fusebox-operator/lib"),
-                    options(), tls, kubeconfig,
+                    options(),
+                    tls,
+                    kubeconfig,
                     work));
         }
         long deadline = System.nanoTime() + PATIENCE.toNanos();

@@ -42,9 +42,11 @@ public final class Population {
             .build();
 
     private final KubernetesClient client;
-    private final Layout layout; private final boolean tls;
+    private final Layout layout;
+    private final boolean tls;
 
-    public Population(KubernetesClient client, Layout layout, boolean tls) { this.tls = tls;
+    public Population(KubernetesClient client, Layout layout, boolean tls) {
+        this.tls = tls;
         this.client = client;
         this.layout = layout;
     }
@@ -126,7 +128,8 @@ public final class Population {
                         .withNodeName(layout.nodeOf(group, member))
                         .addNewInitContainer()
                         .withName("fusebox-agent")
-                        .withImage("fusebox/agent").withArgs(tls ? List.of() : List.of("--insecure"))
+                        .withImage("fusebox/agent")
+                        .withArgs(tls ? List.of() : List.of("--insecure"))
                         .withRestartPolicy("Always")
                         .addNewVolumeMount()
                         .withName(TOKEN.getName())

@@ -74,12 +74,14 @@ public final class NodeLoss {
         }
         for (int round = 0; round < rounds; round++) {
             Predicate<Member> isLost = victims.apply(round);
-Map<Boolean, Set<String>> nodes = groups.values().stream().flatMap(List::stream).collect(Collectors.partitioningBy(isLost, Collectors.mapping(Member::node, Collectors.toSet())));
-Set<String> lost = new HashSet<>(nodes.getOrDefault(true, Set.of()));
-lost.removeAll(nodes.getOrDefault(false, Set.of()));
-List<Hit> hits = hits(groups, isLost);
-lines.say(what + ": " + hits.size() + " groups and " + lost.size() + " whole nodes are affected");
-kubelets.lost(lost);
+            Map<Boolean, Set<String>> nodes = groups.values().stream()
+                    .flatMap(List::stream)
+                    .collect(Collectors.partitioningBy(isLost, Collectors.mapping(Member::node, Collectors.toSet())));
+            Set<String> lost = new HashSet<>(nodes.getOrDefault(true, Set.of()));
+            lost.removeAll(nodes.getOrDefault(false, Set.of()));
+            List<Hit> hits = hits(groups, isLost);
+            lines.say(what + ": " + hits.size() + " groups and " + lost.size() + " whole nodes are affected");
+            kubelets.lost(lost);
             lose(hits);
             kubelets.lost(Set.of());
             restore(hits);
@@ -106,9 +108,7 @@ kubelets.lost(lost);
     private List<Hit> hits(Map<String, List<Member>> groups, Predicate<Member> isLost) {
         List<Hit> hits = new ArrayList<>();
         groups.forEach((key, members) -> {
-            List<Member> lost = members.stream()
-                    .filter(isLost)
-                    .toList();
+            List<Member> lost = members.stream().filter(isLost).toList();
             if (!lost.isEmpty()) {
                 hits.add(new Hit(key, watch.epoch(key), lost, members.size()));
             }
@@ -151,8 +151,7 @@ kubelets.lost(lost);
                 hits,
                 hit -> watch.intact(hit.key(), hit.size())
                         && swarm.group(hit.key()).isWhole(hit.size()));
-        lines.say("all members have joined again " + (System.nanoTime() - begun) / MILLION
-                + " ms after their return");
+        lines.say("all members have joined again " + (System.nanoTime() - begun) / MILLION + " ms after their return");
     }
 
     private void await(List<Hit> hits, Predicate<Hit> done) {
