@@ -363,6 +363,9 @@ class ControllerManagerTest {
         Thread candidate = Thread.ofPlatform().daemon().start(synced);
         await(() -> synced.isDone() || candidate.getState() == Thread.State.TIMED_WAITING);
         cluster.start();
+        // A watch over plain HTTP counts as connected from its first event.
+        group("");
+        await(synced::isDone);
         assertThat(synced.get()).isTrue();
     }
 }
