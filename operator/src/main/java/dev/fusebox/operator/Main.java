@@ -199,6 +199,7 @@ public final class Main implements Callable<Integer> {
             try (ControllerManager running = new ControllerManager(client, Set.copyOf(watchNamespaces), groups)) {
                 cluster = Optional.of(running);
                 running.start();
+                running.awaitSynced();
                 if (noLeaderElection) {
                     handover.leading(leadership.term());
                 } else {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -351,5 +352,20 @@ class ControllerManagerTest {
         await(() -> waitsFor("a person"));
         api.remove(GROUP);
         await(() -> hub.all().isEmpty());
+    }
+
+    @Test
+    void aCandidateWaitsForTheFirstLists() throws Exception {
+        FutureTask<Boolean> synced = new FutureTask<>(() -> {
+            cluster.awaitSynced();
+            return cluster.synced();
+        });
+        Thread candidate = Thread.ofPlatform().daemon().start(synced);
+        await(() -> synced.isDone() || candidate.getState() == Thread.State.TIMED_WAITING);
+        cluster.start();
+        // A watch over plain HTTP counts as connected from its first event.
+        group("");
+        await(synced::isDone);
+        assertThat(synced.get()).isTrue();
     }
 }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
@@ -27,7 +28,7 @@ public final class Swarm implements AutoCloseable {
 
     // As the agent's own channels have it.
     private static final int MAX_MESSAGE_BYTES = 256 * 1024;
-    private static final int CONNECT_TIMEOUT_MILLISECONDS = 3_000;
+    static final int CONNECT_TIMEOUT_MILLISECONDS = 3_000;
     private static final int KEEP_ALIVE_SECONDS = 20;
 
     private final EventLoopGroup loops =
@@ -36,6 +37,7 @@ public final class Swarm implements AutoCloseable {
     private final LongAdder receivedBytes = new LongAdder();
     private final LongAdder connections = new LongAdder();
     private final Function<Member, ChannelCredentials> credentials;
+    private final AtomicInteger agents = new AtomicInteger();
     private final String operator;
     private final UnaryOperator<String> route;
     private final SplittableRandom random;
@@ -66,7 +68,7 @@ public final class Swarm implements AutoCloseable {
         EventLoop loop = together.loop();
         for (Member member : members) {
             SplittableRandom own = random.split();
-            Wire wire = new Wire(receivedBytes, connections);
+            Wire wire = new Wire(agents.getAndIncrement(), receivedBytes, connections);
             ChannelCredentials security = credentials.apply(member);
             boolean tls = !(security instanceof InsecureChannelCredentials);
             SwarmAgent agent = new SwarmAgent(

@@ -8,8 +8,10 @@ import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.ReferenceCountUtil;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -20,9 +22,12 @@ final class Wire {
     private final LongAdder receivedBytes;
     private final LongAdder connections;
     private Optional<ChannelHandlerContext> current = Optional.empty();
+    private final SocketAddress source;
     private boolean cut;
 
-    Wire(LongAdder receivedBytes, LongAdder connections) {
+    /** Gives each agent a loopback address of its own, because the operator limits new connections per address. */
+    Wire(int number, LongAdder receivedBytes, LongAdder connections) {
+        this.source = new InetSocketAddress("127.1." + number / 250 + "." + (1 + number % 250), 0);
         this.receivedBytes = receivedBytes;
         this.connections = connections;
     }
@@ -56,12 +61,19 @@ final class Wire {
         public void connect(
                 ChannelHandlerContext context, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
             if (cut) {
-                promise.setFailure(new ConnectException("the node is lost"));
+                context.executor()
+                        .schedule(
+                                () -> {
+                                    promise.tryFailure(new ConnectException("the node is lost"));
+                                    context.close();
+                                },
+                                Swarm.CONNECT_TIMEOUT_MILLISECONDS,
+                                TimeUnit.MILLISECONDS);
                 return;
             }
             connections.increment();
             current = Optional.of(context);
-            context.connect(remote, local, promise);
+            context.connect(remote, source, promise);
         }
 
         @Override

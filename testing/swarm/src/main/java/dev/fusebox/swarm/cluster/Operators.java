@@ -38,10 +38,12 @@ public final class Operators implements AutoCloseable {
     private final Path root;
     private final Path work;
     private final Path kubeconfig;
+    private final boolean tls;
     private int started;
 
     /** Installs the chart's objects; no replica runs yet. */
-    public Operators(Path root, Path work, ControlPlane plane, KubernetesClient client) {
+    public Operators(Path root, Path work, ControlPlane plane, KubernetesClient client, boolean tls) {
+        this.tls = tls;
         this.root = root;
         this.work = work;
         this.kubeconfig = work.resolve("operator.kubeconfig");
@@ -85,6 +87,7 @@ public final class Operators implements AutoCloseable {
                     "fusebox-operator-" + ++started,
                     root.resolve("operator/target/fusebox-operator/lib"),
                     options(),
+                    tls,
                     kubeconfig,
                     work));
         }
