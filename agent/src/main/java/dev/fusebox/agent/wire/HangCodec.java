@@ -25,12 +25,12 @@ public final class HangCodec {
 
     private HangCodec() {}
 
-    /** Returns a diagnosis without control characters other than line ends. */
+    /** Returns a diagnosis without control characters. */
     public static Diagnosis diagnosis(String activity, Stream<String> errorLines, Stream<String> outputLines) {
         return new Diagnosis(
                 PrintableText.of(activity),
-                errorLines.map(PrintableText::of).collect(Collectors.joining("\n")),
-                outputLines.map(PrintableText::of).collect(Collectors.joining("\n")));
+                errorLines.map(PrintableText::of).toList(),
+                outputLines.map(PrintableText::of).toList());
     }
 
     public static ProgressReport encode(GroupEpoch groupEpoch, Progress progress) {
@@ -85,8 +85,8 @@ public final class HangCodec {
     private static HangDiagnosis encode(Diagnosis diagnosis) {
         return HangDiagnosis.newBuilder()
                 .setActivity(diagnosis.activity())
-                .addAllErrorLines(diagnosis.errorLines().lines().toList())
-                .addAllOutputLines(diagnosis.output().lines().toList())
+                .addAllErrorLines(diagnosis.errorLines())
+                .addAllOutputLines(diagnosis.output())
                 .build();
     }
 

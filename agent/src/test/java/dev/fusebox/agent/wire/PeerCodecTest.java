@@ -82,7 +82,7 @@ class PeerCodecTest {
                         new Progress(
                                 Progress.State.MEMBER_HANGS,
                                 OptionalLong.of(0),
-                                Optional.of(new Hang(42, List.of(B), "why", new Diagnosis("x", "a\nb", "c"))),
+                                Optional.of(new Hang(42, List.of(B), "why", new Diagnosis("x", List.of("a", "b", ""), List.of("c".repeat(3_000))))),
                                 Optional.of(A)),
                         new PauseHistory.Pause(List.of(A), 9)),
                 new Message.ActivityReports(
@@ -98,7 +98,7 @@ class PeerCodecTest {
                                 OptionalLong.of(4),
                                 5,
                                 new PauseHistory(6, 7),
-                                new Diagnosis("x", "", "")))),
+                                new Diagnosis("x", List.of(), List.of())))),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty()),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.of(0)),
                 new Message.ProbeReply(-1, 3, PROOF),

@@ -1,5 +1,6 @@
 package dev.fusebox.core.hang;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.roster.DetectionSettings;
@@ -50,7 +51,7 @@ class HangDetectorTest {
                             OptionalLong.empty(),
                             blockingSamples[i],
                             pauses,
-                            new Diagnosis("sleeping", "", "")),
+                            new Diagnosis("sleeping", List.of(), List.of())),
                     millis);
         }
         return detector.evaluate(ROSTER, member -> false, millis);
@@ -110,4 +111,13 @@ class HangDetectorTest {
         Arrays.fill(blockingSamples, 60);
         assertThat(at(0, 0, 1, 2).straggler()).isEmpty();
     }
+
+@Test
+void aDiagnosisKeepsTheLastErrorLinesAndTheFirstOutput() {
+List<String> lines = List.of("first", "x".repeat(5_000), "last");
+Diagnosis diagnosis = new Diagnosis("", lines, lines);
+
+assertThat(String.join("\n", diagnosis.errorLines())).hasSize(1_024).endsWith("last");
+assertThat(String.join("\n", diagnosis.output())).hasSize(2_048).startsWith("first");
+}
 }
