@@ -35,8 +35,15 @@ record AgentReports(
                 }
             }
             case PROBED -> {
+                // Agents repeat their results, and the ticks evaluate a group with a case anyway.
+                boolean repeated = agentStates
+                        .probed(uid, message.getProbed().getSubject())
+                        .filter(last -> last.reachable() == message.getProbed().getReachable())
+                        .isPresent();
                 agentStates.report(uid, message.getProbed(), nowNanos);
-                groups.agentChanged(uid);
+                if (!repeated) {
+                    groups.agentChanged(uid);
+                }
             }
             case ORDER_RESULT -> orders.result(uid, message.getOrderResult());
             case HELLO, BODY_NOT_SET -> {}

@@ -50,7 +50,7 @@ public final class Hub implements AgentListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
     private static final String QUARANTINED =
             "its agent sent too many messages that had to be refused; it may come back in a while";
-    private static final long TICK_NANOS = 200_000_000L;
+    private static final long TICK_NANOS = TickSchedule.TICK_NANOS;
 
     /**
      * Agents reach a new leader within 30 s plus a refusal or two. For this long, counts that only reflect returning
@@ -369,7 +369,8 @@ public final class Hub implements AgentListener, AutoCloseable {
         while (!closed) {
             try {
                 inbox.take(Math.max(0, tickAtNanos - clock.getAsLong())).forEach(Hub::runGuarded);
-                boolean ticked = clock.getAsLong() >= tickAtNanos;
+                long begunNanos = clock.getAsLong();
+                boolean ticked = begunNanos >= tickAtNanos;
                 if (ticked) {
                     loopLag.turned(clock.getAsLong() - tickAtNanos, clock.getAsLong());
                     tickAtNanos = clock.getAsLong() + TICK_NANOS;
@@ -380,6 +381,9 @@ public final class Hub implements AgentListener, AutoCloseable {
                 if (ticked) {
                     attached = agentStates.attachedCount();
                     remedy();
+                    long tookNanos = clock.getAsLong() - begunNanos;
+                    loopLag.turned(tookNanos - TICK_NANOS, clock.getAsLong());
+                    tickAtNanos = begunNanos + TickSchedule.intervalNanos(tookNanos);
                 }
                 lastTurnNanos = clock.getAsLong();
             } catch (InterruptedException stop) {

@@ -13,7 +13,14 @@ final class TickSchedule {
     /** With more pods in groups, cases are judged once per second instead of on every tick. */
     static final int FEW_PODS = 256;
 
+    static final long TICK_NANOS = 200_000_000L;
+
     private int tick;
+
+    /** Returns the time between the starts of two ticks. Input gets as much time as the first took, up to 1 s. */
+    static long intervalNanos(long tookNanos) {
+        return Math.max(TICK_NANOS, tookNanos + Math.min(tookNanos, TICKS_PER_SECOND * TICK_NANOS));
+    }
 
     void next() {
         tick = (tick + 1) % TICKS;

@@ -17,10 +17,10 @@ import java.util.function.Supplier;
  */
 final class WorkQueue {
     /** Maximum number of queued messages from agents. */
-    static final int FROM_AGENTS = 65_536;
+    static final int FROM_AGENTS = 16_384;
 
     private static final int ASK_SECONDS = 2;
-    private static final int BATCH = 1_000;
+    
 
     private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(FROM_AGENTS);
@@ -60,13 +60,16 @@ final class WorkQueue {
                 .join();
     }
 
-    /** Removes and returns a bounded batch of work, waiting up to {@code nanos} for the first item. */
+    /**
+     * Removes and returns all queued work, waiting up to {@code nanos} for the first item. A loop that is behind catches
+     * up this way, because it evaluates each group once per batch.
+     */
     List<Runnable> take(long nanos) throws InterruptedException {
         List<Runnable> batch = new ArrayList<>();
         Runnable first = waiting.poll(nanos, TimeUnit.NANOSECONDS);
         if (first != null) {
             batch.add(first);
-            waiting.drainTo(batch, BATCH);
+            waiting.drainTo(batch);
         }
         return batch;
     }

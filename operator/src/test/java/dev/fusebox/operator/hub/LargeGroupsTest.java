@@ -1,5 +1,8 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.proto.v1.CaseReport;
+import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.AgentHello;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.AgentStates;
@@ -102,4 +105,15 @@ class LargeGroupsTest {
         remedies.sizeLimits().forget("p1");
         assertThat(stall(group)).isEmpty();
     }
+
+@Test void aRepeatedProbeResultCausesNoEvaluation() {
+ManagedGroup group = group(3);
+agents.attached(AgentHello.newBuilder().setMember("p0").build(), 0);
+AgentReports reports = new AgentReports(agents, facts, groups, new PendingOrders(push -> {}), (uid, why) -> {});
+AgentMessage result = AgentMessage.newBuilder().setProbed(CaseReport.newBuilder().setSubject("p1")).build();
+reports.record("p0", result, 0);
+assertThat(groups.drainDirty()).containsExactly(group);
+reports.record("p0", result, 1);
+assertThat(groups.drainDirty()).isEmpty();
+}
 }

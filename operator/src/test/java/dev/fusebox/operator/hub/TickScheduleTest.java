@@ -43,4 +43,11 @@ class TickScheduleTest {
         }
         assertThat(reviews).isOne();
     }
+
+    @Test
+    void aSlowTickLeavesTimeForInput() {
+        assertThat(TickSchedule.intervalNanos(1_000_000)).isEqualTo(TickSchedule.TICK_NANOS);
+        assertThat(TickSchedule.intervalNanos(300_000_000)).isEqualTo(600_000_000);
+        assertThat(TickSchedule.intervalNanos(60_000_000_000L)).isEqualTo(61_000_000_000L);
+    }
 }

@@ -20,7 +20,7 @@ class WorkQueueTest {
         assertThat(inbox.submitFromAgent(ran::incrementAndGet)).isFalse();
         inbox.submit(ran::incrementAndGet);
         inbox.take(0).forEach(Runnable::run);
-        assertThat(ran.get()).isPositive();
+        assertThat(ran.get()).isEqualTo(WorkQueue.FROM_AGENTS + 1);
         assertThat(inbox.submitFromAgent(ran::incrementAndGet)).isTrue();
     }
 
