@@ -20,7 +20,6 @@ final class WorkQueue {
     static final int FROM_AGENTS = 16_384;
 
     private static final int ASK_SECONDS = 2;
-    
 
     private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(FROM_AGENTS);

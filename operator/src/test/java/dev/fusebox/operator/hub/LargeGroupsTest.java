@@ -1,8 +1,5 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.proto.v1.CaseReport;
-import dev.fusebox.proto.v1.AgentMessage;
-import dev.fusebox.proto.v1.AgentHello;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.AgentStates;
@@ -16,6 +13,9 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.proto.v1.AgentHello;
+import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.CaseReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -106,14 +106,17 @@ class LargeGroupsTest {
         assertThat(stall(group)).isEmpty();
     }
 
-@Test void aRepeatedProbeResultCausesNoEvaluation() {
-ManagedGroup group = group(3);
-agents.attached(AgentHello.newBuilder().setMember("p0").build(), 0);
-AgentReports reports = new AgentReports(agents, facts, groups, new PendingOrders(push -> {}), (uid, why) -> {});
-AgentMessage result = AgentMessage.newBuilder().setProbed(CaseReport.newBuilder().setSubject("p1")).build();
-reports.record("p0", result, 0);
-assertThat(groups.drainDirty()).containsExactly(group);
-reports.record("p0", result, 1);
-assertThat(groups.drainDirty()).isEmpty();
-}
+    @Test
+    void aRepeatedProbeResultCausesNoEvaluation() {
+        ManagedGroup group = group(3);
+        agents.attached(AgentHello.newBuilder().setMember("p0").build(), 0);
+        AgentReports reports = new AgentReports(agents, facts, groups, new PendingOrders(push -> {}), (uid, why) -> {});
+        AgentMessage result = AgentMessage.newBuilder()
+                .setProbed(CaseReport.newBuilder().setSubject("p1"))
+                .build();
+        reports.record("p0", result, 0);
+        assertThat(groups.drainDirty()).containsExactly(group);
+        reports.record("p0", result, 1);
+        assertThat(groups.drainDirty()).isEmpty();
+    }
 }
