@@ -19,8 +19,6 @@ import org.slf4j.LoggerFactory;
 final class ControllerManager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerManager.class);
     private static final long GROUP_PAGE_SIZE = 100;
-    /** When many groups fail at once, the SDK's 50 threads take the processor from the gateway and the hub. */
-    private static final int RECONCILER_THREADS = 10;
 
     private static final long FIRST_WAIT_MILLISECONDS = 250;
     private static final long LONGEST_WAIT_MILLISECONDS = 5_000;
@@ -37,7 +35,6 @@ final class ControllerManager implements AutoCloseable {
         this.client = client;
         this.operator = new Operator(o -> o.withKubernetesClient(client)
                 .withCloseClientOnStop(false)
-                .withConcurrentReconciliationThreads(RECONCILER_THREADS)
                 .withStopOnInformerErrorDuringStartup(false)
                 .withCacheSyncTimeout(FIRST_LIST_TIMEOUT)
                 .withUseSSAToPatchPrimaryResource(true));

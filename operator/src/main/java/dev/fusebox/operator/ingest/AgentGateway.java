@@ -31,14 +31,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gRPC server to which agents attach: one stream per agent, at most {@value #MAX_AGENTS}, each with bounded queues
+ * The gRPC server to which agents attach: one stream per agent, at most {@link #maxAgents}, each with bounded queues
  * and a rate limit. Thread-safe.
  */
 public final class AgentGateway implements AgentSession.Sessions, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentGateway.class);
-    /** What the image's heap holds: an agent with TLS takes about 20 KB of it. */
-    static final int MAX_AGENTS = 5_000;
+    /** Heap for 1000 agents with their pods and groups. A connection with TLS takes about 20 KB. */
+    private static final double BYTES_PER_THOUSAND = 32 << 20;
 
+    private static final int MAX_AGENTS = maxAgents(Runtime.getRuntime().maxMemory());
     /** Agents refused for overload retry at a random time within this period. */
     private static final int OVERLOAD_MILLISECONDS = 10_000;
 
@@ -110,6 +111,11 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
                         .toList())
                 .build()
                 .start();
+    }
+
+    /** Returns the number of agents that a heap of this size holds, in whole thousands. */
+    static int maxAgents(long heapBytes) {
+        return 1_000 * Math.clamp(Math.round(heapBytes / BYTES_PER_THOUSAND), 1, 1_000);
     }
 
     /** Returns the port that the server listens on. */

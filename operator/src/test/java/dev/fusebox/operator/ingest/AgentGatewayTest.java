@@ -416,4 +416,11 @@ class AgentGatewayTest {
                         .setKind(ReportedFact.Kind.POD_LEFT))
                 .build();
     }
+
+    @Test
+    void theLimitOfAgentsFollowsTheHeap() {
+        // The JVM reports its heap without one survivor space.
+        assertThat(AgentGateway.maxAgents(158L << 20)).isEqualTo(5_000);
+        assertThat(AgentGateway.maxAgents(318L << 20)).isEqualTo(10_000);
+    }
 }
