@@ -13,6 +13,9 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.proto.v1.AgentHello;
+import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.CaseReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -101,5 +104,19 @@ class LargeGroupsTest {
                 .doesNotContain("cart-0");
         remedies.sizeLimits().forget("p1");
         assertThat(stall(group)).isEmpty();
+    }
+
+    @Test
+    void aRepeatedProbeResultCausesNoEvaluation() {
+        ManagedGroup group = group(3);
+        agents.attached(AgentHello.newBuilder().setMember("p0").build(), 0);
+        AgentReports reports = new AgentReports(agents, facts, groups, new PendingOrders(push -> {}), (uid, why) -> {});
+        AgentMessage result = AgentMessage.newBuilder()
+                .setProbed(CaseReport.newBuilder().setSubject("p1"))
+                .build();
+        reports.record("p0", result, 0);
+        assertThat(groups.drainDirty()).containsExactly(group);
+        reports.record("p0", result, 1);
+        assertThat(groups.drainDirty()).isEmpty();
     }
 }
