@@ -128,7 +128,8 @@ public final class GroupJson {
         writeMembers(json, "members", hang.members(), names);
         json.writeStringField("because", hang.because());
         if (!hang.diagnosis().errorLines().isEmpty()) {
-            json.writeStringField("errorLines", String.join("\n", hang.diagnosis().errorLines()));
+            json.writeStringField(
+                    "errorLines", String.join("\n", hang.diagnosis().errorLines()));
         }
         if (!hang.diagnosis().output().isEmpty()) {
             json.writeStringField("output", String.join("\n", hang.diagnosis().output()));

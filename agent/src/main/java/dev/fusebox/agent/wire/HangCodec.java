@@ -15,7 +15,6 @@ import dev.fusebox.proto.v1.ProgressStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The messages of hang detection. Decoding throws {@link IllegalArgumentException} on anything out of range. */

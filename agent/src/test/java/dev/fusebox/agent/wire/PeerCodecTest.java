@@ -82,7 +82,11 @@ class PeerCodecTest {
                         new Progress(
                                 Progress.State.MEMBER_HANGS,
                                 OptionalLong.of(0),
-                                Optional.of(new Hang(42, List.of(B), "why", new Diagnosis("x", List.of("a", "b", ""), List.of("c".repeat(3_000))))),
+                                Optional.of(new Hang(
+                                        42,
+                                        List.of(B),
+                                        "why",
+                                        new Diagnosis("x", List.of("a", "b", ""), List.of("c".repeat(3_000))))),
                                 Optional.of(A)),
                         new PauseHistory.Pause(List.of(A), 9)),
                 new Message.ActivityReports(

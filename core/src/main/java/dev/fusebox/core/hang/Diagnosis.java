@@ -2,6 +2,7 @@ package dev.fusebox.core.hang;
 
 import java.util.ArrayList;
 import java.util.List;
+
 /**
  * What a hung member is doing, as found by {@code fusebox-run}. Each part may be empty, and is cut to its limit.
  *
@@ -23,13 +24,15 @@ public record Diagnosis(String activity, List<String> errorLines, List<String> o
         output = first(output, MAX_OUTPUT);
     }
 
-/** Returns the first lines, up to that many characters with their line ends. */
-private static List<String> first(List<String> lines, int maxLength) {
-List<String> kept = new ArrayList<>();
-for (int room = maxLength; room > 0 && kept.size() < lines.size(); room -= kept.getLast().length() + 1) {
-String line = lines.get(kept.size());
-kept.add(line.substring(0, Math.min(line.length(), room)));
-}
-return List.copyOf(kept);
-}
+    /** Returns the first lines, up to that many characters with their line ends. */
+    private static List<String> first(List<String> lines, int maxLength) {
+        List<String> kept = new ArrayList<>();
+        for (int room = maxLength;
+                room > 0 && kept.size() < lines.size();
+                room -= kept.getLast().length() + 1) {
+            String line = lines.get(kept.size());
+            kept.add(line.substring(0, Math.min(line.length(), room)));
+        }
+        return List.copyOf(kept);
+    }
 }

@@ -1,6 +1,5 @@
 package dev.fusebox.core.hang;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.roster.DetectionSettings;
@@ -12,6 +11,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
 import java.util.Arrays;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -112,12 +112,12 @@ class HangDetectorTest {
         assertThat(at(0, 0, 1, 2).straggler()).isEmpty();
     }
 
-@Test
-void aDiagnosisKeepsTheLastErrorLinesAndTheFirstOutput() {
-List<String> lines = List.of("first", "x".repeat(5_000), "last");
-Diagnosis diagnosis = new Diagnosis("", lines, lines);
+    @Test
+    void aDiagnosisKeepsTheLastErrorLinesAndTheFirstOutput() {
+        List<String> lines = List.of("first", "x".repeat(5_000), "last");
+        Diagnosis diagnosis = new Diagnosis("", lines, lines);
 
-assertThat(String.join("\n", diagnosis.errorLines())).hasSize(1_024).endsWith("last");
-assertThat(String.join("\n", diagnosis.output())).hasSize(2_048).startsWith("first");
-}
+        assertThat(String.join("\n", diagnosis.errorLines())).hasSize(1_024).endsWith("last");
+        assertThat(String.join("\n", diagnosis.output())).hasSize(2_048).startsWith("first");
+    }
 }

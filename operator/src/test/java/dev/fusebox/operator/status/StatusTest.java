@@ -47,7 +47,8 @@ class StatusTest {
                         "FuseIntact",
                         "LinksHealthy",
                         "RemediationAllowed",
-                        "StormActive");
+                        "StormActive",
+                        "ApplicationProgressing");
         assertThat(status.conditions)
                 .allSatisfy(c -> assertThat(c.getReason()).matches("[A-Z][A-Za-z]+"))
                 .allSatisfy(c -> assertThat(c.getObservedGeneration()).isEqualTo(4));
@@ -67,7 +68,7 @@ class StatusTest {
         GroupState empty = state(1, Fuse.NONE, List.of(), List.of());
         Optional<FailureGroupStatus> emptied = Optional.of(first(empty));
         assertThat(StatusComposer.compose(empty, emptied, Groups.EARLY.plusSeconds(9)).conditions)
-                .hasSize(8);
+                .hasSize(9);
 
         FailureGroupStatus settled = StatusComposer.compose(empty, emptied, Groups.EARLY.plusSeconds(10));
         assertThat(settled.conditions).extracting(Condition::getType).hasSize(7).doesNotContain("Ready");
@@ -249,7 +250,7 @@ class StatusTest {
         assertThat(status.observedGeneration).isEqualTo(9);
         assertThat(condition(status, "Stalled").getStatus()).isEqualTo("True");
         assertThat(condition(status, "Stalled").getMessage()).contains("minMembers");
-        assertThat(status.conditions).hasSize(8);
+        assertThat(status.conditions).hasSize(9);
     }
 
     private static List<String> reasons(FailureGroupStatus before, FailureGroupStatus after) {

@@ -103,7 +103,8 @@ class BadGroupIT {
                             "FuseIntact",
                             "LinksHealthy",
                             "RemediationAllowed",
-                            "StormActive");
+                            "StormActive",
+                            "ApplicationProgressing");
         }
     }
 
