@@ -1,5 +1,6 @@
 package dev.fusebox.agent;
 
+import dev.fusebox.agent.check.ApplicationCheckClient;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.health.AgentMetrics;
@@ -12,6 +13,7 @@ import dev.fusebox.agent.identity.CertificateFiles;
 import dev.fusebox.agent.identity.IdentityFolder;
 import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.agent.local.LocalApi;
+import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.EffectHandlers;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.loop.ProtocolLoop;
@@ -22,6 +24,8 @@ import dev.fusebox.agent.operator.OperatorChannels;
 import dev.fusebox.agent.operator.OperatorLink;
 import dev.fusebox.agent.peer.MemberAddresses;
 import dev.fusebox.agent.peer.PeerTransport;
+import dev.fusebox.agent.restart.BootClock;
+import dev.fusebox.agent.restart.RestartStore;
 import dev.fusebox.agent.roster.RosterWatch;
 import dev.fusebox.agent.roster.TlsPinning;
 import dev.fusebox.agent.sensor.ApplicationSampler;
@@ -103,8 +107,20 @@ final class Agent {
 
         StateStore store = new StateStore(options.stateFolder().map(StateFile::new));
         Member member = new Member(credentials.identity(), store.load(), random, System.nanoTime());
-        ProtocolLoop loop = new ProtocolLoop(member, eventLoop, System::nanoTime);
-        PodLifecycle pod = new PodLifecycle(options, eventLoop, loop, new SecureRandom(), restart);
+        DelayScheduler scheduler = DelayScheduler.on(eventLoop);
+        ProtocolLoop loop = new ProtocolLoop(member, scheduler, System::nanoTime);
+        PodLifecycle pod = new PodLifecycle(
+                self,
+                options.restartInPlace(),
+                options.localApi().localPrestop(),
+                loop,
+                new PodLifecycle.Host(
+                        scheduler,
+                        System::nanoTime,
+                        new SecureRandom(),
+                        new RestartStore(options.stateFolder(), BootClock.ofThisMachine()::now),
+                        new ApplicationCheckClient(eventLoop),
+                        restart));
         LocalApi local = new LocalApi(
                 self,
                 options.localApi(),
@@ -135,7 +151,7 @@ final class Agent {
                         identity.map(IdentityFolder::isPlainText).orElse(true)));
         Optional<OperatorLink> operator = options.source() instanceof AgentOptions.FromOperator from
                 ? Optional.of(new OperatorLink(
-                        eventLoop,
+                        scheduler,
                         from.address(),
                         channels::open,
                         new PodAgentInfo(
@@ -145,7 +161,7 @@ final class Agent {
                                 options.bind(),
                                 peerServer.getPort(),
                                 loop,
-                                store,
+                                store::load,
                                 pod::applicationState,
                                 counts,
                                 credentials::isCertified),

@@ -48,8 +48,5 @@ record AgentOptions(
      *
      * @param identityFolder folder with the pod's token and the authorities; if empty, the agent always uses plain text
      */
-    record FromOperator(String address, Pod pod, Optional<Path> identityFolder) implements Source {}
-
-    /** The pod's name, namespace and node; each may be empty. The pod's UID is {@code self}. */
-    record Pod(String name, String namespace, String node) {}
+    record FromOperator(String address, PodAgentInfo.Pod pod, Optional<Path> identityFolder) implements Source {}
 }

@@ -96,7 +96,7 @@ final class AgentOptionsParser {
                 memberId("FUSEBOX_POD_UID", uid),
                 new AgentOptions.FromOperator(
                         address,
-                        new AgentOptions.Pod(
+                        new PodAgentInfo.Pod(
                                 environment.getOrDefault("FUSEBOX_POD_NAME", ""),
                                 environment.getOrDefault("FUSEBOX_NAMESPACE", ""),
                                 environment.getOrDefault("FUSEBOX_NODE", "")),

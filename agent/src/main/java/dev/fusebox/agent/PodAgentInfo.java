@@ -9,6 +9,7 @@ import dev.fusebox.agent.wire.RosterCodec;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.MetricCounter;
+import dev.fusebox.core.member.PersistedState;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -25,22 +26,25 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Supplies the state of this agent that is reported to the operator. */
-final class PodAgentInfo implements AgentInfo {
+public final class PodAgentInfo implements AgentInfo {
     private final AgentHello self;
     private final ProtocolLoop loop;
-    private final StateStore store;
+    private final Supplier<PersistedState> store;
     private final Supplier<ApplicationState> application;
     private final AgentCounters counts;
     private final BooleanSupplier certified;
 
-    PodAgentInfo(
+    /** The pod's name, namespace and node; each may be empty. */
+    public record Pod(String name, String namespace, String node) {}
+
+    public PodAgentInfo(
             MemberId self,
             Session session,
-            AgentOptions.Pod pod,
+            Pod pod,
             Optional<InetAddress> peerAddress,
             int peerPort,
             ProtocolLoop loop,
-            StateStore store,
+            Supplier<PersistedState> store,
             Supplier<ApplicationState> application,
             AgentCounters counts,
             BooleanSupplier certified) {
@@ -84,7 +88,7 @@ final class PodAgentInfo implements AgentInfo {
 
     @Override
     public List<GroupEpoch> tombstones() {
-        return store.load().fuses().tombstones();
+        return store.get().fuses().tombstones();
     }
 
     @Override

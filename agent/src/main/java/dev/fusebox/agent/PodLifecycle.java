@@ -1,8 +1,8 @@
 package dev.fusebox.agent;
 
 import dev.fusebox.agent.application.ApplicationHealth;
-import dev.fusebox.agent.check.ApplicationCheckClient;
 import dev.fusebox.agent.check.ApplicationChecks;
+import dev.fusebox.agent.check.CheckAttempt;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.PeerLinks;
 import dev.fusebox.agent.loop.ProtocolLoop;
@@ -11,35 +11,32 @@ import dev.fusebox.agent.operator.OperatorLink;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
-import dev.fusebox.agent.restart.BootClock;
 import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.restart.RestartStore;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Message;
+import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.OrderResult;
-import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.Future;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
  * Connects the application's health and checks, in-place restarts and case probes to the agent, and dispatches the operator's commands
  * to them. On the loop's thread.
  */
-final class PodLifecycle
+public final class PodLifecycle
         implements OperatorCommandListener,
                 RestartController.Pod,
                 ApplicationHealth.Environment,
                 ApplicationChecks.Environment,
                 CaseProbeRunner.Environment {
-    private final EventLoop eventLoop;
+    private final Host host;
     private final ProtocolLoop loop;
-    private final Runnable exit;
     private final RestartController restarts;
     private final boolean localPrestop;
     private final ApplicationHealth application;
@@ -49,31 +46,36 @@ final class PodLifecycle
     private Optional<OperatorLink> operator = Optional.empty();
 
     /**
-     * Creates the parts; {@link #start} starts them.
+     * What the process gets from its machine.
      *
+     * @param clock monotonic nanoseconds
      * @param exit ends this process with {@link RestartController#EXIT_CODE}
      */
-    PodLifecycle(AgentOptions options, EventLoop eventLoop, ProtocolLoop loop, RandomGenerator random, Runnable exit) {
-        this.eventLoop = eventLoop;
+    public record Host(
+            DelayScheduler scheduler,
+            LongSupplier clock,
+            RandomGenerator random,
+            RestartStore store,
+            CheckAttempt checks,
+            Runnable exit) {}
+
+    /** Creates the parts; {@link #start} starts them. */
+    public PodLifecycle(MemberId self, boolean restartInPlace, boolean localPrestop, ProtocolLoop loop, Host host) {
+        this.host = host;
         this.loop = loop;
-        this.exit = exit;
-        this.restarts = new RestartController(
-                options.self(),
-                options.restartInPlace(),
-                new RestartStore(options.stateFolder(), BootClock.ofThisMachine()),
-                this);
-        this.cases = new CaseProbeRunner(options.self(), random, this);
-        this.localPrestop = options.localApi().localPrestop();
+        this.restarts = new RestartController(self, restartInPlace, host.store(), this);
+        this.cases = new CaseProbeRunner(self, host.random(), this);
+        this.localPrestop = localPrestop;
         this.application = new ApplicationHealth(this);
-        this.checks = new ApplicationChecks(this, new ApplicationCheckClient(eventLoop), application::progress);
+        this.checks = new ApplicationChecks(this, host.checks(), application::progress);
     }
 
-    ApplicationHealth application() {
+    public ApplicationHealth application() {
         return application;
     }
 
     /** Reports an application that is about to be restarted as failed, so that no new epoch starts with it. */
-    ApplicationState applicationState() {
+    public ApplicationState applicationState() {
         if (restarts.pending() || hasFailed()) {
             return ApplicationState.APPLICATION_FAILED_STATE;
         }
@@ -86,11 +88,11 @@ final class PodLifecycle
         return checks;
     }
 
-    RestartController restarts() {
+    public RestartController restarts() {
         return restarts;
     }
 
-    void start(PeerLinks links, Optional<OperatorLink> link) {
+    public void start(PeerLinks links, Optional<OperatorLink> link) {
         peers = Optional.of(links);
         operator = link;
         restarts.start();
@@ -125,7 +127,7 @@ final class PodLifecycle
     /**
      * Routes an input from the peer transport: results of case probes are consumed here, the rest goes to the member.
      */
-    void onInput(Input input) {
+    public void onInput(Input input) {
         if (!cases.consumes(input)) {
             loop.accept(input);
         }
@@ -143,20 +145,17 @@ final class PodLifecycle
 
     @Override
     public long nowNanos() {
-        return System.nanoTime();
+        return host.clock().getAsLong();
     }
 
     @Override
     public void after(long nanos, Runnable action) {
-        eventLoop.schedule(action, nanos, TimeUnit.NANOSECONDS);
+        scheduler().after(nanos, action);
     }
 
     @Override
     public DelayScheduler scheduler() {
-        return (nanos, action) -> {
-            Future<?> due = eventLoop.schedule(action, nanos, TimeUnit.NANOSECONDS);
-            return () -> due.cancel(false);
-        };
+        return host.scheduler();
     }
 
     @Override
@@ -216,6 +215,6 @@ final class PodLifecycle
 
     @Override
     public void end() {
-        exit.run();
+        host.exit().run();
     }
 }

@@ -40,7 +40,7 @@ class FalseOperatorTest {
                     new MemberId("self"),
                     new AgentOptions.FromOperator(
                             "127.0.0.1:" + operator.getLocalPort(),
-                            new AgentOptions.Pod("pod", "team", "node"),
+                            new PodAgentInfo.Pod("pod", "team", "node"),
                             Optional.of(folder)),
                     Optional.of(InetAddress.getLoopbackAddress()),
                     0,

@@ -57,7 +57,7 @@ class PodRestartTest {
         AgentOptions options = new AgentOptions(
                 new MemberId("self"),
                 new AgentOptions.FromOperator(
-                        operator.address(), new AgentOptions.Pod("pod", "team", "node"), Optional.empty()),
+                        operator.address(), new PodAgentInfo.Pod("pod", "team", "node"), Optional.empty()),
                 Optional.of(InetAddress.getLoopbackAddress()),
                 0,
                 0,

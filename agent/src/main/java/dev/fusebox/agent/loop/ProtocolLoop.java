@@ -12,21 +12,18 @@ import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.time.Nanos;
-import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.Future;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one {@link Member} on one event loop. Only {@link #submit} may be called from another thread.
+ * Runs one {@link Member} on one event loop. Not thread-safe.
  *
  * <p>All effects of an input are executed, in order, before the next input is processed. An input that an effect causes
  * (a stream that breaks during a write) waits in a short queue. Network inputs need no queue: they are read one at a
@@ -46,7 +43,7 @@ public final class ProtocolLoop {
     private static final Logger LOG = Logger.getLogger(ProtocolLoop.class.getName());
 
     private final Member member;
-    private final EventLoop eventLoop;
+    private final DelayScheduler scheduler;
     private final LongSupplier clock;
     private final Deque<Input> waiting = new ArrayDeque<>();
     private @Nullable EffectHandlers handlers;
@@ -54,16 +51,16 @@ public final class ProtocolLoop {
     private boolean deadlineCheckScheduled;
     private long timerNanos = Nanos.NEVER;
     private long pauseUntilNanos = Long.MIN_VALUE;
-    private @Nullable Future<?> timer;
+    private Runnable cancelTimer = () -> {};
 
     /**
      * Creates a loop that has not started.
      *
      * @param clock monotonic nanoseconds
      */
-    public ProtocolLoop(Member member, EventLoop eventLoop, LongSupplier clock) {
+    public ProtocolLoop(Member member, DelayScheduler scheduler, LongSupplier clock) {
         this.member = member;
-        this.eventLoop = eventLoop;
+        this.scheduler = scheduler;
         this.clock = clock;
     }
 
@@ -93,11 +90,6 @@ public final class ProtocolLoop {
         if (to != null && !busy) {
             drainInputs(to);
         }
-    }
-
-    /** Submits an input from another thread. Only for sources that have back-pressure or a low rate. */
-    public void submit(Input input) {
-        eventLoop.execute(() -> accept(input));
     }
 
     /** Returns the current views of this member's groups. On the loop's thread. */
@@ -156,8 +148,7 @@ public final class ProtocolLoop {
         }
         if (!deadlineCheckScheduled) {
             deadlineCheckScheduled = true;
-            // Not eventLoop.execute(): that task would run before the sockets are read again.
-            eventLoop.schedule(() -> checkDeadlines(to), 0, TimeUnit.NANOSECONDS);
+            scheduler.after(0, () -> checkDeadlines(to));
         }
     }
 
@@ -235,19 +226,16 @@ public final class ProtocolLoop {
         if (dueNanos == timerNanos) {
             return;
         }
-        Future<?> old = timer;
-        if (old != null) {
-            old.cancel(false);
-        }
+        cancelTimer.run();
         timerNanos = dueNanos;
-        timer = dueNanos == Nanos.NEVER
-                ? null
-                : eventLoop.schedule(this::fire, Math.max(0, dueNanos - clock.getAsLong()), TimeUnit.NANOSECONDS);
+        if (dueNanos != Nanos.NEVER) {
+            cancelTimer = scheduler.after(Math.max(0, dueNanos - clock.getAsLong()), this::fire);
+        }
     }
 
     private void fire() {
         timerNanos = Nanos.NEVER;
-        timer = null;
+        cancelTimer = () -> {};
         accept(new Input.TimerFired());
     }
 }

@@ -2,6 +2,7 @@ package dev.fusebox.agent.operator;
 
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
+import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.wire.OperatorCodec;
@@ -21,7 +22,6 @@ import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.netty.channel.EventLoop;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +43,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private static final long APPLICATION_MILLISECONDS = 500;
     private static final Logger LOG = Logger.getLogger(OperatorLink.class.getName());
 
-    private final EventLoop eventLoop;
+    private final DelayScheduler scheduler;
     private final String operator;
     private final Function<String, ManagedChannel> connect;
     private final AgentInfo agent;
@@ -71,7 +71,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
      * @param clock monotonic nanoseconds
      */
     public OperatorLink(
-            EventLoop eventLoop,
+            DelayScheduler scheduler,
             String operator,
             Function<String, ManagedChannel> connect,
             AgentInfo agent,
@@ -80,7 +80,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             LongSupplier clock,
             AgentCounters counts,
             RandomGenerator random) {
-        this.eventLoop = eventLoop;
+        this.scheduler = scheduler;
         this.operator = operator;
         this.connect = connect;
         this.agent = agent;
@@ -97,10 +97,9 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     public void start() {
         begun = true;
         attach(operator);
-        eventLoop.scheduleAtFixedRate(this::retryRefusedGroups, RETRY_SECONDS, RETRY_SECONDS, TimeUnit.SECONDS);
-        eventLoop.scheduleAtFixedRate(this::idle, IDLE_SECONDS, IDLE_SECONDS, TimeUnit.SECONDS);
-        eventLoop.scheduleAtFixedRate(
-                this::applicationChanged, APPLICATION_MILLISECONDS, APPLICATION_MILLISECONDS, TimeUnit.MILLISECONDS);
+        scheduler.every(TimeUnit.SECONDS.toNanos(RETRY_SECONDS), this::retryRefusedGroups);
+        scheduler.every(TimeUnit.SECONDS.toNanos(IDLE_SECONDS), this::idle);
+        scheduler.every(TimeUnit.MILLISECONDS.toNanos(APPLICATION_MILLISECONDS), this::applicationChanged);
     }
 
     /** Starts the link, or reconnects after a switch between plain text and TLS. */
@@ -304,21 +303,18 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     }
 
     private void attachAfter(String target, long afterMilliseconds) {
-        eventLoop.schedule(() -> attach(target), afterMilliseconds, TimeUnit.MILLISECONDS);
+        scheduler.after(TimeUnit.MILLISECONDS.toNanos(afterMilliseconds), () -> attach(target));
     }
 
     private void attach(String target) {
         OperatorStream stream = new OperatorStream(connect.apply(target), this);
         current = stream;
         stream.start();
-        eventLoop.schedule(
-                () -> {
-                    if (!stream.isOpen()) {
-                        stream.cancel("no answer for " + ATTACH_TIMEOUT_SECONDS + " s");
-                    }
-                },
-                ATTACH_TIMEOUT_SECONDS,
-                TimeUnit.SECONDS);
+        scheduler.after(TimeUnit.SECONDS.toNanos(ATTACH_TIMEOUT_SECONDS), () -> {
+            if (!stream.isOpen()) {
+                stream.cancel("no answer for " + ATTACH_TIMEOUT_SECONDS + " s");
+            }
+        });
     }
 
     /** Reports a change of the application's state: the pod joins the next epoch only after it has recovered. */

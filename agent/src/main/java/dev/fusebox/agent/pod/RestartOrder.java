@@ -7,7 +7,7 @@ import dev.fusebox.core.roster.MemberId;
  *
  * @param id the id of the repair action, 1 to {@value #MAX_ID_LENGTH} characters; each id is executed once
  * @param member the addressee
- * @param leaderEpoch fencing token: an order below the highest leader epoch seen is refused
+ * @param leaderEpoch the sender's term, which is only recorded
  * @param reason human-readable
  */
 public record RestartOrder(String id, MemberId member, long leaderEpoch, String reason) {

@@ -14,8 +14,8 @@ import java.util.Optional;
  */
 record RestartOrderDecision(OrderResult.Outcome outcome, RestartOutcome counted, String detail) {
     /**
-     * Decides about an order. Each id is obeyed once, if the order is for this pod, comes from the newest known leader,
-     * and can be executed.
+     * Decides about an order. Each id is obeyed once, if the order is for this pod and can be executed. Its leader
+     * epoch does not matter: an agent has one stream, and a new installation counts from 1 again.
      *
      * @param ruleOnPod whether the agent's exit restarts the pod's containers
      * @param ledger empty if it cannot be read
@@ -32,12 +32,6 @@ record RestartOrderDecision(OrderResult.Outcome outcome, RestartOutcome counted,
         }
         if (ledger.get().orders().contains(order.id())) {
             return new RestartOrderDecision(OrderResult.Outcome.REPEATED, RestartOutcome.REPEATED, "");
-        }
-        if (order.leaderEpoch() < ledger.get().leaderEpoch()) {
-            return refused(
-                    RestartOutcome.REFUSED_ORDER,
-                    "leader epoch " + order.leaderEpoch() + " is over: "
-                            + ledger.get().leaderEpoch() + " was seen");
         }
         if (!ruleOnPod) {
             return refused(

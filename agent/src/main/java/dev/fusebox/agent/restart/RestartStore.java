@@ -5,12 +5,13 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Holds the restart ledger and the pod rules, optionally backed by a folder. On the loop's thread. */
 public final class RestartStore {
     private final Optional<LedgerFile> ledgerFile;
     private final Optional<RulesFile> rulesFile;
-    private final BootClock clock;
+    private final Supplier<Optional<BootTime>> clock;
     private Optional<RestartLedger> ledger;
 
     /**
@@ -18,7 +19,7 @@ public final class RestartStore {
      *
      * @param folder if empty, nothing survives a restart
      */
-    public RestartStore(Optional<Path> folder, BootClock clock) {
+    public RestartStore(Optional<Path> folder, Supplier<Optional<BootTime>> clock) {
         this.ledgerFile = folder.map(LedgerFile::new);
         this.rulesFile = folder.map(RulesFile::new);
         this.clock = clock;
@@ -32,7 +33,7 @@ public final class RestartStore {
 
     /** Returns the current time since boot. */
     Optional<BootTime> now() {
-        return clock.now();
+        return clock.get();
     }
 
     /** Saves the ledger. Returns whether it will survive this process. */

@@ -109,7 +109,7 @@ final class VirtualLoops {
             this.eventLoop = new ManualIoEventLoop(null, null, executor -> this, time);
             Member member = new Member(
                     MemberAuthenticator.insecure(id), PersistedState.NONE, new SplittableRandom(7), time.nanoTime());
-            this.loop = new ProtocolLoop(member, eventLoop, time::nanoTime);
+            this.loop = new ProtocolLoop(member, DelayScheduler.on(eventLoop), time::nanoTime);
         }
 
         void begin() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
+import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.peer.LoopThread;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
@@ -117,7 +118,7 @@ class OperatorLinkTest {
 
     private OperatorLink attach(String address) throws Exception {
         OperatorLink link = new OperatorLink(
-                loop.eventLoop(),
+                DelayScheduler.on(loop.eventLoop()),
                 address,
                 new OperatorChannels(loop.eventLoop(), InsecureChannelCredentials::create)::open,
                 new TestAttachment(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.identity.TlsCredentials;
+import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.EffectHandlers;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.core.member.GroupView;
@@ -53,7 +54,7 @@ class BadInputTest {
                     PersistedState.NONE,
                     new SplittableRandom(1),
                     System.nanoTime()),
-            thread.eventLoop(),
+            DelayScheduler.on(thread.eventLoop()),
             System::nanoTime);
     private final PeerTransport transport = new PeerTransport(
             thread.eventLoop(),

@@ -319,17 +319,15 @@ class RestartControllerTest {
     }
 
     @Test
-    void anOrderForAnotherPodOrOfADeposedLeaderIsRefused() {
+    void anOrderForAnotherPodIsRefusedAndOneOfALowerTermIsNot() {
         restarts.order(new RestartOrder("a", new MemberId("other"), 9, ""));
+        assertThat(pod.happened).containsExactly("REFUSED a");
+        assertThat(restarts.count(RestartOutcome.REFUSED_ORDER)).isEqualTo(1);
         restarts.order(new RestartOrder("b", SELF, 4, ""));
         pod.run(100);
         restarts = start(true);
         restarts.order(new RestartOrder("c", SELF, 3, ""));
-        pod.run(60_000);
-        assertThat(pod.happened).containsExactly("REFUSED c");
-        assertThat(restarts.count(RestartOutcome.REFUSED_ORDER)).isEqualTo(1);
-        restarts.order(new RestartOrder("d", SELF, 4, ""));
-        assertThat(pod.happened).contains("OBEYED d");
+        assertThat(pod.happened).contains("OBEYED c");
     }
 
     @Test

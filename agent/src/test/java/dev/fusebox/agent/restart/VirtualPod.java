@@ -28,7 +28,7 @@ final class VirtualPod implements RestartController.Pod {
     }
 
     RestartStore store(Optional<Path> folder) {
-        return new RestartStore(folder, new BootClock(clocks.resolve("boot_id"), clocks.resolve("uptime")));
+        return new RestartStore(folder, new BootClock(clocks.resolve("boot_id"), clocks.resolve("uptime"))::now);
     }
 
     /** Advances time, and runs the tasks that are due. */

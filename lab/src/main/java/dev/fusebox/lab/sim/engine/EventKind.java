@@ -49,5 +49,7 @@ public enum EventKind {
     /** The operator's timer fires. */
     OPERATOR,
     /** A member's agent samples its application. */
-    SAMPLE
+    SAMPLE,
+    /** A task of {@code Hosts} is due; content: the task. */
+    TASK
 }

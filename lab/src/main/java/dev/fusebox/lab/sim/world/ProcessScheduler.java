@@ -108,8 +108,10 @@ final class ProcessScheduler {
             process(member, machine, member.waiting.remove());
         }
         world.truth.behind(member.index, member.batchSinceNanos, world.now());
-        world.advance(member, machine);
-        arm(member, machine);
+        if (member.agent.isEmpty()) {
+            world.advance(member, machine);
+            arm(member, machine);
+        }
         if (member.waiting.isEmpty()) {
             world.truth.behind(member.index, world.now(), world.now());
         } else {

@@ -46,6 +46,10 @@ final class SimMember {
     PersistedState disk = PersistedState.NONE;
     Optional<Member> machine = Optional.empty();
     Optional<LyingMember> lie = Optional.empty();
+
+    /** The agent that drives the machine and its timers, if the simulator does not. */
+    Optional<Hosts.Agent> agent = Optional.empty();
+
     long start;
     long timerAtNanos = NO_TIMER;
     long nextCall;
@@ -86,7 +90,7 @@ final class SimMember {
 
     /** Returns whether the other member is in this member's roster. The transport refuses streams from non-members. */
     boolean knows(MemberId other) {
-        return rosterMembers.contains(other);
+        return agent.isPresent() ? agent.get().knows(other) : rosterMembers.contains(other);
     }
 
     void learns(Roster roster) {
@@ -96,6 +100,7 @@ final class SimMember {
 
     /** Ends the process and clears its in-memory state. */
     void end() {
+        agent = Optional.empty();
         machine = Optional.empty();
         waiting.clear();
         calls.clear();

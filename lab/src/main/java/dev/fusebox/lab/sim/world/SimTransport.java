@@ -4,6 +4,7 @@ import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.lab.sim.engine.EventKind;
+import dev.fusebox.lab.sim.engine.EventQueue;
 import dev.fusebox.lab.sim.network.Link;
 import dev.fusebox.lab.sim.network.LinkModel;
 import dev.fusebox.lab.sim.network.NetworkMedium;
@@ -85,6 +86,34 @@ final class SimTransport {
     }
 
     // ---- network events ----
+
+    /** Handles the current event, which belongs to the network or to a process's scheduler. */
+    void dispatch() {
+        EventQueue<EventKind> events = world.events;
+        SimMember target = world.members.get(events.target());
+        SimMember other = world.members.get(events.other());
+        long number = events.number();
+        switch (events.kind()) {
+            case TIMER -> world.scheduler.timer(target, number);
+            case WAKE -> world.scheduler.woken(target, number);
+            case MESSAGE -> message(target, other, number, (Message) events.content());
+            case RETRANSMISSION -> retransmission(target, other, number);
+            case CONNECT -> connect(target, other, number);
+            case CONNECTED -> connected(target, other, number);
+            case CONNECT_RETRY -> retryConnect(target, other, number);
+            case RESET -> reset(target, other, number);
+            case HOST_ACCEPTED -> hostAccepted(target, other, number);
+            case PROBE_CONNECT -> probes.connecting(target, other, number);
+            case PROBE_ACCEPTED -> probes.accepted(target, other, number);
+            case PROBE_SETTLED -> probes.settled(target, other, number);
+            case PROBE -> probes.asked(target, other, number, events.content());
+            case PROBE_ANSWER -> probes.answered(target, other, number, (Message.ProbeReply) events.content());
+            case PROBE_REFUSED -> probes.refused(target, other, number);
+            case PROBE_RETRY -> probes.retry(target, other, number);
+            case SEGMENT_RETRY -> resendSegment(target, other, (ProbePacket) events.content());
+            default -> throw new IllegalStateException("not an event of the network: " + events.kind());
+        }
+    }
 
     void message(SimMember member, SimMember from, long connection, Message message) {
         if (isHostDown(member)) {

@@ -5,7 +5,6 @@ import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.message.Message;
-import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.engine.EventHash;
@@ -19,7 +18,6 @@ import dev.fusebox.lab.sim.network.LinkModel;
 import dev.fusebox.lab.sim.network.MessageHash;
 import dev.fusebox.lab.sim.network.NetworkFaults;
 import dev.fusebox.lab.sim.network.NetworkMedium;
-import dev.fusebox.lab.sim.network.ProbePacket;
 import dev.fusebox.lab.sim.network.StreamLinks;
 import dev.fusebox.lab.sim.scenario.NetworkSettings.Links;
 import dev.fusebox.lab.sim.scenario.Scenario;
@@ -43,7 +41,7 @@ public final class Simulation {
     public static final int MAX_WAITING = SimMember.MAX_WAITING;
 
     private static final long DATAGRAM_CONNECT_RETRY_NANOS = 250_000_000L;
-    private static final long STREAM_CONNECT_RETRY_NANOS = 1_000_000_000L;
+    static final long STREAM_CONNECT_RETRY_NANOS = 1_000_000_000L;
 
     /** The interval at which the members' views are sampled. Large groups are sampled only at the end. */
     private static final long VIEW_NANOS = 1_000_000_000L;
@@ -92,7 +90,7 @@ public final class Simulation {
         this.bounds = bounds;
         this.listeners = new ArrayList<>(listeners);
         this.listeners.add(new NoticeHash());
-        this.world = new World(scenario, seed, events, truth, this.listeners);
+        this.world = new World(scenario.everyone(), scenario.nodes(), seed, events, truth, this.listeners);
         NetworkFaults impairments = new NetworkFaults(scenario.network().loss());
         this.medium =
                 new NetworkMedium(events, scenario.network(), impairments, scenario.everyone(), seed, directionFaults);
@@ -177,23 +175,6 @@ public final class Simulation {
     private void dispatch() {
         long number = events.number();
         switch (events.kind()) {
-            case TIMER -> world.scheduler.timer(target(), number);
-            case WAKE -> world.scheduler.woken(target(), number);
-            case MESSAGE -> transport.message(target(), other(), number, (Message) events.content());
-            case RETRANSMISSION -> transport.retransmission(target(), other(), number);
-            case CONNECT -> transport.connect(target(), other(), number);
-            case CONNECTED -> transport.connected(target(), other(), number);
-            case CONNECT_RETRY -> transport.retryConnect(target(), other(), number);
-            case RESET -> transport.reset(target(), other(), number);
-            case HOST_ACCEPTED -> transport.hostAccepted(target(), other(), number);
-            case PROBE_CONNECT -> transport.probes.connecting(target(), other(), number);
-            case PROBE_ACCEPTED -> transport.probes.accepted(target(), other(), number);
-            case PROBE_SETTLED -> transport.probes.settled(target(), other(), number);
-            case PROBE -> transport.probes.asked(target(), other(), number, events.content());
-            case PROBE_ANSWER -> transport.probes.answered(target(), other(), number, (ProbeReply) events.content());
-            case PROBE_REFUSED -> transport.probes.refused(target(), other(), number);
-            case PROBE_RETRY -> transport.probes.retry(target(), other(), number);
-            case SEGMENT_RETRY -> transport.resendSegment(target(), other(), (ProbePacket) events.content());
             case FAULT -> faults.step(events.target(), number);
             case START -> {
                 truth.disturbed(events.atNanos());
@@ -222,6 +203,7 @@ public final class Simulation {
             }
             case OPERATOR -> operator.check();
             case SAMPLE -> sampleJob(target(), events.atNanos());
+            default -> transport.dispatch();
         }
     }
 
@@ -250,9 +232,5 @@ public final class Simulation {
 
     private SimMember target() {
         return world.members.get(events.target());
-    }
-
-    private SimMember other() {
-        return world.members.get(events.other());
     }
 }

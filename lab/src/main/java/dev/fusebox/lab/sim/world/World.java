@@ -12,7 +12,6 @@ import dev.fusebox.lab.sim.engine.EventQueue;
 import dev.fusebox.lab.sim.engine.LocalClock;
 import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
-import dev.fusebox.lab.sim.scenario.Scenario;
 import dev.fusebox.lab.sim.watch.GroundTruth;
 import dev.fusebox.lab.sim.watch.RunListener;
 import java.util.ArrayList;
@@ -38,16 +37,22 @@ final class World {
     private Optional<SimTransport> transport = Optional.empty();
     private Optional<OperatorStreams> operatorStreams = Optional.empty();
 
-    World(Scenario scenario, long seed, EventQueue<EventKind> events, GroundTruth truth, List<RunListener> listeners) {
+    World(
+            int capacity,
+            int nodes,
+            long seed,
+            EventQueue<EventKind> events,
+            GroundTruth truth,
+            List<RunListener> listeners) {
         this.events = events;
         this.truth = truth;
-        this.scheduler = new ProcessScheduler(this, new CpuWaits(seed, scenario.everyone(), scenario.nodes()));
+        this.scheduler = new ProcessScheduler(this, new CpuWaits(seed, capacity, nodes));
         this.listeners = List.copyOf(listeners);
         this.messageListeners = listeners.stream()
                 .filter(RunListener.OfMessages.class::isInstance)
                 .map(RunListener.OfMessages.class::cast)
                 .toList();
-        for (int i = 0; i < scenario.everyone(); i++) {
+        for (int i = 0; i < capacity; i++) {
             MemberId id = new MemberId("m" + i);
             signer.add(id, new RandomStream(seed, i, RandomPurpose.SECRET).nextLong());
             long shown = new RandomStream(seed, i, RandomPurpose.CLOCK).upTo(MAX_START_OFFSET_NANOS);
@@ -59,8 +64,12 @@ final class World {
     }
 
     /** Sets the collaborators that cannot be constructor arguments, because they depend on this object. */
-    void connect(SimTransport with, OperatorStreams operatorStreams) {
+    void connect(SimTransport with) {
         transport = Optional.of(with);
+    }
+
+    void connect(SimTransport with, OperatorStreams operatorStreams) {
+        connect(with);
         this.operatorStreams = Optional.of(operatorStreams);
     }
 
@@ -150,6 +159,10 @@ final class World {
 
     /** Feeds one input to a member, without checking its deadlines. */
     void process(SimMember member, Member machine, Input input) {
+        if (member.agent.isPresent()) {
+            member.agent.get().receive(input);
+            return;
+        }
         boolean wakes = member.wokeAtNanos != now();
         member.wokeAtNanos = now();
         for (RunListener.OfMessages listener : messageListeners) {
@@ -188,7 +201,7 @@ final class World {
         }
     }
 
-    private void perform(SimMember member, Member machine, Effect effect) {
+    void perform(SimMember member, Member machine, Effect effect) {
         SimTransport network = transport.orElseThrow();
         switch (effect) {
             case Effect.Send send -> {

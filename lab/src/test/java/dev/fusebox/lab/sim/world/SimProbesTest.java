@@ -30,7 +30,7 @@ class SimProbesTest {
             ScenarioFile.parse("t", "{members: 2, network: {delay: 1ms, jitter: 0ms, links: stream}}");
     private final EventQueue<EventKind> events = new EventQueue<>(EventKind.class);
     private final GroundTruth truth = new GroundTruth(2);
-    private final World world = new World(scenario, 1, events, truth, List.of());
+    private final World world = new World(scenario.everyone(), scenario.nodes(), 1, events, truth, List.of());
     private final NetworkFaults impairments = new NetworkFaults(0);
     private final NetworkMedium medium = new NetworkMedium(events, scenario.network(), impairments, 2, 1);
     private final SimTransport transport = new SimTransport(world, medium, new StreamLinks(medium), 1_000 * MS);

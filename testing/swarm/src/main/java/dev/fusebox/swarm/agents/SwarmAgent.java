@@ -1,6 +1,7 @@
 package dev.fusebox.swarm.agents;
 
 import dev.fusebox.agent.count.AgentCounters;
+import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.operator.AgentInfo;
 import dev.fusebox.agent.operator.OperatorCommandListener;
 import dev.fusebox.agent.operator.OperatorLink;
@@ -94,7 +95,15 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
                 .setSession(GroupCodec.encode(new Session(1, random.nextLong())))
                 .build();
         this.link = new OperatorLink(
-                loop, operator, connect, this, this::take, this, System::nanoTime, new AgentCounters(), random);
+                DelayScheduler.on(loop),
+                operator,
+                connect,
+                this,
+                this::take,
+                this,
+                System::nanoTime,
+                new AgentCounters(),
+                random);
     }
 
     MemberId id() {
