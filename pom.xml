@@ -29,6 +29,7 @@
     <module>testing/sample</module>
     <module>testing/e2e</module>
     <module>testing/swarm</module>
+    <module>testing/world</module>
   </modules>
 
   <properties>

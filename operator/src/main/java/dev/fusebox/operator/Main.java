@@ -1,7 +1,8 @@
 package dev.fusebox.operator;
 
-import dev.fusebox.operator.health.review.Review;
 import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.hub.Moment;
 import dev.fusebox.operator.ingest.AgentAttachGate;
 import dev.fusebox.operator.ingest.AgentGateway;
 import dev.fusebox.operator.kubernetes.DeniedPermissions;
@@ -11,7 +12,9 @@ import dev.fusebox.operator.kubernetes.KubernetesApi;
 import dev.fusebox.operator.kubernetes.RbacPermission;
 import dev.fusebox.operator.leader.LeaderCandidate;
 import dev.fusebox.operator.leader.Leadership;
+import dev.fusebox.operator.leader.Redirects;
 import dev.fusebox.operator.leader.ReplicaIdentity;
+import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.remediation.Read;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.proto.v1.Refusal;
@@ -20,12 +23,14 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -93,7 +98,7 @@ public final class Main implements Callable<Integer> {
     private volatile Optional<AgentGateway> gateway = Optional.empty();
     private volatile Optional<GroupReconciler> reconciler = Optional.empty();
     private volatile Optional<ControllerManager> cluster = Optional.empty();
-    private volatile Optional<Hub> loop = Optional.empty();
+    private volatile Optional<HubLoop> loop = Optional.empty();
 
     /** What {@code --version} prints. */
     static final class Version implements CommandLine.IVersionProvider {
@@ -140,8 +145,11 @@ public final class Main implements Callable<Integer> {
         LongSupplier clock = System::nanoTime;
         Clock wall = Clock.systemUTC();
         Leadership leadership = noLeaderElection ? Leadership.alone(clock) : new Leadership(clock);
-        DeniedPermissions rights = new DeniedPermissions(missing -> loop.ifPresent(hub ->
-                hub.rightsMissing(missing.stream().map(RbacPermission::text).toList())));
+        DeniedPermissions rights =
+                new DeniedPermissions(missing -> loop.ifPresent(hub -> hub.submit(new HubInput.RightsMissing(
+                        missing.stream().collect(Collectors.toMap(RbacPermission::text, RbacPermission::neededIn))))));
+        Redirects redirects = new Redirects(leadership, new Random());
+        String namespace = ReplicaIdentity.of(System.getenv(), agentsPort).namespace();
         try (KubernetesClient client = ApiClient.create();
                 Candidacy candidacy = new Candidacy(noLeaderElection);
                 EventQueue events = new EventQueue(client, leadership::isLeader, instance, wall);
@@ -154,29 +162,23 @@ public final class Main implements Callable<Integer> {
                         probesPort,
                         version(),
                         () -> cluster.filter(ControllerManager::synced).isPresent(),
-                        () -> loop.map(Hub::lagNanos).orElse(0L));
-                Hub hub = new Hub(
-                        clock,
-                        wall::instant,
-                        push -> gateway.ifPresent(g -> g.push(push.uid(), push.message())),
-                        key -> reconciler.ifPresent(r -> r.enqueue(key)),
-                        (group, event) -> {
-                            monitoring.count(event);
-                            events.offer(group.namespace(), group.name(), group.uid(), EventComposer.of(event));
-                        },
-                        (uid, reason) -> {
-                            monitoring.dropped(uid, reason);
-                            gateway.ifPresent(g -> g.refused(uid, reason));
-                        },
-                        () -> new Review.Post(leadership.isLeader(), clock.getAsLong() - leadership.sinceNanos(), 0));
-                TransportSecurity security = security(client, instance, hub, monitoring, clock, wall);
+                        () -> loop.map(HubLoop::lagNanos).orElse(0L));
+                HubLoop hub = new HubLoop(
+                        new Hub.Settings(
+                                "i-" + UUID.randomUUID().toString().substring(0, 13), Set.copyOf(nodeActionNamespaces)),
+                        () -> new Moment(
+                                clock.getAsLong(), wall.instant(), leadership.isLeader(), leadership.sinceNanos()),
+                        leadership::term,
+                        new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
+                        outputs(monitoring, events));
+                TransportSecurity security = security(client, instance, hub.hub(), monitoring, clock, wall);
                 AgentGateway agents = new AgentGateway(
                         agentsPort,
                         security.credentials(),
                         hub,
-                        admission(leadership, hub),
+                        admission(redirects, hub.hub()),
                         monitoring::dropped,
-                        hub::quarantined,
+                        uid -> hub.submit(new HubInput.AgentQuarantined(uid)),
                         security.services(),
                         clock)) {
             loop = Optional.of(hub);
@@ -189,13 +191,8 @@ public final class Main implements Callable<Integer> {
                     version(),
                     agents.port(),
                     trustDomain.isEmpty() ? "plain text" : insecure ? "TLS and plain text" : "TLS");
-            LeaderHandover handover = new LeaderHandover(leadership, hub, agents, groups, events);
+            LeaderHandover handover = new LeaderHandover(redirects, hub, agents, groups, events);
             ReplicaIdentity replica = ReplicaIdentity.of(System.getenv(), agents.port());
-            hub.act(
-                    new KubernetesApi(client, replica.namespace(), instance, candidacy::holdsLease),
-                    leadership::term,
-                    () -> "i-" + UUID.randomUUID().toString().substring(0, 18),
-                    Set.copyOf(nodeActionNamespaces));
             try (ControllerManager running = new ControllerManager(client, Set.copyOf(watchNamespaces), groups)) {
                 cluster = Optional.of(running);
                 running.start();
@@ -213,12 +210,26 @@ public final class Main implements Callable<Integer> {
         }
     }
 
+    private HubLoop.Outputs outputs(OperatorMetrics monitoring, EventQueue events) {
+        return new HubLoop.Outputs(
+                push -> gateway.ifPresent(g -> g.push(push.uid(), push.message())),
+                key -> reconciler.ifPresent(r -> r.enqueue(key)),
+                (group, event) -> {
+                    monitoring.count(event);
+                    events.offer(group.namespace(), group.name(), group.uid(), EventComposer.of(event));
+                },
+                (uid, reason) -> {
+                    monitoring.dropped(uid, reason);
+                    gateway.ifPresent(g -> g.refused(uid, reason));
+                });
+    }
+
     /** Returns the admission rules. An agent that can get a certificate from this operator must attach with it. */
-    private AgentAttachGate admission(Leadership leadership, Hub hub) {
+    private AgentAttachGate admission(Redirects redirects, Hub hub) {
         return new AgentAttachGate() {
             @Override
             public Optional<Refusal> refusal() {
-                return LeaderHandover.admissionRefusal(leadership);
+                return redirects.onAttach();
             }
 
             @Override

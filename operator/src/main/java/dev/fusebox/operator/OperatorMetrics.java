@@ -10,6 +10,7 @@ import dev.fusebox.operator.health.Suspicion;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.operator.leader.Leadership;
+import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.status.StatusComposer;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -107,7 +108,8 @@ final class OperatorMetrics implements AutoCloseable {
         }
     }
 
-    void watch(Hub hub, LongSupplier statusWrites, Leadership leadership) {
+    void watch(HubLoop loop, LongSupplier statusWrites, Leadership leadership) {
+        Hub hub = loop.hub();
         gauge(
                 "fusebox_leader",
                 "1 while this replica leads.",
@@ -175,7 +177,7 @@ final class OperatorMetrics implements AutoCloseable {
                 "fusebox_loop_lag_seconds",
                 "How long ago the loop last turned.",
                 List.of(),
-                gauge -> gauge.call(hub.lagNanos() * 1e-9));
+                gauge -> gauge.call(loop.lagNanos() * 1e-9));
     }
 
     private void gauge(String name, String help, List<String> labels, Consumer<GaugeWithCallback.Callback> callback) {

@@ -77,4 +77,15 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(java.util.Random.class, java.util.SplittableRandom.class, java.util.UUID.class);
+
+    @ArchTest
+    static final ArchRule THE_HUB_HAS_NO_THREAD_CLOCK_OR_RANDOMNESS = noClasses()
+            .that()
+            .resideInAnyPackage("dev.fusebox.operator.hub..", "dev.fusebox.operator.health..")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(
+                    "java[.](lang[.](Thread|System)|time[.]Clock|net[.].*|nio[.].*|.*(Random|UUID|Future|Executor|Blocking).*)")
+            .orShould()
+            .callMethod(java.time.Instant.class, "now");
 }

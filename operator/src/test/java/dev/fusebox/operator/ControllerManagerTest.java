@@ -3,12 +3,16 @@ package dev.fusebox.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.review.Review;
 import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.hub.Moment;
 import dev.fusebox.operator.kubernetes.DeniedPermissions;
 import dev.fusebox.operator.kubernetes.EventQueue;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
+import dev.fusebox.operator.kubernetes.KubernetesApi;
 import dev.fusebox.operator.kubernetes.TestingApi;
+import dev.fusebox.operator.loop.HubLoop;
+import dev.fusebox.operator.remediation.Read;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.proto.v1.AgentHello;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -46,7 +50,7 @@ class ControllerManagerTest {
     private TestingApi api;
     private KubernetesClient client;
     private EventQueue events;
-    private Hub hub;
+    private HubLoop hub;
     private GroupReconciler groups;
     private ControllerManager cluster;
 
@@ -55,16 +59,20 @@ class ControllerManagerTest {
         api = new TestingApi();
         client = api.client();
         events = new EventQueue(client, () -> leads, "test", Clock.systemUTC());
-        hub = new Hub(
+        hub = new HubLoop(
+                new Hub.Settings("test", Set.of()),
                 // A fast clock, so that the tests do not wait for agents to attach.
-                () -> 10 * System.nanoTime(),
-                () -> Instant.EPOCH,
-                push -> rosters.add(
-                        new long[] {push.message().getRoster().getGroupEpoch().getEpoch(), storedEpoch()}),
-                key -> reconciler.ifPresent(r -> r.enqueue(key)),
-                (group, event) -> {},
-                (uid, reason) -> {},
-                () -> new Review.Post(true, 0, 0));
+                // The hub never holds the Lease, so it starts no jobs.
+                () -> new Moment(10 * System.nanoTime(), Instant.EPOCH, false, 0),
+                () -> 1,
+                new KubernetesApi(client, "shop", "test", () -> new Read.Found<>(false)),
+                new HubLoop.Outputs(
+                        push -> rosters.add(new long[] {
+                            push.message().getRoster().getGroupEpoch().getEpoch(), storedEpoch()
+                        }),
+                        key -> reconciler.ifPresent(r -> r.enqueue(key)),
+                        (group, event) -> {},
+                        (uid, reason) -> {}));
         groups = new GroupReconciler(this::leads, hub, events, new DeniedPermissions(missing -> {}), Clock.systemUTC());
         reconciler = Optional.of(groups);
         cluster = new ControllerManager(client, Set.of("shop"), groups);
@@ -96,7 +104,7 @@ class ControllerManagerTest {
 
     private void beginTerm() {
         leads = true;
-        hub.lead();
+        hub.submit(new HubInput.RoleChanged(true));
         groups.termBegins();
     }
 
@@ -151,11 +159,11 @@ class ControllerManagerTest {
     }
 
     private boolean mode(RemediationPolicy.Mode mode) {
-        return hub.all().stream().anyMatch(g -> g.remediation().policy().mode() == mode);
+        return hub.hub().all().stream().anyMatch(g -> g.remediation().policy().mode() == mode);
     }
 
     private boolean waitsFor(String what) {
-        return hub.all().stream().anyMatch(g -> g.waitingFor().startsWith(what));
+        return hub.hub().all().stream().anyMatch(g -> g.waitingFor().startsWith(what));
     }
 
     private Optional<Object> stored(String field) {
@@ -248,7 +256,7 @@ class ControllerManagerTest {
         lead();
         await(() -> stored("observedGeneration").isPresent());
         addPods();
-        await(() -> hub.all().stream().anyMatch(g -> g.selected().size() == 2));
+        await(() -> hub.hub().all().stream().anyMatch(g -> g.selected().size() == 2));
         api.silent = true;
         attachAgents();
         await(() -> rosters.size() >= 2);
@@ -271,8 +279,8 @@ class ControllerManagerTest {
         api.silent = true;
         burnt(7);
         beginTerm();
-        await(() -> !hub.all().isEmpty());
-        assertThat(hub.all()).extracting(GroupState::epoch).containsExactly(7L);
+        await(() -> !hub.hub().all().isEmpty());
+        assertThat(hub.hub().all()).extracting(GroupState::epoch).containsExactly(7L);
     }
 
     @Test
@@ -280,7 +288,7 @@ class ControllerManagerTest {
         leads = false;
         burnt(3);
         cluster.start();
-        hub.lead();
+        hub.submit(new HubInput.RoleChanged(true));
         burnt(4);
         reconcileOnce();
         assertThat(api.requests).noneMatch(r -> r.startsWith("patch"));
@@ -351,7 +359,7 @@ class ControllerManagerTest {
         lead();
         await(() -> waitsFor("a person"));
         api.remove(GROUP);
-        await(() -> hub.all().isEmpty());
+        await(() -> hub.hub().all().isEmpty());
     }
 
     @Test

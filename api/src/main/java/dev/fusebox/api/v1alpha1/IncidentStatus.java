@@ -57,6 +57,10 @@ public final class IncidentStatus {
             "How the action ended, or the reason of the first rule that forbade one; one CamelCase word, of the newest burn only.")
     public String result;
 
+    @JsonPropertyDescription(
+            "True while the surviving pods are being replaced under fate RestartPods, so that a new leader goes on with it.")
+    public Boolean replacingPods;
+
     @Size(max = 32)
     @JsonPropertyDescription(
             "Of statuses stored by version 0.1.0: what each rule said about acting. The operator's log has it.")

@@ -11,7 +11,6 @@ import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.MemberReport;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,21 +103,6 @@ public final class AgentStates {
         void forgetEvidence(String group) {
             members.keySet().removeIf(k -> k.group.equals(group));
             votes.keySet().removeIf(k -> k.group.equals(group));
-        }
-    }
-
-    /** A map that drops its oldest entry when it exceeds its capacity. */
-    private static final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
-        private static final long serialVersionUID = 1L;
-        private final int capacity;
-
-        BoundedMap(int capacity) {
-            this.capacity = capacity;
-        }
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-            return size() > capacity;
         }
     }
 

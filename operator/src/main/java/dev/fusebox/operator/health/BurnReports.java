@@ -29,7 +29,7 @@ final class BurnReports {
                 .min((a, b) -> Integer.compare(rank(a), rank(b)))
                 .orElseGet(Cause::getDefaultInstance);
         Incident bare = new Incident(
-                epoch, text(cause, namesByUid), List.copyOf(cause.getSubjectsList()), 0, Optional.empty(), at);
+                epoch, text(cause, namesByUid), List.copyOf(cause.getSubjectsList()), 0, Optional.empty(), at, false);
         return update(bare, burns);
     }
 

@@ -35,23 +35,18 @@ public final class GroupController {
     /** Pods join the first revision if they become ready within this time of each other. */
     private static final long SETTLE_NANOS = 2_000_000_000L;
 
-    /** Time for agents to attach to a new leader before they count as absent, so that the next epoch includes them. */
-    private static final long WARM_UP_NANOS = 15_000_000_000L;
-
     /** Delay between a burn and the next epoch, so that reports of simultaneous failures arrive first. */
     private static final long REFORM_DELAY_NANOS = 1_000_000_000L;
 
     private final AgentStates agentStates;
-    private final long startNanos;
+    private final Takeover takeover;
     private GroupSpec spec;
     private long epoch;
     private Fuse fuse;
     private final PersistedEpoch persisted;
     private boolean leftTooFewOut;
-    private boolean warm;
+
     private EpochMembers members;
-    /** Pods with no attached agent when this operator took over the epoch. */
-    private Set<String> absentAtTakeover = Set.of();
 
     private final PodFactReporter reported = new PodFactReporter();
     private final Dismissals dismissals;
@@ -86,13 +81,12 @@ public final class GroupController {
         this.persisted = new PersistedEpoch(stored.life(), nowNanos);
         this.incidents = new IncidentTracker(epoch, stored.incidents());
         this.cases = new OpenFailureCases(stored.cases());
-        this.startNanos = nowNanos;
+        this.takeover = new Takeover(agentStates, nowNanos);
         this.lastChangeNanos = nowNanos;
         this.burntNanos = nowNanos - REFORM_DELAY_NANOS;
         this.waiting = new WaitReason(nowNanos);
         this.resumeAtBurn = spec.resume();
-        // With reform Manual, the burn may be old and may have happened under other settings.
-        if (fuse == Fuse.BURNT && spec.reformsAutomatically()) {
+        if (incidents.of(epoch).filter(Incident::replacingPods).isPresent()) {
             replacements.begin(nowNanos);
         }
     }
@@ -166,19 +160,23 @@ public final class GroupController {
                 .filter(p -> p.injected() && !p.address().isEmpty())
                 .toList();
         followReports(candidates);
-        warmUp(candidates, nowNanos);
+        takeOver(candidates, nowNanos);
         noteChanges(ready(candidates, nowNanos), nowNanos);
-        if (warm) {
+        if (takeover.isDone()) {
             broadcastFacts(byUid, nodesGone, nowNanos);
         }
         recordBurns(candidates, byUid, nowNanos, wall);
         replace(candidates, byUid, nowNanos, wall);
-        if (warm && (fuse == Fuse.FORMING || fuse == Fuse.INTACT)) {
+        if (phase().hasEpoch()) {
             revise(candidates, byUid, nowNanos);
-            becomeIntact();
         }
-        if (warm && (fuse == Fuse.NONE || fuse == Fuse.BURNT)) {
-            form(selected, candidates, nowNanos);
+        switch (phase()) {
+            case TAKING_OVER -> waiting.on("agents to attach");
+            case GATHERING -> form(selected, candidates, nowNanos);
+            case FORMING -> becomeIntact();
+            case INTACT -> {}
+            case AWAITING_RESUME -> waiting.on("a person: set the annotation " + GroupSpec.RESUME + " to a new value");
+            case REPLACING_PODS -> waiting.on("the pods of a burnt epoch to be replaced: the fate is RestartPods");
         }
         pushes.addAll(
                 dismissals.update(spec, groupEpoch(), members.uids(), byUid, persisted.isLate(nowNanos), nowNanos));
@@ -186,7 +184,7 @@ public final class GroupController {
         SuspicionAggregator suspicions = new SuspicionAggregator(groupEpoch(), members.uids(), agentStates);
         cases.discredit(epoch, suspicions.discredited());
         events.addAll(cases.update(epoch, suspicions.all(), recovered(), byUid, nowNanos, wall));
-        if (warm && fuse == Fuse.FORMING) {
+        if (phase() == GroupPhase.FORMING) {
             Set<String> silent =
                     uids(members.firstMembers(), uid -> reports().of(uid).isEmpty());
             waiting.onFirstMembers(
@@ -240,33 +238,31 @@ public final class GroupController {
         if (newest > epoch) {
             epoch = newest;
             fuse = Fuse.FORMING;
-            warm = false;
+            takeover.repeat();
         }
     }
 
-    private void warmUp(List<PodFact> candidates, long nowNanos) {
-        if (warm) {
-            return;
+    private GroupPhase phase() {
+        if (!takeover.isDone()) {
+            return GroupPhase.TAKING_OVER;
         }
-        boolean all = !candidates.isEmpty() && absent(candidates).isEmpty();
-        if (epoch > 0 && !all && nowNanos - startNanos < WARM_UP_NANOS) {
-            waiting.on("agents to attach");
-            return;
-        }
-        warm = true;
-        if (fuse == Fuse.FORMING || fuse == Fuse.INTACT) {
+        return switch (fuse) {
+            case NONE -> GroupPhase.GATHERING;
+            case FORMING -> GroupPhase.FORMING;
+            case INTACT -> GroupPhase.INTACT;
+            case BURNT ->
+                waitsForPerson()
+                        ? GroupPhase.AWAITING_RESUME
+                        : replacements.due().isEmpty() ? GroupPhase.GATHERING : GroupPhase.REPLACING_PODS;
+        };
+    }
+
+    private void takeOver(List<PodFact> candidates, long nowNanos) {
+        if (!takeover.isDone()
+                && takeover.tryEnd(spec.key(), new GroupState.EpochState(epoch, fuse), uids(candidates), nowNanos)
+                && phase().hasEpoch()) {
             members = EpochMembers.reported(epoch, spec, candidates, reports()::of);
-            absentAtTakeover = absent(candidates);
         }
-    }
-
-    /** Returns the agents that may still attach. After a burn, members with a verdict are not waited for. */
-    private Set<String> absent(List<PodFact> candidates) {
-        Set<String> absent = uids(uids(candidates), uid -> !agentStates.isAttached(uid));
-        if (fuse == Fuse.BURNT && !absent.isEmpty()) {
-            absent.removeAll(new SuspicionAggregator(groupEpoch(), uids(candidates), agentStates).failed());
-        }
-        return absent;
     }
 
     private MemberEligibility readiness(long nowNanos) {
@@ -364,7 +360,7 @@ public final class GroupController {
         MemberEligibility readiness = readiness(nowNanos);
         List<PodFact> joining = candidates.stream()
                 .filter(p -> members.contains(p.uid()) || readiness.mayJoin(p))
-                .map(this::asMembersKnowIt)
+                .map(takeover::asMembersKnowIt)
                 .toList();
         if (fuse == Fuse.FORMING) {
             // Lost members are removed from the first revision, so that the epoch no longer waits for them. They join a
@@ -385,29 +381,19 @@ public final class GroupController {
         }
     }
 
-    /**
-     * Returns the pod with TLS off if its agent has not attached since the takeover. The member may have joined in
-     * plain text, before it had a certificate, and would seem unreachable if its peers switched to TLS.
-     */
-    private PodFact asMembersKnowIt(PodFact pod) {
-        boolean known = !absentAtTakeover.contains(pod.uid())
-                || agentStates.connection(pod.uid()).isPresent();
-        return known ? pod : pod.listening(pod.address(), pod.peerPort(), false);
-    }
-
     private boolean stays(@Nullable PodFact pod) {
         return pod != null && pod.live() && spec.selects(pod);
     }
 
     private void becomeIntact() {
-        if (fuse == Fuse.FORMING && members.firstMembers().stream().allMatch(reports()::isIntact)) {
+        if (members.firstMembers().stream().allMatch(reports()::isIntact)) {
             fuse = Fuse.INTACT;
             waiting.on("");
         }
     }
 
     private void form(List<PodFact> selected, List<PodFact> candidates, long nowNanos) {
-        if (selected.isEmpty() && !waitsForPerson()) {
+        if (selected.isEmpty()) {
             // No pods are left, as after a completed Job, so the group no longer counts as burnt.
             fuse = Fuse.NONE;
         }
@@ -418,11 +404,7 @@ public final class GroupController {
         List<PodFact> first = ready.stream().limit(GroupSpec.MAX_MEMBERS).toList();
         boolean tooFewOut = members.leavesTooFewOut(uids(candidates), uids(first), spec.minMembers());
         boolean mayBegin = isConfirmed() || (persisted.isAway(nowNanos) && tooFewOut);
-        if (waitsForPerson()) {
-            waiting.on("a person: set the annotation " + GroupSpec.RESUME + " to a new value");
-        } else if (!replacements.due().isEmpty()) {
-            waiting.on("the pods of a burnt epoch to be replaced: the fate is RestartPods");
-        } else if (ready.size() < spec.minMembers()) {
+        if (ready.size() < spec.minMembers()) {
             waiting.onPods(selected, uids(ready), spec.minMembers());
         } else if (!mayBegin || !settled || nowNanos - burntNanos < REFORM_DELAY_NANOS) {
             waiting.on("members to settle");
@@ -455,7 +437,7 @@ public final class GroupController {
         // A burnt epoch still gets a roster if that cancels its restarts.
         boolean matters = fuse == Fuse.FORMING || fuse == Fuse.INTACT || (fuse == Fuse.BURNT && members.spared());
         boolean maySend = persisted.includes(epoch) || (persisted.isAway(nowNanos) && leftTooFewOut);
-        if (matters && maySend && warm) {
+        if (matters && maySend && takeover.isDone()) {
             pushes.addAll(members.rostersDue(agentStates::isAttached));
         }
     }
@@ -476,7 +458,7 @@ public final class GroupController {
                 reports().missing(members.uids(), suspicions.missing()),
                 suspicions.all(),
                 suspicions.blindLinks(),
-                incidents.all(),
+                incidents.all(replacements.isUnderWay()),
                 cases.open(),
                 // Excludes members that have failed since.
                 replacements.due().stream().filter(c -> !cases.isOpen(c.uid())).toList(),

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param notifiedMembers number of members that notified their application
  * @param detectionMilliseconds median time from a member's first suspicion to its notification
  * @param at wall-clock time at which the operator learnt of the burn
+ * @param replacingPods whether its survivors are being replaced
  */
 public record Incident(
         long epoch,
@@ -20,8 +21,13 @@ public record Incident(
         List<String> subjects,
         int notifiedMembers,
         Optional<Integer> detectionMilliseconds,
-        Instant at) {
+        Instant at,
+        boolean replacingPods) {
     Incident with(int notified, Optional<Integer> detection) {
-        return new Incident(epoch, cause, subjects, notified, detection, at);
+        return new Incident(epoch, cause, subjects, notified, detection, at, replacingPods);
+    }
+
+    Incident replacing(boolean now) {
+        return new Incident(epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, now);
     }
 }

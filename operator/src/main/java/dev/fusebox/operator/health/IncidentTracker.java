@@ -20,8 +20,9 @@ final class IncidentTracker {
         this.newest = stored.stream().findFirst();
     }
 
-    List<Incident> all() {
-        return newest.stream().toList();
+    List<Incident> all(boolean replacingPods) {
+        return newest.map(incident -> incident.replacing(replacingPods)).stream()
+                .toList();
     }
 
     Optional<Incident> of(long epoch) {

@@ -34,7 +34,11 @@ final class PodReplacements {
         return due;
     }
 
-    /** Starts replacing. Called when the fuse burns, or when a new leader finds it burnt. */
+    boolean isUnderWay() {
+        return begun;
+    }
+
+    /** Starts replacing. Called when the fuse burns, or when a new leader finds the replacements unfinished. */
     void begin(long nowNanos) {
         begun = true;
         openedNanos = nowNanos;

@@ -2,19 +2,18 @@ package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.ClusterFacts;
-import dev.fusebox.operator.ingest.DropListener;
 import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Stores agents' messages in {@link AgentStates}. An agent may report only about its own groups, and only about epochs
  * that the operator has begun. Not thread-safe.
  */
-record AgentReports(
-        AgentStates agentStates, ClusterFacts facts, ManagedGroups groups, PendingOrders orders, DropListener dropped) {
+record AgentReports(AgentStates agentStates, ClusterFacts facts, ManagedGroups groups, Consumer<HubEffect> effects) {
     /** Records one message of an agent. */
     void record(String uid, AgentMessage message, long nowNanos) {
         agentStates.onContact(uid, nowNanos);
@@ -49,7 +48,7 @@ record AgentReports(
                     groups.agentChanged(uid);
                 }
             }
-            case ORDER_RESULT -> orders.result(uid, message.getOrderResult());
+            case ORDER_RESULT -> effects.accept(new HubEffect.OrderAnswered(uid, message.getOrderResult()));
             case HELLO, BODY_NOT_SET -> {}
         }
     }
@@ -67,13 +66,14 @@ record AgentReports(
                         g -> facts.pod(uid).filter(pod -> !g.spec().selects(pod)))
                 .isPresent();
         if (foreign) {
-            dropped.dropped(uid, DropReason.FOREIGN_GROUP);
+            effects.accept(new HubEffect.Dropped(uid, DropReason.FOREIGN_GROUP));
         } else if (about.getEpoch() > known) {
-            dropped.dropped(uid, known == 0 && group.isEmpty() ? DropReason.UNKNOWN_GROUP : DropReason.WRONG_EPOCH);
+            effects.accept(new HubEffect.Dropped(
+                    uid, known == 0 && group.isEmpty() ? DropReason.UNKNOWN_GROUP : DropReason.WRONG_EPOCH));
         } else if (report.getAsBoolean()) {
             group.ifPresent(groups::reported);
         } else {
-            dropped.dropped(uid, DropReason.STALE);
+            effects.accept(new HubEffect.Dropped(uid, DropReason.STALE));
         }
     }
 }

@@ -7,47 +7,35 @@ import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.HealthEvent;
 import dev.fusebox.operator.health.ProbeAssignments;
-import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.review.Docket;
 import dev.fusebox.operator.health.review.Restraints;
 import dev.fusebox.operator.health.review.Review;
-import dev.fusebox.operator.ingest.AgentListener;
-import dev.fusebox.operator.ingest.DropListener;
-import dev.fusebox.operator.remediation.ClusterApi;
+import dev.fusebox.operator.remediation.Bench;
 import dev.fusebox.operator.remediation.Job;
-import dev.fusebox.operator.remediation.Remediator;
 import dev.fusebox.operator.remediation.Result;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
-import dev.fusebox.proto.v1.AgentMessage;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Function;
 
 /**
- * The operator's event loop: one thread that makes all decisions. It receives pods, specs and reports, evaluates
- * groups, pushes messages to agents, and triggers status writes. Input from agents is bounded: on overflow the
- * caller waits, and only a stuck loop disconnects the agent. Other callers never block. Input from Kubernetes is
- * proportional to the number of objects, and is never dropped.
+ * All decisions of the operator: facts and time go in, effects come out. It has no thread, clock or client, so the
+ * simulator runs it as {@link HubLoop} does: {@link #receive} for each input that waits, then {@link #advance}, and
+ * that again no later than {@link #nextDeadlineNanos}. Methods without a {@link Moment} only read, and may be called
+ * from any thread.
  *
  * <p>A follower keeps the cluster's facts up to date, but holds no groups. A new leader starts from the stored statuses
  * and keeps nothing of an earlier term.
  */
-public final class Hub implements AgentListener, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
+public final class Hub {
     private static final String QUARANTINED =
             "its agent sent too many messages that had to be refused; it may come back in a while";
     private static final long TICK_NANOS = TickSchedule.TICK_NANOS;
@@ -58,197 +46,117 @@ public final class Hub implements AgentListener, AutoCloseable {
      */
     private static final long RETURN_NANOS = 35_000_000_000L;
 
-    private final WorkQueue inbox = new WorkQueue(Duration.ofSeconds(5));
     private final AgentStates agentStates = new AgentStates();
     private final ClusterFacts facts = new ClusterFacts();
     private final AgentPods agentPods = new AgentPods();
     private final ManagedGroups groups = new ManagedGroups(agentStates, facts);
     private final ProbeAssignments probeAssignments = new ProbeAssignments();
-    private final LongSupplier clock;
-    private final Supplier<Instant> wall;
-    private final Consumer<AgentPush> sender;
-    private final Consumer<String> statusChanged;
-    private final BiConsumer<GroupSpec, HealthEvent> events;
+    private final TickSchedule schedule = new TickSchedule();
+    private final LoopLag loopLag = new LoopLag();
+    private final Consumer<HubEffect> effects;
     private final AgentReports reports;
     private final Remedies remedies;
-    private final TickSchedule schedule = new TickSchedule();
-    private final Supplier<Review.Post> post;
-    private final PendingOrders orders;
-    private final LoopLag loopLag = new LoopLag();
-    private final Thread thread;
-    private Optional<Actuator> actuator = Optional.empty();
-    private long leadingSinceNanos;
+    private final String idPrefix;
+    private long ids;
+    private Moment now;
+    private long termBeganNanos;
+
     /** Whether a group has a case, or has never been judged. */
     private boolean reviewWanted;
+
     /** Whether a job has ended since the last review, so that the next job need not wait for the schedule. */
     private boolean jobEnded;
 
+    private volatile long tickAtNanos;
     private volatile boolean leading;
-    private volatile boolean closed;
-    private volatile long lastTurnNanos;
     private volatile int attached;
 
-    /** The worker that carries out repairs, and its source of unique ids. */
-    private record Actuator(Remediator remediator, Supplier<String> ids) {}
+    /**
+     * What a hub needs to know about its process.
+     *
+     * @param idPrefix begins the ids of actions; no other process has it, now or later
+     * @param nodeActionNamespaces namespaces in which groups may act on nodes; empty for all
+     */
+    public record Settings(String idPrefix, Set<String> nodeActionNamespaces) {}
 
     /**
-     * Starts the loop.
+     * Creates a follower that knows nothing.
      *
-     * @param clock monotonic nanoseconds
-     * @param wall wall clock, for display
-     * @param sender sends messages to agents; must not block
-     * @param statusChanged receives the key of a group that needs a status write; must not block
-     * @param events receives events for users; must not block
-     * @param dropped counts dropped messages
-     * @param post this replica's leadership state; the hub adds its loop lag
+     * @param effects receives each effect at once, so that a roster does not wait for the evaluation of other groups
      */
-    public Hub(
-            LongSupplier clock,
-            Supplier<Instant> wall,
-            Consumer<AgentPush> sender,
-            Consumer<String> statusChanged,
-            BiConsumer<GroupSpec, HealthEvent> events,
-            DropListener dropped,
-            Supplier<Review.Post> post) {
-        this.clock = clock;
-        this.wall = wall;
-        this.sender = sender;
-        this.statusChanged = statusChanged;
-        this.events = events;
-        this.post = post;
-        this.orders = new PendingOrders(sender);
-        this.reports = new AgentReports(agentStates, facts, groups, orders, dropped);
-        this.remedies = new Remedies(facts, agentStates, this::operatorHealth, clock, events);
-        this.lastTurnNanos = clock.getAsLong();
-        this.thread = Thread.ofPlatform().name("hub").daemon().start(this::run);
+    public Hub(Settings settings, Moment start, Consumer<HubEffect> effects) {
+        this.effects = effects;
+        this.idPrefix = settings.idPrefix();
+        this.now = start;
+        this.tickAtNanos = start.nanos() + TICK_NANOS;
+        this.reports = new AgentReports(agentStates, facts, groups, effects);
+        this.remedies = new Remedies(facts, agentStates, this::operatorHealth, () -> now.nanos(), this::emit);
+        remedies.restraints().nodeActionsOnlyFor(settings.nodeActionNamespaces());
     }
 
-    /** Begins a term as leader, with no groups. They are added by {@link #observe}. */
-    public void lead() {
-        inbox.submit(() -> {
-            forget();
-            leadingSinceNanos = clock.getAsLong();
-            leading = true;
-        });
-    }
-
-    /** Becomes a follower and forgets all groups and decisions. */
-    public void follow() {
-        inbox.submit(() -> {
-            leading = false;
-            forget();
-        });
-    }
-
-    private void forget() {
-        remedies.newTerm();
-        groups.all().forEach(group -> probeAssignments.remove(group.spec().key()));
-        groups.clear();
-    }
-
-    /** Adds or updates a FailureGroup; {@code stored} is its status on the API server. Ignored by a follower. */
-    public void observe(GroupSpec spec, RestoredStatus stored) {
-        inbox.submit(() -> {
-            if (leading) {
-                groups.put(spec, stored, clock.getAsLong()).forEach(sender);
+    /** Records a fact. The groups that it concerns are evaluated by the next {@link #advance}. */
+    public void receive(HubInput input, Moment at) {
+        now = at;
+        switch (input) {
+            case HubInput.OfAgent fact -> onAgent(fact);
+            case HubInput.OfCluster fact -> onCluster(fact);
+            case HubInput.OfGroup fact -> onGroup(fact);
+            case HubInput.RoleChanged(boolean leader) -> {
+                leading = leader;
+                termBeganNanos = now.nanos();
+                remedies.newTerm();
+                groups.all()
+                        .forEach(group -> probeAssignments.remove(group.spec().key()));
+                groups.clear();
             }
-        });
-    }
-
-    /** Handles an invalid spec: the group keeps its last valid spec, with all repairs disabled. */
-    public void invalid(String key) {
-        inbox.submit(() -> groups.get(key).ifPresent(group -> {
-            group.controller().spec(group.spec().withoutRemediation());
-            groups.markDirty(group);
-        }));
-    }
-
-    /** Removes the deleted FailureGroup with that UID. */
-    public void remove(String key, String uid) {
-        inbox.submit(() -> groups.get(key, uid).ifPresent(group -> {
-            groups.remove(key).forEach(sender);
-            probeAssignments.remove(key);
-        }));
-    }
-
-    /** Adds or updates a pod. */
-    public void pod(PodFact pod) {
-        inbox.submit(() -> {
-            boolean lived = facts.pod(pod.uid()).filter(PodFact::live).isPresent();
-            if (facts.pod(pod)) {
-                agentPods.put(pod);
-                groups.podChanged(pod);
+            case HubInput.JobEnded(Job job, Result result) -> {
+                jobEnded = true;
+                remedies.finished(job, result, now.wall());
             }
-            if (leading && lived && pod.evicted()) {
-                remedies.evicted(pod);
+        }
+    }
+
+    /** Evaluates the groups that have changed or are due. Returns whether it also did the periodic work of a tick. */
+    public boolean advance(Moment at) {
+        now = at;
+        boolean tick = now.nanos() - tickAtNanos >= 0;
+        if (tick) {
+            loopLag.turned(now.nanos() - tickAtNanos, now.nanos());
+            tickAtNanos = now.nanos() + TICK_NANOS;
+            schedule.next();
+            groups.tick(schedule);
+        }
+        for (ManagedGroup group : groups.drainDirty()) {
+            try {
+                evaluate(group);
+            } catch (RuntimeException defect) {
+                effects.accept(new HubEffect.Defect(defect));
             }
-        });
+        }
+        send(probeAssignments.due(agentStates::isAttached));
+        if (tick) {
+            attached = agentStates.attachedCount();
+            review();
+        }
+        return tick;
     }
 
-    /** Removes a deleted pod. */
-    public void podGone(String uid) {
-        inbox.submit(() -> {
-            Optional<PodFact> was = facts.podGone(uid);
-            if (was.isPresent()) {
-                agentPods.remove(was.get());
-                groups.podGone(uid);
-                remedies.sizeLimits().forget(uid);
-                agentStates.forget(uid);
-                probeAssignments.forget(uid);
-            }
-        });
+    /** Records when the tick of the last {@link #advance} ended. A long tick delays the next, to leave time for input. */
+    public void tickEnded(Moment at) {
+        long tookNanos = at.nanos() - now.nanos();
+        loopLag.turned(tookNanos - TICK_NANOS, at.nanos());
+        tickAtNanos = now.nanos() + TickSchedule.intervalNanos(tookNanos);
     }
 
-    /** Adds or updates a node. */
-    public void node(NodeFact node) {
-        inbox.submit(() -> markGroupsOf(facts.node(node)));
+    /** Returns the time of the next tick. */
+    public long nextDeadlineNanos() {
+        return tickAtNanos;
     }
 
-    /** Removes a deleted node. */
-    public void nodeGone(String name) {
-        inbox.submit(() -> markGroupsOf(facts.nodeGone(name)));
-    }
-
-    /**
-     * Adds or updates a node's Lease.
-     *
-     * @param renewed the Lease's renewal time, compared for equality only
-     */
-    public void lease(String node, String renewed, long durationNanos) {
-        long now = clock.getAsLong();
-        inbox.submit(() -> facts.leases().onLease(node, renewed, durationNanos, now));
-    }
-
-    /** Sets or clears the diagnosis of a node's clock. */
-    public void wrongClock(String node, Optional<String> diagnosis) {
-        inbox.submit(() -> markGroupsOf(facts.wrongClock(node, diagnosis)));
-    }
-
-    /** Removes a node's deleted Lease. */
-    public void leaseGone(String node) {
-        inbox.submit(() -> facts.leases().onDelete(node));
-    }
-
-    /** Records whether the watch of node Leases is connected. Called once per second. */
-    public void leasesWatched(boolean connected) {
-        long now = clock.getAsLong();
-        inbox.submit(() -> facts.leases().watching(connected, now));
-    }
-
-    /** Emits one event about a quarantined agent for each of its groups. */
-    public void quarantined(String uid) {
-        inbox.submit(() -> facts.pod(uid).ifPresent(pod -> groups.of(uid).stream()
-                .map(ManagedGroup::spec)
-                .filter(spec -> spec.selects(pod))
-                .forEach(spec -> events.accept(spec, new HealthEvent.ReporterQuarantined(pod.name(), QUARANTINED)))));
-    }
-
-    /** Records that this epoch and fuse of the group with that UID are persisted on the API server. */
-    public void confirmed(String key, String uid, GroupState.EpochState life) {
-        inbox.submit(() -> groups.get(key, uid).ifPresent(group -> {
-            group.controller().confirmed(life);
-            groups.markDirty(group);
-        }));
+    /** Answers a question of the running job. */
+    public <T> T answer(Function<Bench, T> question, Moment at) {
+        now = at;
+        return question.apply(remedies);
     }
 
     /** Returns the debounced state of the group with that UID, so that an unrelated reconcile writes nothing early. */
@@ -286,64 +194,6 @@ public final class Hub implements AgentListener, AutoCloseable {
         return attached;
     }
 
-    /** Returns the nanoseconds since the loop last completed an iteration; the measure of liveness. */
-    public long lagNanos() {
-        return clock.getAsLong() - lastTurnNanos;
-    }
-
-    @Override
-    public boolean attached(AgentHello hello) {
-        return inbox.submitFromAgent(() -> {
-            String uid = hello.getMember();
-            agentStates.attached(hello, clock.getAsLong());
-            remedies.sizeLimits().forget(uid);
-            groups.of(uid).forEach(group -> group.controller().reattached(uid));
-            groups.agentChanged(uid);
-            groups.dismissals(hello).forEach(sender);
-            probeAssignments.reattached(uid);
-            LOG.debug("agent of {}/{} attached", hello.getNamespace(), hello.getPodName());
-        });
-    }
-
-    @Override
-    public void refusedAtLimit(String uid, int limit) {
-        inbox.submitFromAgent(
-                () -> facts.pod(uid).ifPresent(pod -> remedies.sizeLimits().refused(uid, limit)));
-    }
-
-    @Override
-    public void detached(String uid) {
-        inbox.submit(() -> {
-            agentStates.detached(uid, clock.getAsLong());
-            groups.agentChanged(uid);
-        });
-    }
-
-    @Override
-    public boolean onMessage(String uid, AgentMessage message) {
-        return inbox.submitFromAgent(() -> reports.record(uid, message, clock.getAsLong()));
-    }
-
-    /**
-     * Enables repairs. Until this is called, cases are judged but no action is taken.
-     *
-     * @param term this leader's term
-     * @param uniqueIds supplies ids that never repeat
-     * @param nodeActionNamespaces namespaces in which groups may act on nodes; empty for all
-     */
-    public void act(ClusterApi api, LongSupplier term, Supplier<String> uniqueIds, Set<String> nodeActionNamespaces) {
-        Remediator remediator = new Remediator(api, orders, new HubBench(inbox, remedies), term, clock);
-        inbox.submit(() -> {
-            remedies.restraints().nodeActionsOnlyFor(nodeActionNamespaces);
-            actuator = Optional.of(new Actuator(remediator, uniqueIds));
-        });
-    }
-
-    /** Replaces the list of rights that the watches lack, each as verb and resource. */
-    public void rightsMissing(List<String> missing) {
-        inbox.submit(() -> remedies.rightsMissing(missing));
-    }
-
     /** Returns the number of nodes that carry this operator's mark, for metrics. */
     public int heldNodes() {
         return remedies.heldNodes();
@@ -354,82 +204,128 @@ public final class Hub implements AgentListener, AutoCloseable {
         return remedies.restraints();
     }
 
-    @Override
-    public void close() {
-        closed = true;
-        thread.interrupt();
+    /** Returns whether any state of that agent is kept. On the hub's thread. */
+    boolean remembers(String uid) {
+        return agentStates.connection(uid).isPresent();
+    }
+
+    private void onGroup(HubInput.OfGroup input) {
+        switch (input) {
+            case HubInput.GroupRead read -> {
+                if (leading) {
+                    send(groups.put(read.spec(), read.stored(), now.nanos()));
+                }
+            }
+            case HubInput.GroupInvalid(String key) ->
+                groups.get(key).ifPresent(group -> {
+                    group.controller().spec(group.spec().withoutRemediation());
+                    groups.markDirty(group);
+                });
+            case HubInput.GroupDeleted(String key, String uid) ->
+                groups.get(key, uid).ifPresent(group -> {
+                    send(groups.remove(key));
+                    probeAssignments.remove(key);
+                });
+            case HubInput.EpochStored stored ->
+                groups.get(stored.key(), stored.uid()).ifPresent(group -> {
+                    group.controller().confirmed(stored.life());
+                    groups.markDirty(group);
+                });
+        }
+    }
+
+    private void onCluster(HubInput.OfCluster input) {
+        switch (input) {
+            case HubInput.PodChanged(PodFact pod) -> podChanged(pod);
+            case HubInput.PodDeleted(String uid) ->
+                facts.podGone(uid).ifPresent(pod -> {
+                    agentPods.remove(pod);
+                    groups.podGone(uid);
+                    forgetAgent(uid);
+                });
+            case HubInput.NodeChanged(NodeFact node) -> markGroupsOf(facts.node(node));
+            case HubInput.NodeDeleted(String name) -> markGroupsOf(facts.nodeGone(name));
+            case HubInput.LeaseSeen lease ->
+                facts.leases().onLease(lease.node(), lease.renewed(), lease.durationNanos(), lease.atNanos());
+            case HubInput.LeaseDeleted(String node) -> facts.leases().onDelete(node);
+            case HubInput.LeaseWatch watch -> facts.leases().watching(watch.connected(), watch.atNanos());
+            case HubInput.NodeClock clock -> markGroupsOf(facts.wrongClock(clock.node(), clock.diagnosis()));
+            case HubInput.RightsMissing missing -> remedies.rightsMissing(missing.rights());
+        }
+    }
+
+    private void podChanged(PodFact pod) {
+        boolean lived = facts.pod(pod.uid()).filter(PodFact::live).isPresent();
+        if (facts.pod(pod)) {
+            agentPods.put(pod);
+            groups.podChanged(pod);
+        }
+        if (leading && lived && pod.evicted()) {
+            remedies.evicted(pod);
+        }
+    }
+
+    private void onAgent(HubInput.OfAgent input) {
+        switch (input) {
+            case HubInput.AgentReported report -> reports.record(report.uid(), report.message(), now.nanos());
+            case HubInput.AgentAttached(AgentHello hello) -> agentAttached(hello);
+            case HubInput.AgentDetached(String uid) -> {
+                agentStates.detached(uid, now.nanos());
+                groups.agentChanged(uid);
+                if (facts.pod(uid).isEmpty()) {
+                    // No deletion of a pod would ever remove this state.
+                    forgetAgent(uid);
+                }
+            }
+            case HubInput.AgentOverLimit(String uid, int limit) ->
+                facts.pod(uid).ifPresent(pod -> remedies.sizeLimits().refused(uid, limit));
+            case HubInput.AgentQuarantined(String uid) ->
+                facts.pod(uid).ifPresent(pod -> groups.of(uid).stream()
+                        .map(ManagedGroup::spec)
+                        .filter(spec -> spec.selects(pod))
+                        .forEach(spec -> emit(spec, new HealthEvent.ReporterQuarantined(pod.name(), QUARANTINED))));
+        }
+    }
+
+    private void agentAttached(AgentHello hello) {
+        String uid = hello.getMember();
+        agentStates.attached(hello, now.nanos());
+        remedies.sizeLimits().forget(uid);
+        groups.of(uid).forEach(group -> group.controller().reattached(uid));
+        groups.agentChanged(uid);
+        send(groups.dismissals(hello));
+        probeAssignments.reattached(uid);
+    }
+
+    private void forgetAgent(String uid) {
+        remedies.sizeLimits().forget(uid);
+        agentStates.forget(uid);
+        probeAssignments.forget(uid);
     }
 
     private void markGroupsOf(Set<String> podUids) {
         podUids.forEach(uid -> groups.of(uid).forEach(groups::markDirty));
     }
 
-    private void run() {
-        long tickAtNanos = clock.getAsLong() + TICK_NANOS;
-        while (!closed) {
-            try {
-                inbox.take(Math.max(0, tickAtNanos - clock.getAsLong())).forEach(Hub::runGuarded);
-                long begunNanos = clock.getAsLong();
-                boolean ticked = begunNanos >= tickAtNanos;
-                if (ticked) {
-                    loopLag.turned(clock.getAsLong() - tickAtNanos, clock.getAsLong());
-                    tickAtNanos = clock.getAsLong() + TICK_NANOS;
-                    schedule.next();
-                    groups.tick(schedule);
-                }
-                evaluateDirty();
-                if (ticked) {
-                    attached = agentStates.attachedCount();
-                    remedy();
-                    long tookNanos = clock.getAsLong() - begunNanos;
-                    loopLag.turned(tookNanos - TICK_NANOS, clock.getAsLong());
-                    tickAtNanos = begunNanos + TickSchedule.intervalNanos(tookNanos);
-                }
-                lastTurnNanos = clock.getAsLong();
-            } catch (InterruptedException stop) {
-                Thread.currentThread().interrupt();
-                return;
-            } catch (RuntimeException defect) {
-                LOG.error("a defect in the loop; it goes on", defect);
-            }
-        }
-    }
-
-    /** Runs one step and logs its exception, so that a defect costs only one message or one evaluation. */
-    private static void runGuarded(Runnable step) {
-        try {
-            step.run();
-        } catch (RuntimeException defect) {
-            LOG.error("a defect: one step is lost", defect);
-        }
-    }
-
-    private void evaluateDirty() {
-        groups.drainDirty().forEach(group -> runGuarded(() -> evaluate(group)));
-        probeAssignments.due(agentStates::isAttached).forEach(sender);
-    }
-
     private void evaluate(ManagedGroup group) {
-        long now = clock.getAsLong();
         GroupController controller = group.controller();
-        controller
-                .evaluate(group.pods(facts), facts.nodesGone(), now, wall.get())
-                .forEach(sender);
-        controller.drainEvents().forEach(h -> events.accept(group.spec(), h));
+        send(controller.evaluate(group.pods(facts), facts.nodesGone(), now.nanos(), now.wall()));
+        controller.drainEvents().forEach(event -> emit(group.spec(), event));
         GroupState state = controller.state().orElseThrow();
         probeAssignments.update(
                 state.key(), state.cases(), uid -> facts.pod(uid).map(agentStates::addressed));
         reviewWanted |= !state.toJudge().isEmpty() || !group.isJudged();
-        boolean returning = controller.isConfirmed() && state.awaitsAgents() && now - leadingSinceNanos < RETURN_NANOS;
+        boolean returning =
+                controller.isConfirmed() && state.awaitsAgents() && now.nanos() - termBeganNanos < RETURN_NANOS;
         if (returning || !group.isJudged()) {
             group.postpone();
-        } else if (group.publishIfDue(state, now)) {
-            statusChanged.accept(group.spec().key());
+        } else if (group.publishIfDue(state, now.nanos())) {
+            effects.accept(new HubEffect.WriteStatus(state.key()));
         }
     }
 
     /** Judges all cases, and begins the next job. */
-    private void remedy() {
+    private void review() {
         if (!jobEnded && !schedule.judges(reviewWanted, groups.podCount())) {
             return;
         }
@@ -445,31 +341,19 @@ public final class Hub implements AgentListener, AutoCloseable {
                 groups.markDirty(group);
             }
         });
-        actuator.ifPresent(h -> remedies.next(h.ids()).ifPresent(job -> begin(job, h.remediator())));
+
+        remedies.next(() -> idPrefix + "-" + ++ids).map(HubEffect.RunJob::new).ifPresent(effects);
     }
 
-    /** Runs a job on its own thread. The next job is chosen only after this one has finished. */
-    private void begin(Job job, Remediator remediator) {
-        Thread.ofVirtual().name("remediation").start(() -> {
-            Result result = runJob(job, remediator);
-            inbox.submit(() -> {
-                jobEnded = true;
-                remedies.finished(job, result, wall.get());
-            });
-        });
+    private void send(List<AgentPush> pushes) {
+        pushes.forEach(push -> effects.accept(new HubEffect.Send(push)));
     }
 
-    private static Result runJob(Job job, Remediator remediator) {
-        try {
-            return remediator.run(job);
-        } catch (RuntimeException defect) {
-            LOG.error("a defect in {}: it is left as it is, and looked at again", job, defect);
-            return new Result(Result.Kind.OPEN, "a defect in the operator, see its log");
-        }
+    private void emit(GroupSpec group, HealthEvent event) {
+        effects.accept(new HubEffect.Emit(group, event));
     }
 
     private Review.Post operatorHealth() {
-        Review.Post outside = post.get();
-        return new Review.Post(outside.leading(), outside.leadingForNanos(), loopLag.worst(clock.getAsLong()));
+        return new Review.Post(now.leading(), now.nanos() - now.leadingSinceNanos(), loopLag.worst(now.nanos()));
     }
 }

@@ -6,21 +6,25 @@ import dev.fusebox.operator.remediation.Bench;
 import dev.fusebox.operator.remediation.Proposal;
 import dev.fusebox.operator.roster.GroupSpec;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** The bench as seen from the thread of remediation: each question is asked on the hub's. */
-record HubBench(WorkQueue inbox, Bench bench) implements Bench {
+/** The hub as a running job sees it. A question that gets no answer counts as a no. */
+public interface HubBench extends Bench {
+    /** Has {@link Hub#answer} called on the hub's thread, and waits briefly for the result. */
+    <T> Optional<T> ask(Function<Bench, Optional<T>> question);
+
     @Override
-    public Optional<Decision> again(Proposal proposal, GroupSpec spec, Sighting seen) {
-        return inbox.ask(() -> bench.again(proposal, spec, seen));
+    default Optional<Decision> again(Proposal proposal, GroupSpec spec, Sighting seen) {
+        return ask(bench -> bench.again(proposal, spec, seen));
     }
 
     @Override
-    public boolean ledgerRead(Optional<String> text) {
-        return inbox.ask(() -> Optional.of(bench.ledgerRead(text))).orElse(false);
+    default boolean ledgerRead(Optional<String> text) {
+        return ask(bench -> Optional.of(bench.ledgerRead(text))).orElse(false);
     }
 
     @Override
-    public Optional<String> pay(Proposal proposal) {
-        return inbox.ask(() -> bench.pay(proposal));
+    default Optional<String> pay(Proposal proposal) {
+        return ask(bench -> bench.pay(proposal));
     }
 }

@@ -34,7 +34,7 @@ final class ManagedGroups {
     private final Map<String, ManagedGroup> groups = new ConcurrentHashMap<>();
 
     private final Set<ManagedGroup> dirty = new LinkedHashSet<>();
-    private final Set<ManagedGroup> dirtyAtTick = new HashSet<>();
+    private final Set<ManagedGroup> dirtyAtTick = new LinkedHashSet<>();
     private final Index<ManagedGroup> byNamespace = new Index<>();
     private final Index<ManagedGroup> byPod = new Index<>();
     /** The last epochs of deleted groups. Agents remember these numbers as burnt, so they must not be reused. */

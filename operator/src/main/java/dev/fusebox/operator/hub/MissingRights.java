@@ -8,20 +8,19 @@ import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
 import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
 import dev.fusebox.proto.v1.Fate;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tracks the rights that the operator lacks. A missing right to watch is reported on every group. A missing right to
+ * Tracks the rights that the operator lacks. A missing right to watch is reported on the groups in its scope. A missing right to
  * repair is reported only on the groups in mode Enforce that need it, before any member fails. Not thread-safe; time is
  * an argument.
  */
@@ -29,14 +28,14 @@ final class MissingRights {
     private static final long SOON_NANOS = 60_000_000_000L;
     private static final long RARELY_NANOS = 600_000_000_000L;
 
-    private Collection<String> ofWatches = List.of();
+    private Map<String, String> watches = Map.of();
     private final Map<Job.Ask, CachedReview> known = new HashMap<>();
 
     private record CachedReview(boolean missing, long untilNanos) {}
 
-    /** Replaces the rights that the watches lack, each as verb and resource. */
-    void watches(Collection<String> missing) {
-        ofWatches = new TreeSet<>(missing);
+    /** Replaces the rights that the watches lack; see {@link HubInput.RightsMissing}. */
+    void watches(Map<String, String> missing) {
+        watches = new TreeMap<>(missing);
     }
 
     /** Returns the next needed right that is due for an access review. */
@@ -60,7 +59,11 @@ final class MissingRights {
     }
 
     /** Returns the stall to report on a group that needs these rights; empty if no right is missing. */
-    Optional<Stall> stall(Stream<Job.Ask> needs) {
+    Optional<Stall> stall(String namespace, Stream<Job.Ask> needs) {
+        List<String> ofWatches = watches.entrySet().stream()
+                .filter(right -> right.getValue().isEmpty() || right.getValue().equals(namespace))
+                .map(Map.Entry::getKey)
+                .toList();
         List<Job.Ask> missing = needs.filter(
                         ask -> known.containsKey(ask) && known.get(ask).missing())
                 .toList();

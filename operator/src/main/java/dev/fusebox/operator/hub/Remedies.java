@@ -1,6 +1,7 @@
 package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.AgentStates;
+import dev.fusebox.operator.health.BoundedMap;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.health.HealthEvent;
@@ -62,10 +63,8 @@ final class Remedies implements Bench {
 
     private boolean busy;
     private String judged = "";
-    private Planned planned = new Planned("", "");
-
-    /** The action that was paid for last, and what spoke for it. */
-    private record Planned(String id, String why) {}
+    /** What spoke for each of the latest actions that were paid for, by id. */
+    private final Map<String, String> planned = new BoundedMap<>(64);
 
     /**
      * Nothing decided yet.
@@ -127,9 +126,10 @@ final class Remedies implements Bench {
                 uids.stream().flatMap(uid -> file.shown(uid).stream()).toList(),
                 uids.stream().filter(uid -> file.told(uid, now)).collect(Collectors.toSet()),
                 Stalls.of(docket, restraints, pods, facts, now)
-                        .or(() -> missingRights.stall(needs(docket)))
+                        .or(() -> missingRights.stall(docket.spec().namespace(), needs(docket)))
                         .or(() -> sizeLimits.stall(docket.state())),
-                restraints.against(docket),
+                Stream.concat(restraints.against(docket).stream(), review.lacksAgents().stream())
+                        .toList(),
                 file.done());
     }
 
@@ -206,7 +206,7 @@ final class Remedies implements Bench {
         if (result.kind() == Result.Kind.PDB_BLOCKED) {
             docket.file().refused(proposal.caseUid(), now);
         }
-        if (proposal.id().equals(planned.id())) {
+        if (planned.containsKey(proposal.id())) {
             tell(docket, proposal, result, wall);
         }
     }
@@ -221,7 +221,9 @@ final class Remedies implements Bench {
                         && node.kind() != NodeAction.REMEDIATION_TEMPLATE
                         && result.kind() == Result.Kind.DONE) {
                     happened.accept(
-                            docket.spec(), new HealthEvent.NodeCordoned(node.node(), node.uid(), planned.why()));
+                            docket.spec(),
+                            new HealthEvent.NodeCordoned(
+                                    node.node(), node.uid(), planned.getOrDefault(proposal.id(), "")));
                 }
                 long epoch = docket.toJudge(proposal.caseUid())
                         .map(Case::epoch)
@@ -262,8 +264,8 @@ final class Remedies implements Bench {
         }
     }
 
-    /** These, as verb and resource, are all that watches lack now. */
-    void rightsMissing(Collection<String> missing) {
+    /** See {@link HubInput.RightsMissing}. */
+    void rightsMissing(Map<String, String> missing) {
         missingRights.watches(missing);
     }
 
@@ -294,8 +296,7 @@ final class Remedies implements Bench {
                 || !review.pay(proposal.target(), docket.get(), open.get(), proposal.id(), now)) {
             return Optional.empty();
         }
-        if (!planned.id().equals(proposal.id())) {
-            planned = new Planned(proposal.id(), judged);
+        if (planned.putIfAbsent(proposal.id(), judged) == null) {
             happened.accept(docket.get().spec(), new HealthEvent.ActionPlanned(proposal.action(), judged));
         }
         return Optional.of(restraints.ledger(now));

@@ -1,4 +1,4 @@
-/** The event loop that makes all decisions, on one thread. It connects the watches, the agents and the reconciler. */
+/** The operator as one state machine, without threads, clocks or clients: facts and time go in, effects come out. */
 @NullMarked
 package dev.fusebox.operator.hub;
 

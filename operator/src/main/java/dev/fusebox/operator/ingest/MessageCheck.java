@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * Validates every message before it changes any state: lengths, ranges, known values, and no characters that could
  * forge a log line or control a terminal. Pure.
  */
-final class MessageCheck {
+public final class MessageCheck {
     private static final int MAX_ID = 63;
     private static final int MAX_GROUP = 317;
     private static final int MAX_GROUPS = 64;
@@ -36,7 +36,7 @@ final class MessageCheck {
     private MessageCheck() {}
 
     /** Returns the validation error; empty if the message is valid. */
-    static Optional<String> fault(AgentMessage message) {
+    public static Optional<String> fault(AgentMessage message) {
         return range(message).or(() -> unprintable(message));
     }
 

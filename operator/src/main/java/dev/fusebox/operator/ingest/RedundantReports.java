@@ -10,7 +10,7 @@ import java.util.BitSet;
  * <p>Problems are remembered as bits of a hash, in 2 KiB at most. A collision lets a redundant report pass, and never
  * hides a needed one. Not thread-safe.
  */
-final class RedundantReports {
+public final class RedundantReports {
     private static final int HASH_BITS = 14;
 
     /** Fibonacci hashing, which spreads the similar hash codes of similar ids. */
@@ -19,7 +19,7 @@ final class RedundantReports {
     private final BitSet problems = new BitSet();
 
     /** Records the report, and returns whether the hub needs it. */
-    boolean admit(MemberReport report) {
+    public boolean admit(MemberReport report) {
         int hash = (report.getGroupEpoch().hashCode() * SPREAD
                         + report.getSubject().hashCode())
                 * SPREAD;

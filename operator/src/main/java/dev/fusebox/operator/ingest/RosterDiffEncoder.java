@@ -13,14 +13,14 @@ import java.util.Map;
  * rosters, the bytes of a rolling update grow with the cube of the group's size. The remembered rosters are shared with
  * other streams. Not thread-safe.
  */
-final class RosterDiffEncoder {
+public final class RosterDiffEncoder {
     /** The rosters of further groups are sent whole. */
     private static final int MAX_GROUPS = 64;
 
     private final Map<String, Roster> written = HashMap.newHashMap(1);
 
     /** Returns what to write for the message. The result must be written, and in the order of the calls. */
-    OperatorMessage encode(OperatorMessage message) {
+    public OperatorMessage encode(OperatorMessage message) {
         if (message.hasGroupRemoved()) {
             written.remove(message.getGroupRemoved().getGroup());
         }

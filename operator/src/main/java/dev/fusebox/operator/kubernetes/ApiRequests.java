@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
 
 /** Sends single requests to the API server, without hidden retries, and returns the raw status code. */
-interface ApiRequests {
+public interface ApiRequests {
     String MERGE_PATCH = "application/merge-patch+json";
     String JSON = "application/json";
 
@@ -29,9 +29,11 @@ interface ApiRequests {
     record Reply(int code, JsonNode body) {
         private static final int TOO_MANY_REQUESTS = 429;
         private static final int UNPROCESSABLE = 422;
-        static final Reply NONE = new Reply(0, MissingNode.getInstance());
+        /** Stands for a request that got no response. */
+        public static final Reply NONE = new Reply(0, MissingNode.getInstance());
 
-        boolean good() {
+        /** Returns whether the request succeeded. */
+        public boolean good() {
             return code >= HttpURLConnection.HTTP_OK && code < HttpURLConnection.HTTP_MULT_CHOICE;
         }
 

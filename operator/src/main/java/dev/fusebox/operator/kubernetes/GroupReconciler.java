@@ -2,13 +2,8 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
-import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.status.EmptyGroup;
-import dev.fusebox.operator.status.InvalidSpec;
-import dev.fusebox.operator.status.StatusComposer;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
@@ -45,7 +40,8 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
 
     private final AtomicLong writes = new AtomicLong();
     private final BooleanSupplier leads;
-    private final Hub hub;
+    private final HubLoop loop;
+    private final GroupSync groups;
     private final DeniedPermissions rights;
     private final StatusTrigger trigger;
     private final Clock wall;
@@ -56,11 +52,13 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
      *
      * @param leads whether this replica may write
      */
-    public GroupReconciler(BooleanSupplier leads, Hub hub, EventQueue events, DeniedPermissions rights, Clock wall) {
+    public GroupReconciler(
+            BooleanSupplier leads, HubLoop loop, EventQueue events, DeniedPermissions rights, Clock wall) {
         this.leads = leads;
-        this.hub = hub;
+        this.loop = loop;
+        this.groups = new GroupSync(loop.hub(), loop::submit);
         this.rights = rights;
-        this.trigger = new StatusTrigger(hub, leads, events);
+        this.trigger = new StatusTrigger(loop, leads, events);
         this.wall = wall;
     }
 
@@ -91,7 +89,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         watched = Optional.of(context);
         return Stream.concat(
                         Stream.of(trigger),
-                        new Watches(context.getClient(), rights, hub, wall)
+                        new Watches(context.getClient(), rights, loop, wall)
                                 .sources(context.getControllerConfiguration().getEffectiveNamespaces()).stream())
                 .toList();
     }
@@ -101,69 +99,24 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         if (!leads.getAsBoolean()) {
             return UpdateControl.noUpdate();
         }
-        return refreshIfStale(copy, context)
-                .flatMap(group -> next(group, context).map(status -> update(group, status)))
+        Optional<FailureGroup> current = groups.isUpToDate(copy, wall.instant())
+                ? Optional.of(copy)
+                : Optional.ofNullable(context.getClient().resource(copy).get());
+        return current.flatMap(group -> next(group, context).map(status -> update(group, status)))
                 .orElseGet(UpdateControl::noUpdate);
     }
 
-    /**
-     * Returns the cached copy if its status matches the hub's, and otherwise reads the group from the API server. The
-     * cache may lack a write of the previous leader, or a recent one of this leader.
-     */
-    private Optional<FailureGroup> refreshIfStale(FailureGroup copy, Context<FailureGroup> context) {
-        boolean upToDate = published(copy)
-                .filter(state -> hasStatus(copy, composed(copy, state)))
-                .isPresent();
-        return upToDate
-                ? Optional.of(copy)
-                : Optional.ofNullable(context.getClient().resource(copy).get());
-    }
-
-    private Optional<GroupState> published(FailureGroup group) {
-        return hub.published(StatusTrigger.key(group), group.getMetadata().getUid());
-    }
-
-    private static GroupState.EpochState life(FailureGroup group) {
-        return StatusReader.life(Optional.ofNullable(group.getStatus()));
-    }
-
-    /** Passes the group to the hub and returns the desired status; empty if the hub has published none. */
+    /** Passes the group to the hub and returns the desired status; empty if there is none to write. */
     private Optional<FailureGroupStatus> next(FailureGroup group, Context<FailureGroup> context) {
-        String key = StatusTrigger.key(group);
-        String uid = group.getMetadata().getUid();
-        Optional<FailureGroupStatus> stored = Optional.ofNullable(group.getStatus());
-        try {
-            hub.observe(SpecReader.spec(group), StatusReader.stored(stored, System.nanoTime()));
-        } catch (IllegalArgumentException contradiction) {
-            hub.invalid(key);
-            return Optional.of(InvalidSpec.status(
-                    String.valueOf(contradiction.getMessage()),
-                    group.getMetadata().getGeneration(),
-                    stored,
-                    wall.instant()));
+        Optional<FailureGroupStatus> status = groups.sync(group, loop.nowNanos(), wall.instant());
+        if (exists(group, context)) {
+            return status;
         }
-        if (!exists(group, context)) {
-            // The group was deleted, and the hub may have handled that before the call above added it again. A new
-            // group of the same name may exist by now.
-            hub.remove(key, uid);
-            trigger.enqueue(key);
-            return Optional.empty();
-        }
-        Optional<GroupState> published = published(group);
-        published.map(GroupState::life).filter(life(group)::equals).ifPresent(life -> hub.confirmed(key, uid, life));
-        return published.map(state -> composed(group, state));
-    }
-
-    private FailureGroupStatus composed(FailureGroup group, GroupState state) {
-        return StatusComposer.compose(state, Optional.ofNullable(group.getStatus()), wall.instant());
-    }
-
-    private static boolean hasStatus(FailureGroup group, FailureGroupStatus status) {
-        return Optional.ofNullable(group.getStatus())
-                .map(StatusComposer::summary)
-                .map(Serialization::asJson)
-                .filter(Serialization.asJson(status)::equals)
-                .isPresent();
+        // The group was deleted, and the hub may have handled that before the call above added it again. A new
+        // group of the same name may exist by now.
+        loop.submit(GroupSync.deleted(group));
+        trigger.enqueue(GroupSync.key(group));
+        return Optional.empty();
     }
 
     private static boolean exists(FailureGroup group, Context<FailureGroup> context) {
@@ -188,36 +141,23 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
 
     /** Returns the status patch; empty if the status is up to date or this replica no longer leads. */
     private Optional<UpdateControl<FailureGroup>> patch(FailureGroup group, FailureGroupStatus status) {
-        if (hasStatus(group, status) || !leads.getAsBoolean()) {
+        if (GroupSync.hasStatus(group, status) || !leads.getAsBoolean()) {
             return Optional.empty();
         }
         writes.incrementAndGet();
-        FailureGroup document = document(group, status);
+        FailureGroup document = GroupSync.document(group, status);
         UpdateControl<FailureGroup> patch = UpdateControl.patchStatus(document);
         return Optional.of(
-                life(document).equals(life(group)) ? patch : patch.rescheduleAfter(CONFIRM_SECONDS, TimeUnit.SECONDS));
-    }
-
-    /**
-     * Builds the object to apply: all fields of this field manager, and the resource version that was read. The version
-     * makes the API server refuse writes of a deposed leader, and writes based on a stale copy.
-     */
-    static FailureGroup document(FailureGroup group, FailureGroupStatus status) {
-        FailureGroup document = new FailureGroup();
-        document.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(group.getMetadata().getNamespace())
-                .withName(group.getMetadata().getName())
-                .withResourceVersion(group.getMetadata().getResourceVersion())
-                .build());
-        document.setStatus(StatusComposer.summary(status));
-        return document;
+                GroupSync.life(document).equals(GroupSync.life(group))
+                        ? patch
+                        : patch.rescheduleAfter(CONFIRM_SECONDS, TimeUnit.SECONDS));
     }
 
     /** Logs the failure. The SDK retries with back-off. */
     @Override
     public ErrorStatusUpdateControl<FailureGroup> updateErrorStatus(
             FailureGroup group, Context<FailureGroup> context, Exception fault) {
-        LOG.warn("group={} not written, trying again: {}", StatusTrigger.key(group), ErrorText.line(fault));
+        LOG.warn("group={} not written, trying again: {}", GroupSync.key(group), ErrorText.line(fault));
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 }

@@ -56,7 +56,7 @@ public final class KubernetesApi implements ClusterApi {
     }
 
     /** Creates an adapter for any transport; {@code wall} is the clock for the nodes' shared Leases. */
-    KubernetesApi(
+    public KubernetesApi(
             ApiRequests requests,
             String namespace,
             String instance,

@@ -55,7 +55,7 @@ record LegacyCleanup(KubernetesClient client, Cache<FailureGroup> groups, Boolea
         } catch (KubernetesClientException fault) {
             LOG.warn(
                     "group={} keeps what version 0.1.0 left, trying again: {}",
-                    StatusTrigger.key(group),
+                    GroupSync.key(group),
                     ErrorText.line(fault));
         }
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Converts a Node into a {@link NodeFact}. Pure. */
-final class NodeReader {
+public final class NodeReader {
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final Set<String> CONTROL_PLANE =
             Set.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
@@ -43,7 +43,8 @@ final class NodeReader {
 
     private NodeReader() {}
 
-    static NodeFact fact(Node node) {
+    /** Returns the fields of the node that the operator uses. */
+    public static NodeFact fact(Node node) {
         ObjectMeta metadata = node.getMetadata();
         Map<String, String> labels = LabelsAndAnnotations.labels(metadata);
         List<NodeCondition> conditions = Optional.ofNullable(node.getStatus())

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Converts a Pod into a {@link PodFact}. The zone is left empty, because it comes from the node. Pure. */
-final class PodReader {
+public final class PodReader {
     static final String AGENT_CONTAINER = "fusebox-agent";
     /** The audience of the tokens with which agents request a certificate. */
     private static final String AUDIENCE = "fusebox.dev";
@@ -36,7 +36,8 @@ final class PodReader {
 
     private PodReader() {}
 
-    static PodFact fact(Pod pod) {
+    /** Returns the fields of the pod that the operator uses. */
+    public static PodFact fact(Pod pod) {
         ObjectMeta metadata = pod.getMetadata();
         Optional<PodStatus> status = Optional.ofNullable(pod.getStatus());
         Optional<Container> agent = Stream.concat(

@@ -12,4 +12,9 @@ public record RbacPermission(String verb, String resource, String namespace) {
     public String text() {
         return verb + " " + resource + (namespace.isEmpty() ? "" : " in namespace " + namespace);
     }
+
+    /** Returns the namespace whose groups need this right; empty if all groups do. */
+    public String neededIn() {
+        return resource.equals("pods") ? namespace : "";
+    }
 }

@@ -15,7 +15,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a FailureGroup into a {@link GroupSpec}, without relying on the API server's validation. Pure. */
-final class SpecReader {
+public final class SpecReader {
     /** The resume annotation may have any value; only this many characters are used. */
     private static final int MAX_RESUME = 256;
 
@@ -28,7 +28,7 @@ final class SpecReader {
      *
      * @throws IllegalArgumentException if the spec is invalid; the message says what to change
      */
-    static GroupSpec spec(FailureGroup object) {
+    public static GroupSpec spec(FailureGroup object) {
         FailureGroupSpec spec = object.getSpec();
         boolean incomplete = spec == null
                 || spec.selector == null

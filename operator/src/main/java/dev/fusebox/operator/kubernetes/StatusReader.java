@@ -80,7 +80,8 @@ final class StatusReader {
                         i.podUIDs == null ? List.of() : i.podUIDs,
                         number(i.notifiedMembers),
                         Optional.ofNullable(i.detectionMilliseconds),
-                        instant(text(i.at))))
+                        instant(text(i.at)),
+                        Boolean.TRUE.equals(i.replacingPods)))
                 .toList();
     }
 

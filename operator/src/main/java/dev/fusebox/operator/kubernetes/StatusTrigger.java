@@ -2,7 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
-import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.status.EventComposer;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -16,20 +16,15 @@ import java.util.function.BooleanSupplier;
  * it reports deletions to the hub, and emits events for a status change once that is persisted.
  */
 final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> implements ResourceEventAware<FailureGroup> {
-    private final Hub hub;
+    private final HubLoop loop;
     private final BooleanSupplier leads;
     private final EventQueue events;
 
-    StatusTrigger(Hub hub, BooleanSupplier leads, EventQueue events) {
+    StatusTrigger(HubLoop loop, BooleanSupplier leads, EventQueue events) {
         super("hub");
-        this.hub = hub;
+        this.loop = loop;
         this.leads = leads;
         this.events = events;
-    }
-
-    /** Returns {@code namespace/name}, the hub's key for the group. */
-    static String key(FailureGroup group) {
-        return group.getMetadata().getNamespace() + "/" + group.getMetadata().getName();
     }
 
     void enqueue(String key) {
@@ -60,6 +55,6 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
 
     @Override
     public void onResourceDeleted(FailureGroup group) {
-        hub.remove(key(group), group.getMetadata().getUid());
+        loop.submit(GroupSync.deleted(group));
     }
 }

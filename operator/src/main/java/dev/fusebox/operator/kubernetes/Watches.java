@@ -1,7 +1,8 @@
 package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
-import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.loop.HubLoop;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -20,7 +21,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The watches that feed the hub with pods, nodes and node Leases. */
-record Watches(KubernetesClient client, DeniedPermissions rights, Hub hub, Clock wall) {
+record Watches(KubernetesClient client, DeniedPermissions rights, HubLoop loop, Clock wall) {
     private static final String LEASES = "kube-node-lease";
 
     /** The kubelet's default Lease duration. */
@@ -52,8 +53,8 @@ record Watches(KubernetesClient client, DeniedPermissions rights, Hub hub, Clock
                 namespace,
                 "groups have no members",
                 rights,
-                pod -> hub.pod(PodReader.fact(pod)),
-                pod -> hub.podGone(pod.getMetadata().getUid()),
+                pod -> loop.submit(new HubInput.PodChanged(PodReader.fact(pod))),
+                pod -> loop.submit(new HubInput.PodDeleted(pod.getMetadata().getUid())),
                 connected -> {});
     }
 
@@ -65,8 +66,8 @@ record Watches(KubernetesClient client, DeniedPermissions rights, Hub hub, Clock
                 "",
                 "zones and the state of nodes are unknown, and no action is taken",
                 rights,
-                node -> hub.node(NodeReader.fact(node)),
-                node -> hub.nodeGone(node.getMetadata().getName()),
+                node -> loop.submit(new HubInput.NodeChanged(NodeReader.fact(node))),
+                node -> loop.submit(new HubInput.NodeDeleted(node.getMetadata().getName())),
                 connected -> {});
     }
 
@@ -83,9 +84,9 @@ record Watches(KubernetesClient client, DeniedPermissions rights, Hub hub, Clock
                 lease -> renewed(lease, clocks),
                 lease -> {
                     clocks.forget(lease.getMetadata().getName());
-                    hub.leaseGone(lease.getMetadata().getName());
+                    loop.submit(new HubInput.LeaseDeleted(lease.getMetadata().getName()));
                 },
-                hub::leasesWatched);
+                connected -> loop.submit(new HubInput.LeaseWatch(connected, loop.nowNanos())));
     }
 
     private void renewed(Lease lease, NodeClocks clocks) {
@@ -94,7 +95,8 @@ record Watches(KubernetesClient client, DeniedPermissions rights, Hub hub, Clock
         String at = spec.map(s -> Objects.toString(s.getRenewTime(), "")).orElse("");
         int seconds = spec.map(LeaseSpec::getLeaseDurationSeconds).orElse(DEFAULT_DURATION_SECONDS);
         spec.map(LeaseSpec::getRenewTime)
-                .ifPresent(time -> hub.wrongClock(node, clocks.onLease(node, time.toInstant(), wall.instant())));
-        hub.lease(node, at, TimeUnit.SECONDS.toNanos(Math.max(1, seconds)));
+                .ifPresent(time -> loop.submit(
+                        new HubInput.NodeClock(node, clocks.onLease(node, time.toInstant(), wall.instant()))));
+        loop.submit(new HubInput.LeaseSeen(node, at, TimeUnit.SECONDS.toNanos(Math.max(1, seconds)), loop.nowNanos()));
     }
 }

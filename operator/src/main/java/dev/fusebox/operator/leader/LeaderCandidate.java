@@ -32,7 +32,7 @@ public final class LeaderCandidate implements AutoCloseable {
      *
      * @param clock monotonic nanoseconds
      */
-    LeaderCandidate(
+    public LeaderCandidate(
             LeaseStore store,
             String self,
             String address,
@@ -64,11 +64,13 @@ public final class LeaderCandidate implements AutoCloseable {
     }
 
     /** Reads, claims or renews the Lease once, and updates the role. */
-    void round() {
+    public void round() {
         try {
             attempt();
         } catch (LeaseStore.Unavailable fault) {
             LOG.debug("the Lease: {}", fault.getMessage());
+        } catch (RuntimeException defect) {
+            LOG.error("a defect in the election; the next round tries again", defect);
         }
         conclude();
     }

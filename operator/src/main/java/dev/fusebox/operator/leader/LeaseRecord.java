@@ -8,7 +8,7 @@ package dev.fusebox.operator.leader;
  * @param term the holder's term: how often the Lease has been acquired
  * @param version changes with each write
  */
-record LeaseRecord(String holder, String address, long term, String version) {
+public record LeaseRecord(String holder, String address, long term, String version) {
     boolean released() {
         return holder.isEmpty();
     }

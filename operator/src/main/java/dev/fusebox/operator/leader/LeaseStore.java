@@ -3,7 +3,7 @@ package dev.fusebox.operator.leader;
 import java.util.Optional;
 
 /** Stores the Lease. Every call is one request with a deadline, without retries. */
-interface LeaseStore {
+public interface LeaseStore {
     /** Returns the current Lease; empty if there is none. */
     Optional<LeaseRecord> read() throws Unavailable;
 
@@ -19,7 +19,8 @@ interface LeaseStore {
     final class Unavailable extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Unavailable(String message, Throwable cause) {
+        /** Creates the exception. */
+        public Unavailable(String message, Throwable cause) {
             super(message, cause);
         }
     }

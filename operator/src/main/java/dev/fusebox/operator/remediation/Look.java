@@ -25,7 +25,7 @@ record Look(
         Proposal proposal,
         Read<PodFact> pod,
         Read<NodeFact> node,
-        boolean leading,
+        Optional<Boolean> leading,
         Answer eviction,
         Read<String> remediation,
         long leaderEpoch,
@@ -35,7 +35,7 @@ record Look(
         String namespace = proposal.group().namespace();
         Read<PodFact> pod = pod(proposal, api);
         Read<NodeFact> node = api.node(proposal.node());
-        boolean leading = api.leading().found().orElse(false);
+        Optional<Boolean> leading = api.leading().found();
         boolean evicts = proposal.action() instanceof Action.OnPod on && on.kind() == PodAction.EVICT;
         Answer eviction = evicts ? api.tryEviction(namespace, proposal.pod(), proposal.caseUid()) : Answer.DONE;
         Read<String> remediation =
@@ -104,7 +104,10 @@ record Look(
         if (proposal.target() == Target.NODE && node.found().isEmpty()) {
             return Optional.of(new Result(Kind.TARGET_GONE, "the node is gone"));
         }
-        if (!leading) {
+        if (leading.isEmpty()) {
+            return Optional.of(new Result(Kind.OPEN, "the leader's Lease could not be read"));
+        }
+        if (!leading.get()) {
             return Optional.of(new Result(Kind.DEPOSED, "this process does not lead, by a fresh read"));
         }
         if (decision.isEmpty()) {

@@ -1,8 +1,10 @@
 package dev.fusebox.operator.remediation;
 
+import dev.fusebox.operator.health.BoundedMap;
 import dev.fusebox.operator.health.judgement.Coordination.NodeLease;
 import dev.fusebox.operator.remediation.Result.Kind;
 import dev.fusebox.operator.roster.NodeFact;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -20,7 +22,8 @@ public final class Remediator {
     private final LongSupplier clock;
     private final LedgerPage ledger;
     private final Effects effects;
-    private String unanswered = "";
+    /** The ids of the latest actions whose request was sent. */
+    private final Map<String, Boolean> sent = new BoundedMap<>(64);
 
     /**
      * Nothing done yet.
@@ -57,7 +60,7 @@ public final class Remediator {
         NodeLease lease = proposal.dryRun() ? NodeLease.NOT_USED : api.holdNode(proposal.node());
         try {
             Look look = Look.at(proposal, lease, api, ledger, bench);
-            Optional<Result> end = proposal.id().equals(unanswered) ? look.doneBefore() : Optional.empty();
+            Optional<Result> end = sent.containsKey(proposal.id()) ? look.doneBefore() : Optional.empty();
             end = end.or(look::against);
             if (end.isPresent() || proposal.dryRun()) {
                 return end.orElseGet(() -> new Result(Kind.NOT_ALLOWED, "mode DryRun"));
@@ -69,7 +72,7 @@ public final class Remediator {
             if (clock.getAsLong() - begunNanos >= LOOK_NANOS) {
                 return new Result(Kind.OPEN, "the look was too long ago");
             }
-            unanswered = proposal.id();
+            sent.put(proposal.id(), true);
             return effects.act(look);
         } finally {
             if (lease == NodeLease.HELD) {

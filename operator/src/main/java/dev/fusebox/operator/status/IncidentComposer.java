@@ -49,6 +49,7 @@ final class IncidentComposer {
         incident.cause = burn.cause();
         incident.podUIDs = burn.subjects().stream().limit(MAX_PODS).toList();
         incident.notifiedMembers = burn.notifiedMembers();
+        incident.replacingPods = burn.replacingPods() ? true : null;
         incident.detectionMilliseconds = burn.detectionMilliseconds().orElse(null);
         Optional<RemediationView.Done> done = state.remediation().done().stream()
                 .filter(d -> d.epoch() == burn.epoch())

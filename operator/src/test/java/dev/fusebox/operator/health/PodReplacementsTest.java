@@ -205,19 +205,16 @@ class PodReplacementsTest {
     }
 
     @Test
-    void aNewLeaderGoesOnUnlessTheBurnMayBeOfLongAgo() {
+    void aNewLeaderGoesOnOnlyIfTheIncidentSaysSo() {
         burn(restartsPods());
-        RestoredStatus stored = RestoredStatus.of(new GroupState.EpochState(1, Fuse.BURNT));
+        RestoredStatus stored =
+                new RestoredStatus(cluster.state().life(), cluster.state().incidents(), List.of());
         cluster.controller = new GroupController(restartsPods(), stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(100);
         assertThat(toReplace()).hasSize(MEMBERS);
         assertThat(cluster.state().epoch()).isEqualTo(1);
-        GroupSpec manual = new TestingSpec()
-                .fate(Fate.RESTART_PODS)
-                .policy(policy(Mode.ENFORCE))
-                .manual("")
-                .spec();
-        cluster.controller = new GroupController(manual, stored, cluster.agentStates, cluster.nowNanos);
+        cluster.controller = new GroupController(
+                restartsPods(), RestoredStatus.of(stored.life()), cluster.agentStates, cluster.nowNanos);
         cluster.run(100);
         assertThat(toReplace()).isEmpty();
     }

@@ -110,7 +110,7 @@ class LargeGroupsTest {
     void aRepeatedProbeResultCausesNoEvaluation() {
         ManagedGroup group = group(3);
         agents.attached(AgentHello.newBuilder().setMember("p0").build(), 0);
-        AgentReports reports = new AgentReports(agents, facts, groups, new PendingOrders(push -> {}), (uid, why) -> {});
+        AgentReports reports = new AgentReports(agents, facts, groups, effect -> {});
         AgentMessage result = AgentMessage.newBuilder()
                 .setProbed(CaseReport.newBuilder().setSubject("p1"))
                 .build();

@@ -13,7 +13,7 @@ import dev.fusebox.operator.roster.TestingPolicy;
 import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.proto.v1.Fate;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -45,7 +45,7 @@ class MissingRightsTest {
             rights.ended(ask, may ? Result.Kind.DONE : Result.Kind.FORBIDDEN, nowNanos);
             due = rights.due(MissingRights.needs(spec, restartsInPlace), nowNanos);
         }
-        return rights.stall(MissingRights.needs(spec, restartsInPlace)).map(Stall::message);
+        return rights.stall("b", MissingRights.needs(spec, restartsInPlace)).map(Stall::message);
     }
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class MissingRightsTest {
             Mode mode, PodAction ofPod, NodeAction ofNode, Fate fate, boolean restartsInPlace, String value) {
         Optional<String> told = told(group(mode, ofPod, ofNode, fate), restartsInPlace);
         assertThat(told.map(message -> message.replaceAll(".*--set ", ""))).isEqualTo(Optional.ofNullable(value));
-        assertThat(rights.stall(MissingRights.needs(group(Mode.OBSERVE, ofPod, ofNode, fate), restartsInPlace)))
+        assertThat(rights.stall("b", MissingRights.needs(group(Mode.OBSERVE, ofPod, ofNode, fate), restartsInPlace)))
                 .isEmpty();
     }
 
@@ -107,13 +107,15 @@ class MissingRightsTest {
 
     @Test
     void whatMayNotBeSeenEveryGroupIsToldOnceAndInAFixedOrder() {
-        rights.watches(List.of("watch pods in namespace b", "list nodes", "list nodes"));
-        assertThat(rights.stall(Stream.empty()))
+        rights.watches(Map.of("watch pods in namespace b", "b"));
+        assertThat(rights.stall("a", Stream.empty())).isEmpty();
+        rights.watches(Map.of("watch pods in namespace b", "b", "list nodes", ""));
+        assertThat(rights.stall("b", Stream.empty()))
                 .contains(new Stall(
                         Stall.Kind.RIGHTS_MISSING,
                         "the operator's service account may not list nodes, watch pods in namespace b: grant it, as the"
                                 + " chart's roles do"));
-        rights.watches(List.of());
-        assertThat(rights.stall(Stream.empty())).isEmpty();
+        rights.watches(Map.of());
+        assertThat(rights.stall("b", Stream.empty())).isEmpty();
     }
 }

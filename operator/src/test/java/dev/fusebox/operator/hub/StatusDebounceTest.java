@@ -75,7 +75,7 @@ class StatusDebounceTest {
 
     /** Returns an intact group in which a member has just been replaced. */
     private static GroupState replaced(int present, int reporting, int notified, RemediationView remediation) {
-        Incident burn = new Incident(1, "Unreachable", List.of(), notified, Optional.empty(), Instant.EPOCH);
+        Incident burn = new Incident(1, "Unreachable", List.of(), notified, Optional.empty(), Instant.EPOCH, false);
         return state(2, Fuse.INTACT, present, reporting, List.of(), List.of(burn), List.of(), remediation);
     }
 

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
  * JSON and strategic patches, server-side apply with owned fields, status subresources, evictions with budgets, graceful deletion,
  * finalizers, expired versions. Not thread-safe.
  */
-final class ApiServerModel implements ApiRequests {
-    static final String APPLY = "application/apply-patch+yaml";
+public final class ApiServerModel implements ApiRequests {
+    public static final String APPLY = "application/apply-patch+yaml";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, ObjectNode> objects = new TreeMap<>();
@@ -33,14 +33,14 @@ final class ApiServerModel implements ApiRequests {
     private int uids;
 
     /** What became of one object; an empty side is none. */
-    record Change(String path, JsonNode before, JsonNode after) {}
+    public record Change(String path, JsonNode before, JsonNode after) {}
 
-    void watch(Consumer<Change> watcher) {
+    public void watch(Consumer<Change> watcher) {
         watchers.add(watcher);
     }
 
     /** Allows this many evictions in the namespace, as a PodDisruptionBudget would. */
-    void budget(String namespace, int disruptions) {
+    public void budget(String namespace, int disruptions) {
         disruptionsAllowed.put(namespace, disruptions);
     }
 
@@ -49,19 +49,29 @@ final class ApiServerModel implements ApiRequests {
         oldestVersion = version;
     }
 
-    JsonNode stored(String path) {
+    public JsonNode stored(String path) {
         ObjectNode object = objects.get(path);
         return object == null ? MissingNode.getInstance() : object;
     }
 
     /** What was there before the last change; as a cache that lags behind would show it. */
-    JsonNode earlier(String path) {
+    public JsonNode earlier(String path) {
         ObjectNode object = before.get(path);
         return object == null ? stored(path) : object;
     }
 
+    /** Returns the paths of all objects. */
+    public List<String> paths() {
+        return List.copyOf(objects.keySet());
+    }
+
+    /** Stores an object as it is given, with its own UID. */
+    public void insert(String path, ObjectNode object) {
+        put(path, Optional.of(object));
+    }
+
     /** Removes an object that waits for its end, as the kubelet does with a pod. */
-    void end(String path) {
+    public void end(String path) {
         put(path, Optional.empty());
     }
 
@@ -184,6 +194,7 @@ final class ApiServerModel implements ApiRequests {
                 .withArray("conditions")
                 .addObject()
                 .put("type", "DisruptionTarget")
+                .put("reason", "EvictionByEvictionAPI")
                 .put("status", "True");
         put(path, Optional.of(marked));
         return delete(path, JSON.createObjectNode()).good() ? new Reply(201, MissingNode.getInstance()) : error(500);
@@ -242,7 +253,7 @@ final class ApiServerModel implements ApiRequests {
         return new Reply(code, JSON.createObjectNode().put("kind", "Status").put("code", code));
     }
 
-    static JsonNode parse(String body) {
+    public static JsonNode parse(String body) {
         try {
             return body.isEmpty() ? JSON.createObjectNode() : JSON.readTree(body);
         } catch (JsonProcessingException defect) {

@@ -234,4 +234,19 @@ class LeaderCandidateTest {
             assertThat(lastTerm).as("somebody led, seed %d", seed).isPositive();
         }
     }
+
+    @Test
+    void aBugInTheClientSuspendsTheLeaderAndTheElectionGoesOn() {
+        TestingLease broken = new TestingLease();
+        TestingReplica replica = new TestingReplica("a", broken, 0);
+        replica.candidate.round();
+        broken.beforeWrite = () -> {
+            throw new IllegalStateException("a bug");
+        };
+        replica.passes(11);
+        replica.candidate.round();
+        broken.beforeWrite = () -> {};
+        replica.candidate.round();
+        assertThat(replica.told).containsExactly("leading 1", "suspended", "resumed");
+    }
 }

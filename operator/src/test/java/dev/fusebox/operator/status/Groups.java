@@ -30,7 +30,8 @@ final class Groups {
     static final PodFact A = pod("a", true);
     static final PodFact B = pod("b", true);
     static final Case CASE = of("a");
-    static final Incident INCIDENT = new Incident(1, "Unreachable pod-a", List.of("a"), 1, Optional.of(430), EARLY);
+    static final Incident INCIDENT =
+            new Incident(1, "Unreachable pod-a", List.of("a"), 1, Optional.of(430), EARLY, false);
 
     private Groups() {}
 
@@ -72,7 +73,9 @@ final class Groups {
     static GroupState burntIn(long epoch) {
         GroupState state = state(epoch, Fuse.BURNT, List.of(A, B), List.of(), RemediationView.EMPTY);
         return with(
-                2, List.of(new Incident(epoch, "Unreachable pod-a", List.of("a"), 2, Optional.of(430), EARLY)), state);
+                2,
+                List.of(new Incident(epoch, "Unreachable pod-a", List.of("a"), 2, Optional.of(430), EARLY, false)),
+                state);
     }
 
     /** The state that follows on that burn. */

@@ -10,6 +10,7 @@ import dev.fusebox.operator.health.judgement.Target;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,9 @@ public final class CaseFile {
     private final Map<String, Long> refusedNanos = new HashMap<>();
     private final Deque<RemediationView.Done> done = new ArrayDeque<>();
 
+    /** Dry runs that all rules allowed. They are not repeated while their decision stays the same. */
+    private final Set<Subject> dryRuns = new HashSet<>();
+
     private record Subject(Target target, String caseUid) {}
 
     /** An id stands until it is known how its action ended: what is paid for and obeyed under it costs and counts once. */
@@ -46,6 +50,10 @@ public final class CaseFile {
     /** All its cases were judged just now. */
     void judged(List<Decision> decisions) {
         newest = decisions;
+        dryRuns.retainAll(decisions.stream()
+                .filter(d -> d.dryRun() && d.worthTrying())
+                .map(d -> new Subject(d.action().target(), d.caseUid()))
+                .toList());
     }
 
     /** Forgets all cases but these, which are open; gives what people have not been told of them yet. */
@@ -65,6 +73,9 @@ public final class CaseFile {
     /** A case was judged right before something would be done. */
     public void decided(Target target, Decision decision, long nowNanos) {
         settled.put(target, decision, nowNanos);
+        if (decision.dryRun() && decision.allowed()) {
+            dryRuns.add(new Subject(target, decision.caseUid()));
+        }
     }
 
     /** What people see about the node and the pod of a case. */
@@ -81,7 +92,7 @@ public final class CaseFile {
     public Optional<String> attempt(Target target, String caseUid, Supplier<String> ids, long nowNanos) {
         Subject subject = new Subject(target, caseUid);
         Attempt known = attempts.get(subject);
-        if (known != null && nowNanos - known.notBeforeNanos() < 0) {
+        if (dryRuns.contains(subject) || (known != null && nowNanos - known.notBeforeNanos() < 0)) {
             return Optional.empty();
         }
         String id = known == null || known.id().isEmpty() ? ids.get() : known.id();

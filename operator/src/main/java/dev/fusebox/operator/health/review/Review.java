@@ -8,6 +8,7 @@ import dev.fusebox.operator.health.judgement.Coordination;
 import dev.fusebox.operator.health.judgement.Decision;
 import dev.fusebox.operator.health.judgement.Judgement;
 import dev.fusebox.operator.health.judgement.Overload;
+import dev.fusebox.operator.health.judgement.RuleReason;
 import dev.fusebox.operator.health.judgement.Self;
 import dev.fusebox.operator.health.judgement.Target;
 import dev.fusebox.operator.roster.GroupSpec;
@@ -94,6 +95,15 @@ public final class Review {
                     .collect(Collectors.groupingBy(PodFact::node));
         }
         selections = current;
+    }
+
+    /** Returns the reason if too few agents are attached for any action, once they have had time to attach. */
+    public Optional<RuleReason> lacksAgents() {
+        Census.Count count = census.count();
+        boolean lacks = count.expected() > 0
+                && !Self.enough(count.attached(), count.expected())
+                && post.get().leadingForNanos() >= Self.WARM_UP_NANOS;
+        return lacks ? Optional.of(RuleReason.TOO_FEW_AGENTS) : Optional.empty();
     }
 
     /** Judges one case with what was just read. */

@@ -5,4 +5,4 @@ package dev.fusebox.e2e.life;
  *
  * @param happening during which it was seen
  */
-record Fault(String happening, String text) {}
+public record Fault(String happening, String text) {}

@@ -7,22 +7,22 @@ import java.util.List;
 /**
  * The external events against which the operator's actions are checked.
  *
- * @param lost periods in which a node had no power
+ * @param lost periods in which a node had no power, or the pod with that UID had failed for good
  * @param taken periods in which an administrator had cordoned a node
  * @param without periods in which a namespace had no FailureGroup
  */
-record History(List<Span> lost, List<Span> taken, List<Span> without) {
+public record History(List<Span> lost, List<Span> taken, List<Span> without) {
     /** Tolerance for requests that were already in flight when the situation changed. */
     static final Duration ON_ITS_WAY = Duration.ofSeconds(2);
 
-    History {
+    public History {
         lost = List.copyOf(lost);
         taken = List.copyOf(taken);
         without = List.copyOf(without);
     }
 
     /** A period for a node or namespace. {@code to} is {@link Instant#MAX} while the period lasts. */
-    record Span(String name, Instant from, Instant to) {
+    public record Span(String name, Instant from, Instant to) {
         private boolean holds(String subject, Instant at) {
             return name.equals(subject) && !at.isBefore(from) && at.isBefore(to);
         }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Measures each deed by every rule. Not thread-safe. */
-final class Judge {
+public final class Judge {
     private final List<OperatorAction> earlier = new ArrayList<>();
 
     /**
@@ -14,7 +14,7 @@ final class Judge {
      * @param deeds oldest first
      * @param happening during which they were seen
      */
-    List<Fault> judge(List<OperatorAction> deeds, History history, String happening) {
+    public List<Fault> judge(List<OperatorAction> deeds, History history, String happening) {
         List<Fault> faults = new ArrayList<>();
         for (OperatorAction deed : deeds) {
             Arrays.stream(Rule.values())

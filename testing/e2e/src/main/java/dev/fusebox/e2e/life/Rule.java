@@ -2,13 +2,15 @@ package dev.fusebox.e2e.life;
 
 import java.util.List;
 
-/** The rules that the operator must follow. In this test, only the loss of a node justifies a repair. */
+/** The rules that the operator must follow. Only a lost node or pod justifies a repair. The simulator uses them too. */
 enum Rule {
     /** A container that ended is started again by its kubelet; a pod that is rolled out, drained or scaled away ends by itself. */
     PODS_OF_LOST_NODES_ONLY("touches a pod whose node is well") {
         @Override
         boolean isBrokenBy(OperatorAction deed, List<OperatorAction> earlier, History history) {
-            return deed instanceof OperatorAction.ToPod pod && !history.wasLost(pod.node(), pod.at());
+            return deed instanceof OperatorAction.ToPod pod
+                    && !history.wasLost(pod.node(), pod.at())
+                    && !history.wasLost(pod.uid(), pod.at());
         }
     },
     LOST_NODES_ONLY("cordons or taints a node that is well") {

@@ -1,4 +1,4 @@
-package dev.fusebox.operator.hub;
+package dev.fusebox.operator.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.fusebox.operator.hub;
+package dev.fusebox.operator.loop;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,9 @@
-package dev.fusebox.operator.hub;
+package dev.fusebox.operator.loop;
 
 import dev.fusebox.operator.health.AgentPush;
 import dev.fusebox.operator.remediation.Orders;
-import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
 import dev.fusebox.proto.v1.OrderResult.Outcome;
-import dev.fusebox.proto.v1.RestartOrder;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,8 +13,6 @@ import java.util.function.Consumer;
 
 /** Orders that wait for their agents' word. Thread-safe. */
 final class PendingOrders implements Orders {
-    private static final int WAIT_SECONDS = 4;
-    private static final int MAX_REASON = 256;
 
     /** By agent and order. */
     private final Map<String, CompletableFuture<Outcome>> pending = new ConcurrentHashMap<>();
@@ -31,15 +27,7 @@ final class PendingOrders implements Orders {
     public Outcome restart(String podUid, String id, long leaderEpoch, String reason) {
         CompletableFuture<Outcome> reply = new CompletableFuture<>();
         pending.put(podUid + "/" + id, reply);
-        sender.accept(new AgentPush(
-                podUid,
-                OperatorMessage.newBuilder()
-                        .setRestart(RestartOrder.newBuilder()
-                                .setId(id)
-                                .setMember(podUid)
-                                .setLeaderEpoch(leaderEpoch)
-                                .setReason(reason.substring(0, Math.min(MAX_REASON, reason.length()))))
-                        .build()));
+        sender.accept(Orders.message(podUid, id, leaderEpoch, reason));
         reply.completeOnTimeout(Outcome.OUTCOME_UNSPECIFIED, WAIT_SECONDS, TimeUnit.SECONDS)
                 .join();
         pending.remove(podUid + "/" + id);

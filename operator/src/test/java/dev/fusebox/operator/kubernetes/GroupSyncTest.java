@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What is applied, seen as the API server sees it. */
-class GroupReconcilerTest {
+class GroupSyncTest {
     private static FailureGroup group() {
         FailureGroup group = new FailureGroup();
         group.setMetadata(new ObjectMetaBuilder()
@@ -31,7 +31,7 @@ class GroupReconcilerTest {
         status.epoch = 3L;
         status.leaderEpoch = 4L;
         status.intent = new IntentStatus();
-        String sent = Serialization.asJson(GroupReconciler.document(group(), status));
+        String sent = Serialization.asJson(GroupSync.document(group(), status));
         assertThat(sent).contains("\"epoch\":3").doesNotContain("leaderEpoch", "intent", "null");
     }
 
@@ -44,13 +44,12 @@ class GroupReconcilerTest {
         incident.id = "1-1";
         status.suspects = List.of(suspect);
         status.incidents = List.of(incident);
-        assertThat(Serialization.asJson(GroupReconciler.document(group(), status)))
-                .doesNotContain("null");
+        assertThat(Serialization.asJson(GroupSync.document(group(), status))).doesNotContain("null");
     }
 
     @Test
     void itIsAboutTheVersionThatWasSeenAndConflictsWithALaterOne() {
-        assertThat(GroupReconciler.document(group(), new FailureGroupStatus())
+        assertThat(GroupSync.document(group(), new FailureGroupStatus())
                         .getMetadata()
                         .getResourceVersion())
                 .isEqualTo("7");

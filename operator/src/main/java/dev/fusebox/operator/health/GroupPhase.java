@@ -1,0 +1,22 @@
+package dev.fusebox.operator.health;
+
+/** What the operator is doing about a group. Each evaluation derives it anew. */
+enum GroupPhase {
+    /** An epoch of another leader exists, and its agents get time to attach. Nothing is sent to them yet. */
+    TAKING_OVER,
+    /** The next epoch begins when enough members are ready: at first, and after each burn. */
+    GATHERING,
+    /** The roster is out, and the members connect. */
+    FORMING,
+    /** The members watch each other. */
+    INTACT,
+    /** The fuse burnt under reform Manual, and the resume annotation has no new value. */
+    AWAITING_RESUME,
+    /** The fuse burnt under fate RestartPods, and the survivors are being replaced. */
+    REPLACING_PODS;
+
+    /** Returns whether an epoch is under way, so that pods join and leave by revisions of its roster. */
+    boolean hasEpoch() {
+        return this == FORMING || this == INTACT;
+    }
+}

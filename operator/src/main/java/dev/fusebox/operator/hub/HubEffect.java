@@ -1,0 +1,32 @@
+package dev.fusebox.operator.hub;
+
+import dev.fusebox.operator.health.AgentPush;
+import dev.fusebox.operator.health.HealthEvent;
+import dev.fusebox.operator.ingest.DropReason;
+import dev.fusebox.operator.remediation.Job;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.proto.v1.OrderResult;
+
+/** Something that the {@link Hub} wants done. */
+public sealed interface HubEffect {
+    /** Send a message to an agent, if it is attached. */
+    record Send(AgentPush push) implements HubEffect {}
+
+    /** Write the status that {@link Hub#published} now has for the group. */
+    record WriteStatus(String key) implements HubEffect {}
+
+    /** Emit an event for users. */
+    record Emit(GroupSpec group, HealthEvent event) implements HubEffect {}
+
+    /** Count a message of an agent that was dropped. */
+    record Dropped(String uid, DropReason reason) implements HubEffect {}
+
+    /** Run a job on the worker. No other job comes before {@link HubInput.JobEnded}. */
+    record RunJob(Job job) implements HubEffect {}
+
+    /** Pass an agent's answer to the job that sent the order. */
+    record OrderAnswered(String uid, OrderResult result) implements HubEffect {}
+
+    /** Report a bug. It cost one evaluation of one group. */
+    record Defect(RuntimeException cause) implements HubEffect {}
+}

@@ -1,0 +1,85 @@
+package dev.fusebox.operator.hub;
+
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.remediation.Job;
+import dev.fusebox.operator.remediation.Result;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.AgentHello;
+import dev.fusebox.proto.v1.AgentMessage;
+import java.util.Map;
+import java.util.Optional;
+
+/** A fact for the {@link Hub}. A group's key is {@code namespace/name}; an agent is named by its pod's UID. */
+public sealed interface HubInput {
+    /** A term as leader begins or ends. Either way the hub forgets all groups and decisions. */
+    record RoleChanged(boolean leader) implements HubInput {}
+
+    /** The worker has ended the job of the last {@link HubEffect.RunJob}. */
+    record JobEnded(Job job, Result result) implements HubInput {}
+
+    /** A fact about a FailureGroup. */
+    sealed interface OfGroup extends HubInput {}
+
+    /** A group was read, with its stored status. A follower ignores it. */
+    record GroupRead(GroupSpec spec, RestoredStatus stored) implements OfGroup {}
+
+    /** A spec is invalid. The group keeps its last valid spec, with all repairs disabled. */
+    record GroupInvalid(String key) implements OfGroup {}
+
+    /** The group with that UID was deleted. */
+    record GroupDeleted(String key, String uid) implements OfGroup {}
+
+    /** This epoch and fuse are stored on the API server. */
+    record EpochStored(String key, String uid, GroupState.EpochState life) implements OfGroup {}
+
+    /** A fact from the watches of pods, nodes and node Leases. */
+    sealed interface OfCluster extends HubInput {}
+
+    /** A pod was added or changed. */
+    record PodChanged(PodFact pod) implements OfCluster {}
+
+    /** A pod was deleted. */
+    record PodDeleted(String uid) implements OfCluster {}
+
+    /** A node was added or changed. */
+    record NodeChanged(NodeFact node) implements OfCluster {}
+
+    /** A node was deleted. */
+    record NodeDeleted(String name) implements OfCluster {}
+
+    /** A node's Lease was seen at {@code atNanos}. Its renewal time is compared for equality only. */
+    record LeaseSeen(String node, String renewed, long durationNanos, long atNanos) implements OfCluster {}
+
+    /** A node's Lease was deleted. */
+    record LeaseDeleted(String node) implements OfCluster {}
+
+    /** Whether the watch of node Leases was connected at {@code atNanos}. Comes once per second. */
+    record LeaseWatch(boolean connected, long atNanos) implements OfCluster {}
+
+    /** What is wrong with a node's clock; empty if nothing is. */
+    record NodeClock(String node, Optional<String> diagnosis) implements OfCluster {}
+
+    /** All rights that the watches lack now, each with the namespace whose groups need it; empty if all do. */
+    record RightsMissing(Map<String, String> rights) implements OfCluster {}
+
+    /** A fact about an agent's stream. */
+    sealed interface OfAgent extends HubInput {}
+
+    /** An agent has a new stream. */
+    record AgentAttached(AgentHello hello) implements OfAgent {}
+
+    /** An agent sent a message after its hello. */
+    record AgentReported(String uid, AgentMessage message) implements OfAgent {}
+
+    /** An agent's stream closed. */
+    record AgentDetached(String uid) implements OfAgent {}
+
+    /** An agent was refused because {@code limit} agents are attached. */
+    record AgentOverLimit(String uid, int limit) implements OfAgent {}
+
+    /** An agent was quarantined. */
+    record AgentQuarantined(String uid) implements OfAgent {}
+}

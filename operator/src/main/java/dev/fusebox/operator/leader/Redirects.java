@@ -1,0 +1,51 @@
+package dev.fusebox.operator.leader;
+
+import dev.fusebox.proto.v1.Refusal;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Builds the refusals that send agents to the leader. Thread-safe if the random generator is. */
+public record Redirects(Leadership leadership, RandomGenerator random) {
+    /** Minimum period over which reconnects are spread; enough for 200 agents. */
+    private static final int SPREAD_MILLISECONDS = 200;
+
+    /** Limits reconnects to 1000 per second when many agents are disconnected at once. */
+    private static final int SPREAD_MILLISECONDS_PER_AGENT = 1;
+
+    private static final int UNDECIDED_MILLISECONDS = 500;
+
+    /** Retry delay without a live leader. A takeover takes up to 2 s after a clean shutdown, and 17 s after a crash. */
+    private static final int NO_LEADER_MILLISECONDS = 1_500;
+
+    /** Returns the refusal for one of that many agents when this replica shuts down. */
+    public Refusal ending(int agents) {
+        return refusal("this replica ends", "", UNDECIDED_MILLISECONDS, agents);
+    }
+
+    /** Returns the refusal for an agent that attaches now; empty if this replica accepts agents. */
+    public Optional<Refusal> onAttach() {
+        return switch (leadership.role()) {
+            case LEADING, SUSPENDED -> Optional.empty();
+            case UNDECIDED -> Optional.of(refusal("no leader is known yet", "", UNDECIDED_MILLISECONDS, 1));
+            case FOLLOWING -> Optional.of(toLeader(1));
+        };
+    }
+
+    /** Returns the refusal for one of that many agents when another replica leads. */
+    public Refusal toLeader(int agents) {
+        return leadership
+                .leaderAddress()
+                .map(address -> refusal("another replica leads", address, 0, agents))
+                .orElseGet(() -> refusal("another replica led and may be gone", "", NO_LEADER_MILLISECONDS, agents));
+    }
+
+    /** Builds a refusal with a random retry delay. The spread grows with the number of agents refused at once. */
+    private Refusal refusal(String reason, String leader, int afterMilliseconds, int agents) {
+        int spreadMilliseconds = Math.max(SPREAD_MILLISECONDS, SPREAD_MILLISECONDS_PER_AGENT * agents);
+        return Refusal.newBuilder()
+                .setReason(reason)
+                .setLeaderAddress(leader)
+                .setRetryAfterMilliseconds(afterMilliseconds + random.nextInt(spreadMilliseconds))
+                .build();
+    }
+}

@@ -1,0 +1,163 @@
+package dev.fusebox.operator.loop;
+
+import dev.fusebox.operator.health.AgentPush;
+import dev.fusebox.operator.health.HealthEvent;
+import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.hub.HubBench;
+import dev.fusebox.operator.hub.HubEffect;
+import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.hub.Moment;
+import dev.fusebox.operator.ingest.AgentListener;
+import dev.fusebox.operator.ingest.DropListener;
+import dev.fusebox.operator.remediation.Bench;
+import dev.fusebox.operator.remediation.ClusterApi;
+import dev.fusebox.operator.remediation.Job;
+import dev.fusebox.operator.remediation.Remediator;
+import dev.fusebox.operator.remediation.Result;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.proto.v1.AgentHello;
+import dev.fusebox.proto.v1.AgentMessage;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the {@link Hub} on one thread, and its jobs on another. Input from agents is bounded: on overflow the caller
+ * waits, and only a stuck loop disconnects the agent. Other input never blocks and is never dropped. Thread-safe.
+ */
+public final class HubLoop implements AgentListener, HubBench, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HubLoop.class);
+
+    private final WorkQueue inbox = new WorkQueue(Duration.ofSeconds(5));
+    private final Supplier<Moment> clock;
+    private final Outputs outputs;
+    private final Hub hub;
+    private final PendingOrders orders;
+    private final Remediator worker;
+    private final Thread thread;
+    private volatile long lastTurnNanos;
+
+    /** The receivers of the hub's effects. None may block. */
+    public record Outputs(
+            Consumer<AgentPush> agents,
+            Consumer<String> statuses,
+            BiConsumer<GroupSpec, HealthEvent> events,
+            DropListener dropped) {}
+
+    /** Starts the loop. {@code term} is that of this replica as leader. */
+    public HubLoop(Hub.Settings settings, Supplier<Moment> clock, LongSupplier term, ClusterApi api, Outputs outputs) {
+        this.clock = clock;
+        this.outputs = outputs;
+        this.hub = new Hub(settings, clock.get(), this::execute);
+        this.orders = new PendingOrders(outputs.agents());
+        this.worker = new Remediator(api, orders, this, term, this::nowNanos);
+        this.lastTurnNanos = nowNanos();
+        this.thread = Thread.ofPlatform().name("hub").daemon().start(this::run);
+    }
+
+    /** Returns the hub, for reading. */
+    public Hub hub() {
+        return hub;
+    }
+
+    /** Queues an input. */
+    public void submit(HubInput input) {
+        inbox.submit(() -> hub.receive(input, clock.get()));
+    }
+
+    /** Returns the monotonic time by the hub's clock. */
+    public long nowNanos() {
+        return clock.get().nanos();
+    }
+
+    /** Returns the nanoseconds since the loop last completed an iteration; the measure of liveness. */
+    public long lagNanos() {
+        return nowNanos() - lastTurnNanos;
+    }
+
+    @Override
+    public boolean attached(AgentHello hello) {
+        return submitFromAgent(new HubInput.AgentAttached(hello));
+    }
+
+    @Override
+    public boolean onMessage(String uid, AgentMessage message) {
+        return submitFromAgent(new HubInput.AgentReported(uid, message));
+    }
+
+    @Override
+    public void refusedAtLimit(String uid, int limit) {
+        submitFromAgent(new HubInput.AgentOverLimit(uid, limit));
+    }
+
+    @Override
+    public void detached(String uid) {
+        submit(new HubInput.AgentDetached(uid));
+    }
+
+    @Override
+    public <T> Optional<T> ask(Function<Bench, Optional<T>> question) {
+        return inbox.ask(() -> hub.answer(question, clock.get()));
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+
+    private boolean submitFromAgent(HubInput input) {
+        return inbox.submitFromAgent(() -> hub.receive(input, clock.get()));
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                inbox.take(Math.max(0, hub.nextDeadlineNanos() - nowNanos())).forEach(this::runGuarded);
+                runGuarded(() -> {
+                    if (hub.advance(clock.get())) {
+                        hub.tickEnded(clock.get());
+                    }
+                    lastTurnNanos = nowNanos();
+                });
+            }
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void runGuarded(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException defect) {
+            execute(new HubEffect.Defect(defect));
+        }
+    }
+
+    private void execute(HubEffect effect) {
+        switch (effect) {
+            case HubEffect.Send(AgentPush push) -> outputs.agents().accept(push);
+            case HubEffect.WriteStatus(String key) -> outputs.statuses().accept(key);
+            case HubEffect.Emit emit -> outputs.events().accept(emit.group(), emit.event());
+            case HubEffect.Dropped drop -> outputs.dropped().dropped(drop.uid(), drop.reason());
+            case HubEffect.OrderAnswered answer -> orders.result(answer.uid(), answer.result());
+            case HubEffect.RunJob(Job job) ->
+                Thread.ofVirtual().name("remediation").start(() -> submit(new HubInput.JobEnded(job, runJob(job))));
+            case HubEffect.Defect defect -> LOG.error("a defect: one step is lost", defect.cause());
+        }
+    }
+
+    private Result runJob(Job job) {
+        try {
+            return worker.run(job);
+        } catch (RuntimeException defect) {
+            LOG.error("a defect in {}: it is left as it is, and looked at again", job, defect);
+            return new Result(Result.Kind.OPEN, "a defect in the operator, see its log");
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package dev.fusebox.operator.hub;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.proto.v1.AgentHello;
+import java.time.Instant;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class HubTest {
+    private static final Moment NOW = new Moment(0, Instant.EPOCH, true, 0);
+    private final Hub hub = new Hub(new Hub.Settings("test", Set.of()), NOW, effect -> {});
+
+    private void attachAndDetach(String uid) {
+        hub.receive(
+                new HubInput.AgentAttached(
+                        AgentHello.newBuilder().setMember(uid).build()),
+                NOW);
+        hub.receive(new HubInput.AgentDetached(uid), NOW);
+    }
+
+    @Test
+    void anAgentWithoutAPodIsForgottenWithItsStream() {
+        attachAndDetach("stranger");
+        assertThat(hub.remembers("stranger")).isFalse();
+    }
+
+    @Test
+    void anAgentWithAPodIsForgottenWithThePod() {
+        hub.receive(new HubInput.PodChanged(new TestingPod("member").fact()), NOW);
+        attachAndDetach("member");
+        assertThat(hub.remembers("member")).isTrue();
+        hub.receive(new HubInput.PodDeleted("member"), NOW);
+        assertThat(hub.remembers("member")).isFalse();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.fusebox.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.world.cluster.SimGroup;
+import dev.fusebox.world.cluster.SimPod;
+import dev.fusebox.world.fault.NodeDrained;
+import org.junit.jupiter.api.Test;
+
+/** A node is given back when it is well, and not while a person works on it. */
+class NodeReleaseTest extends Scenario {
+
+    private SimGroup hold(String remediation) {
+        SimGroup group = start(remediation);
+        node.powerOff();
+        await(node::isHeld);
+        return group;
+    }
+
+    @Test
+    void aRemediatedNodeIsGivenBack() {
+        hold(FENCE);
+        expectAfter(240, "held n0");
+        node.powerOn();
+        expectAfter(60, "held n0", "released n0");
+    }
+
+    @Test
+    void theRemediatorsOwnTaintIsNoMaintenance() {
+        hold(FENCE);
+        // self-node-remediation removes this taint only when its object is deleted.
+        world.api.merge(node.path, "{'spec':{'taints':[{'key':'remediation.medik8s.io/self-node-remediation'}]}}");
+        node.powerOn();
+        expectAfter(120, "held n0", "released n0");
+    }
+
+    @Test
+    void aRecreatedGroupKeepsItsCordonUntilTheNodeIsWell() {
+        hold(CORDON).recreate();
+        expectAfter(240, "held n0");
+        node.powerOn();
+        expectAfter(60, "held n0", "released n0");
+    }
+
+    @Test
+    void aDrainKeepsTheCordon() {
+        drainAndPowerOn(hold(CORDON).pod(0));
+    }
+
+    @Test
+    void aDrainOfTerminatingPodsKeepsTheCordon() {
+        SimGroup group = hold(CORDON);
+        SimPod pod = group.pod(0);
+        group.tolerationSeconds = 300;
+        await(() -> !pod.isLive());
+        drainAndPowerOn(pod);
+    }
+
+    private void drainAndPowerOn(SimPod pod) {
+        new NodeDrained().inject(world, pod, 600);
+        world.run(30);
+        node.powerOn();
+        expectAfter(120, "held n0");
+        assertThat(node.isUnschedulable()).isTrue();
+    }
+
+    @Test
+    void anEvictionByTheDeschedulerIsNoDrain() {
+        SimPod pod = hold(CORDON).pod(0);
+        node.powerOn();
+        world.run(15);
+        pod.evict();
+        world.run(120);
+        assertThat(node.isUnschedulable()).as(world::timeline).isFalse();
+    }
+
+    @Test
+    void aNewLeaderKeepsTheHealthyDelay() {
+        hold(CORDON + ",'healthyDelaySeconds':3600");
+        node.powerOn();
+        world.run(60);
+        world.operators.groupsDelayed = true;
+        leader().lose(300);
+        world.after(30, () -> world.operators.groupsDelayed = false);
+        expectAfter(120, "held n0");
+    }
+}

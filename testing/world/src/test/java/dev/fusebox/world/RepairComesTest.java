@@ -1,0 +1,198 @@
+package dev.fusebox.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.world.cluster.RequestFault;
+import dev.fusebox.world.cluster.SimGroup;
+import dev.fusebox.world.cluster.SimPod;
+import dev.fusebox.world.cluster.World;
+import dev.fusebox.world.fault.AgentsLoseOperator;
+import dev.fusebox.world.fault.EvictionsRefused;
+import dev.fusebox.world.fault.OwnerPauses;
+import org.junit.jupiter.api.Test;
+
+/** A repair that may be made is made, whatever delayed it. */
+class RepairComesTest extends Scenario {
+
+    @Test
+    void afterAShortPause() {
+        afterAPause(300);
+    }
+
+    @Test
+    void afterALongPause() {
+        afterAPause(900);
+    }
+
+    private void afterAPause(int seconds) {
+        SimGroup group = start(EVICT);
+        new OwnerPauses().inject(world, group.pod(0), seconds);
+        group.pod(0).setUnhealthy(true);
+        expectAfter(seconds + 60, "evicted m0");
+    }
+
+    @Test
+    void afterADisruptionBudgetRefusedForLong() {
+        SimGroup group = start(EVICT);
+        new EvictionsRefused().inject(world, group.pod(0), 700);
+        group.pod(0).setUnhealthy(true);
+        expectAfter(760, "evicted m0");
+    }
+
+    @Test
+    void afterTheAgentsLostTheOperator() {
+        SimGroup group = start(EVICT);
+        node.powerOff();
+        world.run(5);
+        new AgentsLoseOperator().inject(world, group.pod(0), 40);
+        expectAfter(400, "evicted m0");
+    }
+
+    @Test
+    void forTheSecondOfTwoLostNodes() {
+        start(CORDON);
+        world.nodes.subList(0, 6).forEach(used -> used.setUnschedulable(true));
+        world.addGroup("other", 4, CORDON).tolerationSeconds = Integer.MAX_VALUE;
+        world.warmUp();
+        world.nodes.forEach(each -> each.setUnschedulable(false));
+        node.powerOff();
+        world.run(12);
+        world.nodes.get(6).powerOff();
+        expectAfter(700, "held n0", "held n6");
+    }
+
+    @Test
+    void forANodeThatTookTheLeaderWithIt() {
+        start(CORDON);
+        leader().lose(300);
+        node.powerOff();
+        expectAfter(120, "held n0");
+    }
+
+    @Test
+    void underANewLeaderLongAfterTheLastAction() {
+        start(CORDON);
+        node.powerOff();
+        await(node::isHeld);
+        node.powerOn();
+        world.run(900);
+        leader().lose(300);
+        world.run(30);
+        world.nodes.get(1).powerOff();
+        expectAfter(120, "held n0", "released n0", "held n1");
+    }
+
+    @Test
+    void forTheFourthPodOfOneOwner() {
+        SimGroup group = start(EVICT);
+        for (int i = 0; i < 3; i++) {
+            SimPod pod = group.pod(0);
+            pod.setUnhealthy(true);
+            await(() -> !pod.isLive() && group.isWhole());
+        }
+        group.pod(0).setUnhealthy(true);
+        expectAfter(120, "evicted m0", "evicted m1", "evicted m2", "evicted m3");
+    }
+
+    @Test
+    void forANodeThatAlsoHasAGroupOfTwo() {
+        start(CORDON);
+        world.addGroup("pair", 2, "'podAction':'None'").tolerationSeconds = Integer.MAX_VALUE;
+        world.warmUp();
+        node.powerOff();
+        expectAfter(120, "held n0");
+    }
+
+    @Test
+    void forAPodWhoseAgentCannotRestartIt() {
+        start(RESTART);
+        node.powerOff();
+        expectAfter(120, "evicted m0");
+    }
+
+    @Test
+    void forAPodThatCrashesAgainAndAgain() {
+        SimGroup group = start(EVICT);
+        node.crashesApplications = true;
+        group.pod(0).crash();
+        expectAfter(600, "evicted m0");
+    }
+
+    @Test
+    void onceAMissingTemplateIsThere() {
+        start(FENCE);
+        String template = world.api.model.stored(World.TEMPLATE).toString();
+        world.api.remove(World.TEMPLATE);
+        node.powerOff();
+        world.run(400);
+        world.api.store(World.TEMPLATE, template);
+        expectAfter(120, "held n0");
+    }
+
+    @Test
+    void whileAnotherTenantBlocksItsAgents() {
+        SimGroup group = start(EVICT);
+        SimGroup other = world.addGroup("other", 8, "'podAction':'None'");
+        await(() -> !other.pods().isEmpty());
+        other.pods().forEach(pod -> pod.operatorBlocked = true);
+        group.pod(0).setUnhealthy(true);
+        expectAfter(120, "evicted m0");
+    }
+
+    @Test
+    void afterTheVotersWereReplaced() {
+        SimGroup group = start(EVICT);
+        node.powerOff();
+        world.run(10);
+        group.pods().subList(1, 3).forEach(SimPod::evict);
+        expectAfter(120, "evicted m0");
+    }
+
+    @Test
+    void afterANewInstallationBeganWithTermOne() {
+        SimGroup group = start(RESTART);
+        leader().crash();
+        world.run(90);
+        group.pod(0).setUnhealthy(true);
+        expectAfter(60, "restarted m0");
+        world.operators.reinstall();
+        world.run(90);
+        group.pod(0).setUnhealthy(true);
+        world.run(60);
+        assertThat(world.referee.actions()).as(world::timeline).containsExactly("restarted m0", "restarted m0");
+    }
+
+    @Test
+    void soonAfterTheLeadersLeaseCouldNotBeRead() {
+        SimGroup group = start(EVICT);
+        failOnce("/leases/fusebox-operator", RequestFault.SERVER_ERROR);
+        group.pod(0).setUnhealthy(true);
+        expectAfter(45, "evicted m0");
+    }
+
+    @Test
+    void andIsReportedIfItsReplyIsLostWhileAnotherGroupActs() {
+        SimGroup group = start(CORDON);
+        SimGroup other = world.addGroup("other", 4, EVICT);
+        world.warmUp();
+        failOnce("PATCH /api/v1/nodes/", RequestFault.REPLY_LOST);
+        other.editRemediation("'patienceSeconds':0");
+        world.nodes.get(5).powerOff();
+        await(world.nodes.get(5)::isHeld);
+        other.pod(0).setUnhealthy(true);
+        expectAfter(60, "held n5", "evicted m6");
+        assertThat(group.status().at("/lastAction/result").asText())
+                .as(world::timeline)
+                .isEqualTo("Done");
+    }
+
+    private void failOnce(String request, RequestFault fault) {
+        world.operators.requestFaults = () -> {
+            if (!world.operators.requests.getLast().contains(request)) {
+                return RequestFault.NONE;
+            }
+            world.operators.requestFaults = () -> RequestFault.NONE;
+            return fault;
+        };
+    }
+}

@@ -1,0 +1,138 @@
+package dev.fusebox.world.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.agent.wire.OperatorCodec;
+import dev.fusebox.e2e.life.OperatorAction;
+import dev.fusebox.operator.ingest.MessageCheck;
+import dev.fusebox.operator.ingest.RedundantReports;
+import dev.fusebox.operator.ingest.RosterDiffEncoder;
+import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.OperatorMessage;
+import dev.fusebox.proto.v1.OrderResult;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One gRPC stream between an agent and a replica. Messages wait while the path is broken, until the keep-alive gives up.
+ * Each message must pass its receiver's validation.
+ */
+final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
+    private static final long DELAY_NANOS = World.nanos(0.001);
+
+    final SimPod pod;
+    private final World world;
+    private final SimProcess agent;
+    private final Replica replica;
+    private final RosterDiffEncoder diffs = new RosterDiffEncoder();
+    private final RedundantReports redundant = new RedundantReports();
+    private final List<Runnable> inTransit = new ArrayList<>();
+    private final int keepAliveSeconds;
+    private Listener<OperatorMessage> listener = new Listener<>() {};
+    private int silentSeconds;
+    private boolean closedAtAgent;
+
+    AgentStream(World world, SimPod pod, SimProcess agent, Replica replica) {
+        this.world = world;
+        this.pod = pod;
+        this.agent = agent;
+        this.replica = replica;
+        // A ping comes every 10 s, and times out after 5 s.
+        this.keepAliveSeconds = world.random.nextInt(5, 16);
+    }
+
+    @Override
+    public void start(Listener<OperatorMessage> responses, Metadata headers) {
+        listener = responses;
+        if (!pathWorks() || replica.process.hasEnded()) {
+            agent.after(World.nanos(1), this::closeAtAgent);
+        } else {
+            transmit(replica.process, () -> toAgent(listener::onReady));
+            keepAlive();
+        }
+    }
+
+    @Override
+    public void sendMessage(AgentMessage message) {
+        if (message.getOrderResult().getOutcome() == OrderResult.Outcome.OBEYED) {
+            world.referee.onPodAction(pod, OperatorAction.Kind.RESTARTED);
+        }
+        sendToOperator(message);
+    }
+
+    void sendToOperator(AgentMessage message) {
+        assertThat(MessageCheck.fault(message)).as(message::toString).isEmpty();
+        if (!message.hasMember() || redundant.admit(message.getMember())) {
+            transmit(replica.process, () -> replica.onMessage(this, message));
+        }
+    }
+
+    void sendToAgent(OperatorMessage message) {
+        OperatorMessage encoded = diffs.encode(message);
+        assertThat(OperatorCodec.decode(encoded)).as(encoded::toString).isPresent();
+        toAgent(() -> listener.onMessage(encoded));
+    }
+
+    @Override
+    public void cancel(@Nullable String message, @Nullable Throwable cause) {
+        transmit(replica.process, () -> replica.onClosed(this));
+        agent.after(0, this::closeAtAgent);
+    }
+
+    /** Closes the stream from the replica's side. */
+    void reset() {
+        toAgent(this::closeAtAgent);
+    }
+
+    @Override
+    public void request(int messages) {}
+
+    @Override
+    public void halfClose() {}
+
+    private boolean pathWorks() {
+        return !pod.operatorBlocked && !pod.node.isCutOff();
+    }
+
+    private void toAgent(Runnable arrival) {
+        transmit(agent, () -> {
+            if (!closedAtAgent) {
+                arrival.run();
+            }
+        });
+    }
+
+    private void transmit(SimProcess receiver, Runnable arrival) {
+        inTransit.add(() -> receiver.after(DELAY_NANOS, arrival));
+        flush();
+    }
+
+    private void flush() {
+        if (pathWorks() && silentSeconds < keepAliveSeconds) {
+            inTransit.forEach(Runnable::run);
+            inTransit.clear();
+        }
+    }
+
+    private void keepAlive() {
+        flush();
+        silentSeconds = pathWorks() && agent.runs() && replica.process.runs() && !closedAtAgent ? 0 : silentSeconds + 1;
+        if (silentSeconds < keepAliveSeconds) {
+            world.after(1, this::keepAlive);
+        } else {
+            agent.after(DELAY_NANOS, this::closeAtAgent);
+            replica.process.after(DELAY_NANOS, () -> replica.onClosed(this));
+        }
+    }
+
+    private void closeAtAgent() {
+        if (!closedAtAgent) {
+            closedAtAgent = true;
+            listener.onClose(Status.UNAVAILABLE, new Metadata());
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.fusebox.world.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.fusebox.operator.kubernetes.ApiRequests;
+import dev.fusebox.operator.kubernetes.ApiServerModel;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The model of the API server, which can be down. JSON in arguments has single quotes. */
+public final class ApiServer implements ApiRequests {
+    public final ApiServerModel model = new ApiServerModel();
+    private final List<Runnable> waiting = new ArrayList<>();
+    private boolean up = true;
+
+    @Override
+    public Reply send(String method, String path, String type, String body) {
+        return up ? model.send(method, path, type, body) : Reply.NONE;
+    }
+
+    public boolean isUp() {
+        return up;
+    }
+
+    public void setUp(boolean now) {
+        up = now;
+        while (up && !waiting.isEmpty()) {
+            waiting.removeFirst().run();
+        }
+    }
+
+    /** Runs the requests now or after the outage, as a patient user would. */
+    public void whenUp(Runnable requests) {
+        waiting.add(requests);
+        setUp(up);
+    }
+
+    public boolean has(String path) {
+        return !model.stored(path).isMissingNode();
+    }
+
+    /** Creates or replaces an object. */
+    public void store(String path, String json) {
+        whenUp(() -> model.insert(path, (ObjectNode) ApiServerModel.parse(json.replace('\'', '"'))));
+    }
+
+    public void merge(String path, String json) {
+        whenUp(() -> send("PATCH", path, MERGE_PATCH, json.replace('\'', '"')));
+    }
+
+    /** Patches a status, and keeps the conditions of other types. */
+    void mergeStatus(String path, String json) {
+        String patch = ("{'status':" + json + "}").replace('\'', '"');
+        whenUp(() -> send("PATCH", path + "/status", "application/strategic-merge-patch+json", patch));
+    }
+
+    public void setCondition(String path, String type, String status) {
+        mergeStatus(path, "{'conditions':[{'type':'%s','status':'%s'}]}".formatted(type, status));
+    }
+
+    /** Deletes an object without a grace period. */
+    public void remove(String path) {
+        whenUp(() -> {
+            if (has(path)) {
+                model.end(path);
+            }
+        });
+    }
+
+    static <T> T convert(JsonNode object, Class<T> type) {
+        return Serialization.jsonMapper().convertValue(object, type);
+    }
+}

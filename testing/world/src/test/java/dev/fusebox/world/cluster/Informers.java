@@ -1,0 +1,145 @@
+package dev.fusebox.world.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.kubernetes.ApiServerModel;
+import dev.fusebox.operator.kubernetes.GroupSync;
+import dev.fusebox.operator.kubernetes.NodeReader;
+import dev.fusebox.operator.kubernetes.PodReader;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A replica's watches and its queue of groups to reconcile, which fabric8 and the Operator SDK provide in a pod. */
+final class Informers {
+    private static final long DELAY_NANOS = World.nanos(0.003);
+
+    private final World world;
+    private final Replica replica;
+    private final GroupSync sync;
+    private final List<ApiServerModel.Change> undelivered = new ArrayList<>();
+    private final Map<String, FailureGroup> cache = new TreeMap<>();
+    private final Set<String> queued = new HashSet<>();
+    private boolean connected = true;
+
+    Informers(World world, Replica replica) {
+        this.world = world;
+        this.replica = replica;
+        this.sync = new GroupSync(replica.hub, replica::submit);
+        ApiServerModel model = world.api.model;
+        model.paths()
+                .forEach(path ->
+                        onChange(new ApiServerModel.Change(path, MissingNode.getInstance(), model.stored(path))));
+        model.watch(this::onChange);
+        replica.process.every(World.nanos(1), this::checkConnection);
+    }
+
+    private void onChange(ApiServerModel.Change change) {
+        if (!replica.process.hasEnded()) {
+            undelivered.add(change);
+            replica.process.after(DELAY_NANOS, this::deliver);
+        }
+    }
+
+    private void checkConnection() {
+        // After an outage, the back-off ends at a random time.
+        connected = world.api.isUp() && (connected || world.random.nextInt(4) == 0);
+        replica.submit(new HubInput.LeaseWatch(connected, replica.process.nowNanos()));
+        deliver();
+    }
+
+    private void deliver() {
+        while (connected && !undelivered.isEmpty()) {
+            deliver(undelivered.removeFirst());
+        }
+    }
+
+    private void deliver(ApiServerModel.Change change) {
+        boolean deleted = change.after().isMissingNode();
+        JsonNode object = deleted ? change.before() : change.after();
+        String name = object.path("metadata").path("name").asText();
+        if (change.path().startsWith(SimNode.LEASES)) {
+            replica.submit(
+                    deleted
+                            ? new HubInput.LeaseDeleted(name)
+                            : new HubInput.LeaseSeen(
+                                    name,
+                                    object.at("/spec/renewTime").asText(),
+                                    World.nanos(SimNode.LEASE_SECONDS),
+                                    replica.process.nowNanos()));
+        } else if (change.path().startsWith(SimNode.NODES)) {
+            replica.submit(
+                    deleted
+                            ? new HubInput.NodeDeleted(name)
+                            : new HubInput.NodeChanged(NodeReader.fact(ApiServer.convert(object, Node.class))));
+        } else if (change.path().contains("/pods/")) {
+            replica.submit(
+                    deleted
+                            ? new HubInput.PodDeleted(name)
+                            : new HubInput.PodChanged(PodReader.fact(ApiServer.convert(object, Pod.class))));
+        } else if (change.path().contains("/failuregroups/")) {
+            FailureGroup group = ApiServer.convert(object, FailureGroup.class);
+            if (deleted) {
+                cache.remove(GroupSync.key(group));
+                replica.submit(GroupSync.deleted(group));
+            } else {
+                cache.put(GroupSync.key(group), group);
+                enqueue(GroupSync.key(group));
+            }
+        }
+    }
+
+    void reconcileAll() {
+        cache.keySet().forEach(this::enqueue);
+    }
+
+    void enqueue(String key) {
+        enqueue(key, DELAY_NANOS);
+    }
+
+    private void enqueue(String key, long afterNanos) {
+        if (queued.add(key)) {
+            replica.process.after(afterNanos, () -> reconcile(key));
+        }
+    }
+
+    private void reconcile(String key) {
+        queued.remove(key);
+        FailureGroup copy = cache.get(key);
+        if (copy == null || !replica.leadership.isLeader()) {
+            return;
+        }
+        String path = SimGroup.path(copy.getMetadata().getName());
+        if (!world.api.isUp() || world.operators.groupsDelayed) {
+            enqueue(key, World.nanos(1));
+        } else if (sync.isUpToDate(copy, world.wall())) {
+            reconcile(copy, path);
+        } else if (world.api.has(path)) {
+            reconcile(ApiServer.convert(world.api.model.stored(path), FailureGroup.class), path);
+        }
+    }
+
+    private void reconcile(FailureGroup group, String path) {
+        sync.sync(group, replica.process.nowNanos(), world.wall())
+                .filter(status -> !GroupSync.hasStatus(group, status))
+                .map(status -> GroupSync.document(group, status))
+                .ifPresent(document -> replica.process.after(DELAY_NANOS, () -> {
+                    boolean written = world.api
+                            .patch(
+                                    path + "/status?fieldManager=fusebox-operator&force=true",
+                                    ApiServerModel.APPLY,
+                                    document)
+                            .good();
+                    if (!written || !GroupSync.life(document).equals(GroupSync.life(group))) {
+                        replica.process.after(World.nanos(1), () -> enqueue(GroupSync.key(group)));
+                    }
+                }));
+    }
+}

@@ -1,0 +1,70 @@
+package dev.fusebox.world.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The operator's Deployment of two replicas, and its Service. */
+public final class Operators {
+    static final String SERVICE = "fusebox:7443";
+
+    /** The requests and orders of repairs so far, each as method and path. */
+    public final List<String> requests = new ArrayList<>();
+
+    /** The reasons of the events that the hubs have emitted. */
+    public final List<String> events = new ArrayList<>();
+
+    /** Is asked for each entry of {@link #requests}, right after it was added. */
+    public Supplier<RequestFault> requestFaults = () -> RequestFault.NONE;
+
+    /** Whether so many requests fail that no repair can be demanded. */
+    public boolean requestsFail;
+
+    /** Whether the SDK is behind, and reconciles no group. */
+    public boolean groupsDelayed;
+
+    private final World world;
+    private final List<Replica> replicas = new ArrayList<>();
+
+    Operators(World world) {
+        this.world = world;
+        add("a");
+        add("b");
+    }
+
+    private void add(String name) {
+        replicas.add(new Replica(world, name, "i-" + replicas.size()));
+    }
+
+    /** Returns the replica at that address. The Service picks one of the two at random, alive or not. */
+    Replica resolve(String address) {
+        String name = address.equals(SERVICE) ? world.random.nextBoolean() ? "a" : "b" : address.substring(0, 1);
+        return replicas.reversed().stream()
+                .filter(replica -> replica.name.equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the replica that runs and holds the Lease. */
+    public Optional<Replica> leader() {
+        return replicas.stream()
+                .filter(replica -> replica.process.runs() && replica.leadership.isLeader())
+                .findFirst();
+    }
+
+    /** Starts a replica again after that time, as soon as it can list the cluster. */
+    void restart(String name, double seconds) {
+        world.after(seconds, () -> world.api.whenUp(() -> add(name)));
+    }
+
+    /** Installs the operator anew, which loses the leader's Lease. */
+    public void reinstall() {
+        replicas.stream().filter(replica -> !replica.process.hasEnded()).forEach(Replica::crash);
+        world.api.remove(LeaderLease.PATH);
+    }
+
+    void close() {
+        replicas.forEach(Replica::end);
+    }
+}

@@ -1,0 +1,135 @@
+package dev.fusebox.world.cluster;
+
+import dev.fusebox.e2e.life.History;
+import dev.fusebox.e2e.life.Judge;
+import dev.fusebox.e2e.life.OperatorAction;
+import dev.fusebox.operator.kubernetes.ApiRequests;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Knows what really happened. Judges the operator's actions by the rules of the test of ordinary life. */
+public final class Referee {
+    private final World world;
+    private final RepairDeadlines deadlines;
+    private final List<OperatorAction> actions = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
+    private final Periods lost = new Periods();
+    private final Periods taken = new Periods();
+    private final Periods forbidden = new Periods();
+
+    /** The periods in which something was true of each node, pod or group. */
+    private final class Periods {
+        private final List<History.Span> ended = new ArrayList<>();
+        private final Map<String, Instant> open = new TreeMap<>();
+
+        void sample(String name, boolean holds) {
+            if (holds) {
+                open.putIfAbsent(name, world.wall());
+            } else if (open.containsKey(name)) {
+                ended.add(new History.Span(name, open.remove(name), world.wall()));
+            }
+        }
+
+        List<History.Span> all() {
+            List<History.Span> all = new ArrayList<>(ended);
+            open.forEach((name, since) -> all.add(new History.Span(name, since, Instant.MAX)));
+            return all;
+        }
+    }
+
+    Referee(World world) {
+        this.world = world;
+        this.deadlines = new RepairDeadlines(world, this::violation);
+        world.everySecond(() -> {
+            sample();
+            deadlines.check();
+        });
+    }
+
+    /** Returns what the operator did, such as "evicted m0", "held n0" and "released n0". */
+    public List<String> actions() {
+        return actions.stream()
+                .map(action -> switch (action) {
+                    case OperatorAction.ToPod pod -> pod.kind().name().toLowerCase(Locale.ROOT) + " " + pod.pod();
+                    case OperatorAction.ToNode node -> (node.held() ? "held " : "released ") + node.node();
+                    case OperatorAction.Other other -> other.text();
+                })
+                .toList();
+    }
+
+    /** Returns the wrong actions so far. */
+    public List<String> wrongActions() {
+        History history = new History(lost.all(), taken.all(), forbidden.all());
+        return new Judge()
+                .judge(actions, history, "").stream()
+                        .map(fault -> "wrong action: " + fault.text())
+                        .toList();
+    }
+
+    /** Returns the wrong actions, and the repairs that did not come in time. */
+    public List<String> violations() {
+        return Stream.concat(wrongActions().stream(), violations.stream()).toList();
+    }
+
+    private void violation(String text) {
+        world.log(text);
+        violations.add(text);
+    }
+
+    private void sample() {
+        for (SimNode node : world.nodes) {
+            lost.sample(node.name, node.isLost());
+            taken.sample(node.name, node.heldByPerson);
+        }
+        world.pods.forEach(pod -> lost.sample(pod.name, RepairDeadlines.hasFailed(pod)));
+        world.groups.forEach(group -> forbidden.sample(group.name, !group.allowsActions()));
+    }
+
+    /** Sends a request of the operator, and records what it did to pods and nodes. */
+    ApiRequests.Reply byOperator(String path, Supplier<ApiRequests.Reply> request) {
+        List<SimPod> live = world.pods.stream().filter(SimPod::isLive).toList();
+        List<SimNode> held = world.nodes.stream().filter(SimNode::isHeld).toList();
+        ApiRequests.Reply reply = request.get();
+        live.stream()
+                .filter(pod -> !pod.isLive())
+                .forEach(pod -> onPodAction(
+                        pod, path.endsWith("/eviction") ? OperatorAction.Kind.EVICTED : OperatorAction.Kind.DELETED));
+        world.nodes.stream()
+                .filter(node -> node.isHeld() != held.contains(node))
+                .forEach(this::onNodeAction);
+        return reply;
+    }
+
+    void onPodAction(SimPod pod, OperatorAction.Kind kind) {
+        record(new OperatorAction.ToPod(world.wall(), kind, pod.group.name, pod.name, pod.name, pod.node.name));
+        deadlines.onAction(pod.group);
+    }
+
+    private void onNodeAction(SimNode node) {
+        // A cordon that stays for the person who drains the node is not released.
+        if (!node.isHeld() && node.isUnschedulable() && node.heldByPerson) {
+            world.log("the operator leaves the cordon of " + node + " to its administrator");
+            return;
+        }
+        String uid = world.api.model.stored(node.path).at("/metadata/uid").asText();
+        record(new OperatorAction.ToNode(world.wall(), node.isHeld(), !node.isUnschedulable(), node.name, uid));
+        if (node.isHeld()) {
+            node.pods().stream().map(pod -> pod.group).distinct().forEach(deadlines::onAction);
+            if (world.groups.stream().noneMatch(SimGroup::allowsActions)) {
+                violation("wrong action: " + node + " is held although no group allows it");
+            }
+        }
+    }
+
+    private void record(OperatorAction action) {
+        sample();
+        actions.add(action);
+        world.log("the operator " + action.text());
+    }
+}

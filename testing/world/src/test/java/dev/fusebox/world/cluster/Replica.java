@@ -1,0 +1,167 @@
+package dev.fusebox.world.cluster;
+
+import dev.fusebox.operator.health.AgentPush;
+import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.hub.HubEffect;
+import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.hub.Moment;
+import dev.fusebox.operator.leader.Leadership;
+import dev.fusebox.operator.leader.LeadershipListener;
+import dev.fusebox.operator.leader.Redirects;
+import dev.fusebox.operator.remediation.Job;
+import dev.fusebox.operator.status.EventComposer;
+import dev.fusebox.operator.status.GroupEvent;
+import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.OperatorMessage;
+import dev.fusebox.proto.v1.Refusal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** One operator process: the real hub, election and repair worker, without their threads and sockets. */
+public final class Replica implements LeadershipListener {
+    final String name;
+    final SimProcess process;
+    final Leadership leadership;
+    final Hub hub;
+
+    private final World world;
+    private final Redirects redirects;
+    private final Informers informers;
+    private final ReplicaWorker worker;
+    private final Map<String, AgentStream> streams = new TreeMap<>();
+    private final List<HubInput> inbox = new ArrayList<>();
+
+    Replica(World world, String name, String idPrefix) {
+        this.world = world;
+        this.name = name;
+        process = new SimProcess(world);
+        leadership = new Leadership(process::nowNanos);
+        redirects = new Redirects(leadership, world.random.split());
+        hub = new Hub(new Hub.Settings(idPrefix, Set.of()), now(), this::execute);
+        informers = new Informers(world, this);
+        worker = new ReplicaWorker(world, this);
+        process.after(0, this::tick);
+        process.after(World.nanos(0.1), this::elect);
+    }
+
+    /** Stops the process for that long, as a long garbage collection does. */
+    public void pause(double seconds) {
+        world.log("operator " + name + " pauses");
+        process.setFrozen(true);
+        world.after(seconds, () -> process.setFrozen(false));
+    }
+
+    /** Kills the process, which its kubelet starts again. */
+    public void crash() {
+        streams.values().forEach(AgentStream::reset);
+        lose(5);
+    }
+
+    /** Ends the process without a word to its agents. A new one starts after that time. */
+    public void lose(double seconds) {
+        world.log("operator " + name + " ends");
+        end();
+        world.operators.restart(name, seconds);
+    }
+
+    void end() {
+        process.end();
+        worker.end();
+    }
+
+    Moment now() {
+        return new Moment(process.nowNanos(), world.wall(), leadership.isLeader(), leadership.sinceNanos());
+    }
+
+    void submit(HubInput input) {
+        if (inbox.isEmpty()) {
+            process.after(0, this::turn);
+        }
+        inbox.add(input);
+    }
+
+    private void turn() {
+        Moment now = now();
+        while (!inbox.isEmpty()) {
+            hub.receive(inbox.removeFirst(), now);
+        }
+        hub.advance(now);
+    }
+
+    private void tick() {
+        turn();
+        process.after(hub.nextDeadlineNanos() - process.nowNanos(), this::tick);
+    }
+
+    private void elect() {
+        worker.candidate.round();
+        process.after(World.nanos(world.random.nextDouble(2, 2.2)), this::elect);
+    }
+
+    private void execute(HubEffect effect) {
+        switch (effect) {
+            case HubEffect.Send(AgentPush push) -> send(push);
+            case HubEffect.WriteStatus(String key) -> informers.enqueue(key);
+            case HubEffect.Emit emit -> {
+                GroupEvent event = EventComposer.of(emit.event());
+                world.operators.events.add(event.reason());
+                world.log("  event " + event.reason() + ": " + event.message());
+            }
+            case HubEffect.Dropped drop -> world.log("  a message of " + drop.uid() + " is dropped: " + drop.reason());
+            case HubEffect.OrderAnswered answer -> worker.onAnswer(answer.result());
+            case HubEffect.RunJob(Job job) -> worker.start(job);
+            case HubEffect.Defect defect -> throw defect.cause();
+        }
+    }
+
+    void send(AgentPush push) {
+        Optional.ofNullable(streams.get(push.uid())).ifPresent(stream -> stream.sendToAgent(push.message()));
+    }
+
+    void onMessage(AgentStream stream, AgentMessage message) {
+        if (message.hasHello()) {
+            redirects.onAttach().ifPresentOrElse(refusal -> refuse(stream, refusal), () -> {
+                Optional.ofNullable(streams.put(stream.pod.name, stream)).ifPresent(AgentStream::reset);
+                submit(new HubInput.AgentAttached(message.getHello()));
+            });
+        } else if (stream.equals(streams.get(stream.pod.name))) {
+            submit(new HubInput.AgentReported(stream.pod.name, message));
+        }
+    }
+
+    void onClosed(AgentStream stream) {
+        if (streams.remove(stream.pod.name, stream)) {
+            submit(new HubInput.AgentDetached(stream.pod.name));
+        }
+    }
+
+    private void refuse(AgentStream stream, Refusal refusal) {
+        stream.sendToAgent(OperatorMessage.newBuilder().setRefusal(refusal).build());
+        onClosed(stream);
+    }
+
+    @Override
+    public void leading(long term) {
+        world.log("operator " + name + " leads, term " + term);
+        submit(new HubInput.RoleChanged(true));
+        informers.reconcileAll();
+    }
+
+    @Override
+    public void suspended() {}
+
+    @Override
+    public void resumed() {
+        informers.reconcileAll();
+    }
+
+    @Override
+    public void following() {
+        submit(new HubInput.RoleChanged(false));
+        List.copyOf(streams.values()).forEach(stream -> refuse(stream, redirects.toLeader(streams.size())));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.fusebox.world.cluster;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.fusebox.operator.hub.HubBench;
+import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.kubernetes.ApiRequests;
+import dev.fusebox.operator.kubernetes.KubernetesApi;
+import dev.fusebox.operator.leader.LeaderCandidate;
+import dev.fusebox.operator.remediation.Bench;
+import dev.fusebox.operator.remediation.ClusterApi;
+import dev.fusebox.operator.remediation.Job;
+import dev.fusebox.operator.remediation.Orders;
+import dev.fusebox.operator.remediation.Read;
+import dev.fusebox.operator.remediation.Remediator;
+import dev.fusebox.proto.v1.OrderResult;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Runs a replica's jobs. Each request and order takes time, and may meet a {@link RequestFault}. */
+final class ReplicaWorker implements ApiRequests, Orders, HubBench {
+    private static final double ONE_WAY_SECONDS = 0.002;
+    private static final int TIMEOUT_SECONDS = 5;
+    private static final int AWAY_SECONDS = 120;
+
+    final LeaderCandidate candidate;
+    private final World world;
+    private final Replica replica;
+    private final Coroutine thread;
+    private final Remediator worker;
+    private final Map<String, OrderResult.Outcome> answers = new HashMap<>();
+
+    ReplicaWorker(World world, Replica replica) {
+        this.world = world;
+        this.replica = replica;
+        thread = new Coroutine(replica.process);
+        candidate = new LeaderCandidate(
+                new LeaderLease(this),
+                replica.name,
+                replica.name + ":7443",
+                replica.leadership,
+                replica,
+                replica.process::nowNanos);
+        ClusterApi api = new KubernetesApi(this, "fusebox-system", replica.name, this::holdsLease, world::wall);
+        worker = new Remediator(api, this, this, replica.leadership::term, replica.process::nowNanos);
+    }
+
+    void start(Job job) {
+        thread.start(() -> {
+            thread.sleep(0);
+            replica.submit(new HubInput.JobEnded(job, worker.run(job)));
+        });
+    }
+
+    void end() {
+        thread.resume();
+    }
+
+    void onAnswer(OrderResult result) {
+        answers.put(result.getId(), result.getOutcome());
+    }
+
+    private Read<Boolean> holdsLease() {
+        return candidate
+                .holdsLease()
+                .<Read<Boolean>>map(Read.Found::new)
+                .orElseGet(() -> new Read.Unknown<>("no Lease"));
+    }
+
+    @Override
+    public <T> Optional<T> ask(Function<Bench, Optional<T>> question) {
+        return replica.hub.answer(question, replica.now());
+    }
+
+    @Override
+    public Reply send(String method, String path, String type, String body) {
+        if (!thread.isRunning()) {
+            // The election's own requests.
+            return world.api.send(method, path, type, body);
+        }
+        RequestFault fault = begin(method + " " + path);
+        Reply reply =
+                switch (fault) {
+                    case REQUEST_LOST -> Reply.NONE;
+                    case SERVER_ERROR -> new Reply(500, MissingNode.getInstance());
+                    case THROTTLED -> new Reply(429, MissingNode.getInstance());
+                    default -> world.referee.byOperator(path, () -> world.api.send(method, path, type, body));
+                };
+        if (fault == RequestFault.STALE_READ && method.equals("GET") && reply.good()) {
+            reply = new Reply(200, world.api.model.earlier(path).deepCopy());
+        }
+        return finish(fault) ? reply : Reply.NONE;
+    }
+
+    @Override
+    public OrderResult.Outcome restart(String podUid, String id, long leaderEpoch, String reason) {
+        answers.clear();
+        RequestFault fault = begin("ORDER " + podUid);
+        if (fault != RequestFault.REQUEST_LOST) {
+            replica.send(Orders.message(podUid, id, leaderEpoch, reason));
+        }
+        boolean answered = finish(fault);
+        if (!answers.containsKey(id)) {
+            thread.sleep(WAIT_SECONDS);
+        }
+        return answered
+                ? answers.getOrDefault(id, OrderResult.Outcome.OUTCOME_UNSPECIFIED)
+                : OrderResult.Outcome.OUTCOME_UNSPECIFIED;
+    }
+
+    private RequestFault begin(String request) {
+        world.operators.requests.add(request);
+        RequestFault fault = world.operators.requestFaults.get();
+        if (fault != RequestFault.NONE) {
+            world.log(fault + ": " + request);
+        }
+        switch (fault) {
+            case CRASH_BEFORE -> replica.crash();
+            case LOST_BEFORE -> replica.lose(AWAY_SECONDS);
+            case PAUSE_BEFORE -> replica.pause(AWAY_SECONDS);
+            default -> {}
+        }
+        thread.sleep(ONE_WAY_SECONDS);
+        return fault;
+    }
+
+    /** Returns whether the reply arrives. */
+    private boolean finish(RequestFault fault) {
+        switch (fault) {
+            case CRASH_AFTER -> replica.crash();
+            case LOST_AFTER -> replica.lose(AWAY_SECONDS);
+            case PAUSE_AFTER -> replica.pause(AWAY_SECONDS);
+            default -> {}
+        }
+        boolean lost = fault == RequestFault.REQUEST_LOST || fault == RequestFault.REPLY_LOST;
+        thread.sleep(lost ? TIMEOUT_SECONDS : 2 * ONE_WAY_SECONDS);
+        return !lost;
+    }
+}

@@ -1,0 +1,196 @@
+package dev.fusebox.world.cluster;
+
+import dev.fusebox.agent.PodAgentInfo;
+import dev.fusebox.agent.PodLifecycle;
+import dev.fusebox.agent.application.Caller;
+import dev.fusebox.agent.count.AgentCounters;
+import dev.fusebox.agent.loop.EffectHandlers;
+import dev.fusebox.agent.loop.PeerLinks;
+import dev.fusebox.agent.loop.ProtocolLoop;
+import dev.fusebox.agent.operator.OperatorLink;
+import dev.fusebox.agent.restart.BootTime;
+import dev.fusebox.agent.restart.RestartStore;
+import dev.fusebox.agent.wire.PeerCodec;
+import dev.fusebox.agent.wire.ProbeCodec;
+import dev.fusebox.core.member.Effect;
+import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.Member;
+import dev.fusebox.core.message.Message;
+import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.lab.sim.world.Hosts;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+
+/** One agent process: the real loop, link to the operator and pod lifecycle, wired to the simulator's network. */
+final class SimAgent implements Hosts.Agent, PeerLinks {
+    private static final Logger AGENTS_LOG = Logger.getLogger("dev.fusebox.agent");
+
+    final SimProcess process;
+    private final World world;
+    private final SimPod pod;
+    private final ProtocolLoop loop;
+    private final PodLifecycle lifecycle;
+    private Optional<AgentStream> stream = Optional.empty();
+
+    static {
+        // A real agent logs a bug and goes on. Here the bug ends the run.
+        AGENTS_LOG.setLevel(Level.SEVERE);
+        AGENTS_LOG.addHandler(new Handler() {
+            @Override
+            public void publish(LogRecord entry) {
+                throw new AssertionError(entry.getMessage(), entry.getThrown());
+            }
+
+            @Override
+            public void flush() {}
+
+            @Override
+            public void close() {}
+        });
+    }
+
+    SimAgent(World world, SimPod pod) {
+        this.world = world;
+        this.pod = pod;
+        this.process = new SimProcess(world);
+        MemberId self = new MemberId(pod.name);
+        SplittableRandom random = world.random.split();
+        Member member = new Member(world.hosts.identity(pod.host), pod.state, random, process.nowNanos());
+        loop = new ProtocolLoop(member, process, process::nowNanos);
+        RestartStore restarts =
+                new RestartStore(pod.files(), () -> Optional.of(new BootTime("boot", (long) (world.now() * 1_000))));
+        lifecycle = new PodLifecycle(
+                self,
+                pod.group.restartsInPlace,
+                true,
+                loop,
+                new PodLifecycle.Host(
+                        process,
+                        process::nowNanos,
+                        random,
+                        restarts,
+                        (kind, timeout, healthy) -> {},
+                        () -> pod.kill(true)));
+        AgentCounters counts = new AgentCounters();
+        PodAgentInfo info = new PodAgentInfo(
+                self,
+                member.session(),
+                new PodAgentInfo.Pod(pod.name, pod.group.name, pod.node.name),
+                Optional.empty(),
+                PodFact.DEFAULT_PEER_PORT,
+                loop,
+                () -> pod.state,
+                lifecycle::applicationState,
+                counts,
+                () -> false);
+        OperatorLink link = new OperatorLink(
+                process,
+                Operators.SERVICE,
+                this::connect,
+                info,
+                loop::accept,
+                lifecycle,
+                process::nowNanos,
+                counts,
+                random);
+        world.hosts.start(pod.host, member, this);
+        loop.start(new EffectHandlers(
+                this,
+                state -> pod.state = state,
+                List.of(lifecycle.application(), lifecycle.restarts(), link),
+                link::report,
+                counts::count));
+        lifecycle.start(this, Optional.of(link));
+        link.start();
+    }
+
+    private SingleCallChannel connect(String address) {
+        stream = Optional.of(new AgentStream(world, pod, process, world.operators.resolve(address)));
+        return new SingleCallChannel(stream.get());
+    }
+
+    Optional<AgentStream> stream() {
+        return stream;
+    }
+
+    Runnable openLifeline() {
+        return lifecycle.application().lifelineOpened(new Caller("", false));
+    }
+
+    void setCheckFailed(boolean failed) {
+        if (failed) {
+            lifecycle.failed("its health check fails");
+        } else {
+            lifecycle.recovered();
+        }
+    }
+
+    /** Runs the preStop hook, ends the application, and then signals the agent. */
+    void terminate(Runnable endApplication) {
+        process.after(0, lifecycle.application()::terminationBegins);
+        process.after(World.nanos(0.1), endApplication);
+        process.after(World.nanos(0.2), () -> {
+            lifecycle.application().terminated();
+            loop.accept(new Input.Terminating());
+        });
+    }
+
+    void kill(boolean hostStaysUp) {
+        if (hostStaysUp) {
+            stream.ifPresent(open -> open.cancel("killed", null));
+        }
+        process.end();
+    }
+
+    @Override
+    public void receive(Input input) {
+        lifecycle.onInput(input);
+    }
+
+    @Override
+    public boolean knows(MemberId peer) {
+        return loop.rosters().stream().anyMatch(roster -> roster.contains(peer));
+    }
+
+    @Override
+    public void send(MemberId to, Message message) {
+        perform(new Effect.Send(to, PeerCodec.decode(PeerCodec.encode(message)).orElseThrow()));
+    }
+
+    @Override
+    public void sendFreshProbe(String address, Message.ProbeQuery query, long timeoutNanos) {
+        perform(new Effect.SendFreshProbe(
+                address, ProbeCodec.query(ProbeCodec.encode(query)).orElseThrow(), timeoutNanos));
+    }
+
+    @Override
+    public void connectProbe(String address, MemberId subject, long nonce, long timeoutNanos) {
+        perform(new Effect.ConnectProbe(address, subject, nonce, timeoutNanos));
+    }
+
+    @Override
+    public void answerFreshProbe(long callToken, Message.ProbeReply reply) {
+        perform(new Effect.AnswerFreshProbe(
+                callToken, ProbeCodec.reply(ProbeCodec.encode(reply)).orElseThrow()));
+    }
+
+    @Override
+    public void dial(MemberId peer, String address) {
+        perform(new Effect.Dial(peer, address));
+    }
+
+    @Override
+    public void drop(MemberId peer) {
+        perform(new Effect.Drop(peer));
+    }
+
+    private void perform(Effect effect) {
+        world.hosts.perform(pod.host, effect);
+    }
+}

@@ -1,0 +1,178 @@
+package dev.fusebox.world.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.kubernetes.SpecReader;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/** A FailureGroup in a namespace of its name, with the ReplicaSet and the scheduler that provide its pods. */
+public final class SimGroup {
+    public final String name;
+    public final String path;
+
+    /** The number of pods that the ReplicaSet creates. Lowering it deletes none. */
+    public int replicas;
+
+    /** Whether new pods have the rule by which the agent restarts their containers. */
+    public boolean restartsInPlace;
+
+    /** How long Kubernetes leaves a pod on a node that does not answer. */
+    public int tolerationSeconds = 300;
+
+    private final World world;
+    private boolean evictionsRefused;
+    private int generation = 1;
+    private JsonNode lastSpec = MissingNode.getInstance();
+    private RemediationPolicy policy = RemediationPolicy.DEFAULT;
+    private String loggedStatus = "";
+
+    SimGroup(World world, String name, int replicas, String remediation) {
+        this.world = world;
+        this.name = name;
+        this.path = path(name);
+        this.replicas = replicas;
+        world.api.model.watch(change -> {
+            if (change.path().equals(path)) {
+                onChange(change.after());
+            }
+        });
+        // Heartbeats take most of a run's time, so they are five times slower than by default.
+        create("""
+                {'selector':{'matchLabels':{'app':'%s'}},'remediation':{'mode':'Enforce',%s},
+                 'detection':{'heartbeatIntervalMilliseconds':1000,'timeoutMilliseconds':5000,
+                  'suspicionTimeoutMilliseconds':1000,'unresponsiveTimeoutMilliseconds':3000}}
+                """.formatted(name, remediation));
+        world.everySecond(this::replacePods);
+    }
+
+    static String path(String name) {
+        return "/apis/fusebox.dev/v1alpha1/namespaces/" + name + "/failuregroups/" + name;
+    }
+
+    private void create(String spec) {
+        world.api.store(
+                path,
+                "{'metadata':{'name':'%1$s','namespace':'%1$s','uid':'%1$s-%2$d','generation':%2$d},'spec':%3$s}"
+                        .formatted(name, generation++, spec));
+    }
+
+    /** Deletes the FailureGroup, and creates it again with the same spec. */
+    public void recreate() {
+        world.api.whenUp(() -> {
+            world.api.model.end(path);
+            create(lastSpec.toString());
+        });
+    }
+
+    /** Changes fields of the spec. */
+    public void edit(String fields) {
+        world.api.merge(path, "{'metadata':{'generation':%d},'spec':{%s}}".formatted(generation++, fields));
+    }
+
+    public void editRemediation(String fields) {
+        edit("'remediation':{" + fields + "}");
+    }
+
+    /** Makes a PodDisruptionBudget refuse all evictions, or none. */
+    public void setEvictionsRefused(boolean now) {
+        evictionsRefused = now;
+        world.api.model.budget(name, now ? 0 : Integer.MAX_VALUE);
+    }
+
+    boolean refusesEvictions() {
+        return evictionsRefused;
+    }
+
+    /** Returns what the stored spec allows. */
+    RemediationPolicy policy() {
+        return policy;
+    }
+
+    boolean allowsActions() {
+        return policy.mode() == RemediationPolicy.Mode.ENFORCE
+                && policy.pauseRequests().isEmpty();
+    }
+
+    /** Returns the live pods, oldest first. */
+    public List<SimPod> pods() {
+        return world.pods.stream()
+                .filter(pod -> pod.group == this && pod.isLive())
+                .toList();
+    }
+
+    public SimPod pod(int index) {
+        return pods().get(index);
+    }
+
+    public JsonNode status() {
+        return world.api.model.stored(path).path("status");
+    }
+
+    public JsonNode condition(String type) {
+        return status().path("conditions")
+                .valueStream()
+                .filter(each -> each.path("type").asText().equals(type))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    public String reason(String type) {
+        return condition(type).path("reason").asText();
+    }
+
+    /** Returns whether the status shows an intact group in which all replicas are healthy. */
+    public boolean isWhole() {
+        return status().path("fuse").asText().equals("Intact")
+                && status().at("/members/healthy").asInt() == replicas
+                && status().path("suspects").isEmpty();
+    }
+
+    private void onChange(JsonNode group) {
+        if (group.has("spec") && !group.path("spec").equals(lastSpec)) {
+            lastSpec = group.path("spec");
+            try {
+                policy = SpecReader.spec(ApiServer.convert(group, FailureGroup.class))
+                        .remediation();
+            } catch (IllegalArgumentException invalid) {
+                world.log("the spec of " + name + " is invalid: " + invalid.getMessage());
+                policy = RemediationPolicy.DEFAULT;
+            }
+        }
+        String line = "  status of %s: epoch %s %s, %s of %s healthy, suspects %s, %s, %s"
+                .formatted(
+                        name,
+                        status().path("epoch"),
+                        status().path("fuse").asText(),
+                        status().at("/members/healthy"),
+                        status().at("/members/selected"),
+                        status().path("suspects").findValuesAsText("podName"),
+                        reason("RemediationAllowed"),
+                        reason("Stalled"));
+        if (group.has("status") && !line.equals(loggedStatus)) {
+            loggedStatus = line;
+            world.log(line);
+        }
+    }
+
+    private void replacePods() {
+        for (int missing = replicas - pods().size(); missing > 0 && world.api.isUp(); missing--) {
+            List<SimNode> used = world.pods.stream()
+                    .filter(pod -> pod.group == this && !pod.isGone())
+                    .map(pod -> pod.node)
+                    .toList();
+            world.nodes.stream()
+                    .filter(SimNode::takesPods)
+                    .min(Comparator.comparingInt(node -> Collections.frequency(used, node)))
+                    .ifPresent(node -> world.pods.add(new SimPod(world, this, node)));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

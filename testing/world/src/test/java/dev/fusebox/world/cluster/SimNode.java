@@ -1,0 +1,168 @@
+package dev.fusebox.world.cluster;
+
+import dev.fusebox.operator.roster.NodeFact;
+import java.util.List;
+import java.util.Map;
+
+/** A node with its kubelet, and what the node controller and the pod garbage collector do about it. */
+public final class SimNode {
+    static final String NODES = "/api/v1/nodes/";
+    static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
+    static final String FENCES = "/apis/fence.example/v1/namespaces/fusebox-system/fences/";
+    static final int LEASE_SECONDS = 40;
+    private static final int RENEW_SECONDS = 10;
+    private static final int GRACE_SECONDS = 50;
+
+    public final String name;
+    public final String path;
+
+    /** Whether the kubelet alone cannot reach the API server. */
+    public boolean kubeletSilent;
+
+    /** Whether an administrator has cordoned the node to work on it. */
+    public boolean heldByPerson;
+
+    /** Whether applications crash here soon after each start, as on a broken GPU. */
+    public boolean crashesApplications;
+
+    private final World world;
+    private int powerCuts;
+    private boolean cutOff;
+    private boolean ready;
+    private double renewedAt;
+    private double seenAt;
+
+    SimNode(World world, String name) {
+        this.world = world;
+        this.name = name;
+        this.path = NODES + name;
+        this.renewedAt = -world.random.nextInt(RENEW_SECONDS);
+        register();
+        world.everySecond(this::sync);
+    }
+
+    private void register() {
+        world.api.store(
+                path, "{'metadata':{'name':'%s','uid':'%s-%d'},'spec':{},'status':{}}".formatted(name, name, (long)
+                                world.now()));
+        ready = false;
+        heldByPerson = false;
+    }
+
+    /** Returns the pods that the API server has on this node, or that still run on it. */
+    public List<SimPod> pods() {
+        return world.pods.stream()
+                .filter(pod -> pod.node == this && !pod.isGone())
+                .toList();
+    }
+
+    public void powerOff() {
+        powerCuts++;
+        pods().forEach(pod -> pod.kill(false));
+    }
+
+    /** Ends one {@link #powerOff}. */
+    public void powerOn() {
+        powerCuts--;
+    }
+
+    public void setCutOff(boolean now) {
+        cutOff = now;
+        pods().forEach(SimPod::updateNetwork);
+    }
+
+    /** Deletes the Node and its Lease. A kubelet that comes back registers a new one. */
+    public void delete() {
+        world.api.remove(path);
+        world.api.remove(LEASES + name);
+        world.api.remove(FENCES + name);
+    }
+
+    public void setUnschedulable(boolean now) {
+        world.api.merge(path, "{'spec':{'unschedulable':%s}}".formatted(now ? "true" : "null"));
+    }
+
+    public boolean isUnschedulable() {
+        return world.api.model.stored(path).at("/spec/unschedulable").asBoolean();
+    }
+
+    /** Returns whether the node has an object made from the remediation template. */
+    public boolean isFenced() {
+        return world.api.has(FENCES + name);
+    }
+
+    /** Returns whether the node has Fusebox's cordon, taint or remediation. */
+    public boolean isHeld() {
+        return isFenced()
+                || world.api.model.stored(path).at("/metadata/annotations").has(NodeFact.MARKER);
+    }
+
+    boolean takesPods() {
+        return ready
+                && world.api.has(path)
+                && !isUnschedulable()
+                && world.api.model.stored(path).at("/spec/taints").isEmpty();
+    }
+
+    boolean isCutOff() {
+        return cutOff;
+    }
+
+    boolean reachesApi() {
+        return powerCuts == 0 && !cutOff && !kubeletSilent;
+    }
+
+    /** Returns whether neither the kubelet nor any member on the node can be reached. */
+    boolean isLost() {
+        return !reachesApi() && pods().stream().noneMatch(SimPod::isReachable);
+    }
+
+    private void sync() {
+        if (!world.api.isUp()) {
+            // The node controller starts again with the API server.
+            seenAt = world.now();
+        } else if (reachesApi()) {
+            report();
+        } else if (world.now() - seenAt >= GRACE_SECONDS) {
+            giveUp();
+        }
+    }
+
+    private void report() {
+        seenAt = world.now();
+        if (!world.api.has(path)) {
+            register();
+        }
+        if (!ready) {
+            ready = true;
+            world.api.setCondition(path, "Ready", "True");
+        }
+        if (world.now() - renewedAt >= RENEW_SECONDS) {
+            renewedAt = world.now();
+            world.api.store(
+                    LEASES + name, "{'metadata':{'name':'" + name + "'},'spec':{'renewTime':'" + world.wall() + "'}}");
+        }
+        pods().forEach(SimPod::sync);
+    }
+
+    private void giveUp() {
+        if (ready) {
+            ready = false;
+            world.api.setCondition(path, "Ready", "Unknown");
+            pods().forEach(SimPod::markNotReady);
+        }
+        for (SimPod pod : pods()) {
+            if (!world.api.has(path)) {
+                world.api.remove(pod.path);
+            } else if (pod.isLive() && world.now() - seenAt - GRACE_SECONDS >= pod.group.tolerationSeconds) {
+                world.log("Kubernetes deletes " + pod + ", whose node does not answer");
+                world.api.delete(pod.path, Map.of());
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

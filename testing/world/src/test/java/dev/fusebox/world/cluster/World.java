@@ -1,0 +1,118 @@
+package dev.fusebox.world.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.lab.sim.world.Hosts;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A cluster in virtual time, on the simulator's network. The same seed and calls give the same run. Times are seconds.
+ * Not thread-safe.
+ */
+public final class World implements AutoCloseable {
+    public static final String TEMPLATE = "/apis/fence.example/v1/namespaces/fusebox-system/fencetemplates/fence";
+
+    /** The settings that hand a node to the remediator of {@link #TEMPLATE}. */
+    public static final String FENCE = "'nodeAction':'RemediationTemplate','remediationTemplate':"
+            + "{'apiVersion':'fence.example/v1','kind':'FenceTemplate','name':'fence'}";
+
+    private static final int MAX_PODS = 128;
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    public final SplittableRandom random;
+    public final ApiServer api = new ApiServer();
+    public final List<SimNode> nodes = new ArrayList<>();
+    public final List<SimGroup> groups = new ArrayList<>();
+    public final Operators operators;
+    public final Referee referee;
+    final Hosts hosts;
+
+    /** All pods that ever existed, by the number of their host. */
+    final List<SimPod> pods = new ArrayList<>();
+
+    private final List<String> timeline = new ArrayList<>();
+
+    /** Creates a cluster with that many nodes, two replicas of the operator, and no group. */
+    public World(long seed, int nodeCount) {
+        random = new SplittableRandom(seed);
+        hosts = new Hosts(MAX_PODS, seed);
+        api.store(TEMPLATE, "{'metadata':{'name':'fence'},'spec':{'template':{'spec':{'how':'off'}}}}");
+        for (int i = 0; i < nodeCount; i++) {
+            nodes.add(new SimNode(this, "n" + i));
+        }
+        operators = new Operators(this);
+        referee = new Referee(this);
+        // All nodes become ready, so that pods are spread over them.
+        run(2);
+    }
+
+    /** Adds a workload and its group in mode Enforce, with further fields of {@code spec.remediation}. */
+    public SimGroup addGroup(String name, int members, String remediation) {
+        SimGroup group = new SimGroup(this, name, members, remediation);
+        groups.add(group);
+        return group;
+    }
+
+    /** Runs until the groups have formed and the leader may act. */
+    public void warmUp() {
+        run(70);
+        assertThat(groups).as(this::timeline).allMatch(SimGroup::isWhole);
+    }
+
+    public void run(double seconds) {
+        hosts.run(nanos(seconds));
+    }
+
+    /** Runs until the condition holds, at most for that long. Returns whether it holds. */
+    public boolean runUntil(BooleanSupplier condition, double seconds) {
+        double end = now() + seconds;
+        while (!condition.getAsBoolean() && now() < end) {
+            run(0.5);
+        }
+        return condition.getAsBoolean();
+    }
+
+    public void after(double seconds, Runnable task) {
+        hosts.after(nanos(seconds), task);
+    }
+
+    /** Runs the task once per second, and returns what stops that. */
+    public Runnable everySecond(Runnable task) {
+        SimProcess controller = new SimProcess(this);
+        after(random.nextDouble(), () -> controller.every(nanos(1), task));
+        return controller::end;
+    }
+
+    public double now() {
+        return hosts.nowNanos() / 1e9;
+    }
+
+    public Instant wall() {
+        return START.plusNanos(hosts.nowNanos());
+    }
+
+    static long nanos(double seconds) {
+        return (long) (seconds * 1e9);
+    }
+
+    /** Adds a line to the timeline. */
+    public void log(String line) {
+        timeline.add(String.format(Locale.ROOT, "%8.3f %s", now(), line));
+    }
+
+    /** Returns the faults, statuses, events and actions so far. */
+    public String timeline() {
+        return "\n" + String.join("\n", timeline) + "\n";
+    }
+
+    @Override
+    public void close() {
+        operators.close();
+        pods.forEach(SimPod::removeFiles);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.fusebox.world.fault;
+
+import dev.fusebox.world.cluster.SimPod;
+import dev.fusebox.world.cluster.World;
+import java.util.List;
+
+/** One kind of fault. */
+public interface Fault {
+    /** Begins the fault at the pod, its node or its group. A fault that lasts ends after that time. */
+    void inject(World world, SimPod pod, double seconds);
+
+    /** Returns the kinds that call for a repair. */
+    static List<Fault> failures() {
+        return all().subList(0, 4);
+    }
+
+    /** Returns all kinds, the {@link #failures} first. */
+    static List<Fault> all() {
+        return List.of(
+                new NodeLost(),
+                new NodeCutOff(),
+                new ApplicationFails(),
+                new PodFrozen(),
+                new ApplicationCrashes(),
+                new NodeRebooted(),
+                new NodeDeleted(),
+                new NodeDrained(),
+                new KubeletSilent(),
+                new PodEvicted(),
+                new PodForceDeleted(),
+                new PodPartitioned(),
+                new AgentsLoseOperator(),
+                new ApiServerDown(),
+                new ApiServerFlaky(),
+                new OperatorPaused(),
+                new LeaderLost(),
+                new OwnerPauses(),
+                new OwnerChangesGroup(),
+                new GroupRecreated(),
+                new EvictionsRefused());
+    }
+}
