@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -51,8 +52,10 @@ public final class CertificateEnrolment {
     private static final long MAX_POLL_MILLISECONDS = 4_000;
     private static final int POLLS_PER_WAIT = 20;
 
-    /** Poll interval once there is a certificate: the installation may stop issuing certificates. */
-    private static final long CERTIFIED_POLL_MILLISECONDS = 300_000;
+    /** Poll interval once there is a certificate: the installation may stop issuing certificates, or be replaced. */
+    private static final long CERTIFIED_POLL_MILLISECONDS = 60_000;
+
+    private static final long MIN_RENEWAL_MILLISECONDS = 300_000;
 
     private static final long FIRST_RETRY_MILLISECONDS = 200;
     private static final long LONGEST_FIRST_RETRY_MILLISECONDS = 30_000;
@@ -122,7 +125,7 @@ public final class CertificateEnrolment {
         changed = whenChanged;
         thread.execute(() -> {
             restore();
-            reconcile();
+            poll();
         });
     }
 
@@ -135,6 +138,27 @@ public final class CertificateEnrolment {
         } catch (IOException | GeneralSecurityException broken) {
             LOG.warning("the certificate in " + savedFile.orElseThrow() + " cannot be used (" + broken.getMessage()
                     + "): this agent asks the operator for a new one");
+        }
+    }
+
+    private void poll() {
+        if (own.filter(this::authoritiesWereReplaced).isPresent()) {
+            renewal = Instant.MIN;
+        }
+        reconcile();
+    }
+
+    /**
+     * Returns whether the operator has lost its keys and made new ones, so that it no longer accepts this certificate.
+     * A regular rotation keeps the previous authority.
+     */
+    private boolean authoritiesWereReplaced(Credential credential) {
+        try {
+            List<X509Certificate> published = folder.authorities();
+            return !published.isEmpty() && Collections.disjoint(published, credential.authorities());
+        } catch (IOException | GeneralSecurityException unusable) {
+            // The next renewal reports this.
+            return false;
         }
     }
 
@@ -253,7 +277,7 @@ public final class CertificateEnrolment {
         next = Optional.empty();
         use(credential);
         // If the operator's clock is behind, a new certificate may be due for renewal already.
-        Instant earliest = clock.instant().plusMillis(CERTIFIED_POLL_MILLISECONDS);
+        Instant earliest = clock.instant().plusMillis(MIN_RENEWAL_MILLISECONDS);
         renewal = renewal.isAfter(earliest) ? renewal : earliest;
         try {
             if (savedFile.isPresent()) {
@@ -303,6 +327,6 @@ public final class CertificateEnrolment {
     }
 
     private void reconcileAfter(long milliseconds) {
-        thread.schedule(this::reconcile, milliseconds, TimeUnit.MILLISECONDS);
+        thread.schedule(this::poll, milliseconds, TimeUnit.MILLISECONDS);
     }
 }

@@ -18,6 +18,8 @@ public final class IdentityFolder {
     private final Path plainText;
     private final Path authorities;
     private volatile boolean hasToken;
+    private String parsedText = "";
+    private List<X509Certificate> parsed = List.of();
 
     public IdentityFolder(Path folder) {
         this.token = folder.resolve("token");
@@ -59,8 +61,13 @@ public final class IdentityFolder {
         return Files.readString(token);
     }
 
-    /** Returns the operator's authorities; none as long as the ConfigMap is missing. */
-    List<X509Certificate> authorities() throws IOException, GeneralSecurityException {
-        return Files.exists(authorities) ? Pem.certificates(Files.readString(authorities)) : List.of();
+    /** Returns the operator's authorities; none as long as the ConfigMap is missing. Parses only a changed file. */
+    synchronized List<X509Certificate> authorities() throws IOException, GeneralSecurityException {
+        String text = Files.exists(authorities) ? Files.readString(authorities) : "";
+        if (!text.equals(parsedText)) {
+            parsed = List.copyOf(Pem.certificates(text));
+            parsedText = text;
+        }
+        return parsed;
     }
 }

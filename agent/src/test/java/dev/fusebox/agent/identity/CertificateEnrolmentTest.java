@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.identity.Pem;
+import dev.fusebox.identity.authority.CertificateAuthorities;
 import io.grpc.InsecureChannelCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -286,5 +287,46 @@ class CertificateEnrolmentTest {
         operator.ahead = Duration.ZERO;
         thread.run(MINUTE);
         assertThat(left(credentials)).isGreaterThan(Duration.ofHours(23));
+    }
+
+    @Test
+    void aNewInstallationIsAskedForACertificateWithinAMinute() throws IOException, GeneralSecurityException {
+        TlsCredentials running = start();
+        thread.run(SECOND);
+        operator.authorities = CertificateAuthorities.first("cluster.local", thread.instant());
+        bringFiles();
+        TlsCredentials newPod = start(Optional.empty(), 2);
+        thread.run(MINUTE);
+        assertThat(accept(running, newPod)).isTrue();
+
+        thread.run(Duration.ofHours(1));
+        assertThat(operator.tokens).hasSize(3);
+    }
+
+    @Test
+    void aReplicaThatStillSignsWithTheOldAuthorityIsAskedAgainSlowly() throws IOException {
+        start();
+        thread.run(SECOND);
+        CertificateAuthorities other = CertificateAuthorities.first("cluster.local", thread.instant());
+        Files.writeString(
+                folder.resolve("authorities.pem"),
+                Pem.encode(other.certificates().get(0)));
+        thread.run(MINUTE.multipliedBy(10));
+
+        assertThat(operator.tokens).hasSizeBetween(5, 11);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"})
+    void unusableAuthoritiesCauseNoEarlyRenewal(String text) throws IOException {
+        start();
+        thread.run(SECOND);
+        Files.writeString(folder.resolve("authorities.pem"), text);
+        thread.run(Duration.ofHours(1));
+        assertThat(operator.tokens).hasSize(1);
+
+        bringFiles();
+        thread.run(Duration.ofHours(12));
+        assertThat(operator.tokens).hasSize(2);
     }
 }
