@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 
 /**
  * Validates every message before it changes any state: lengths, ranges, known values, and no characters that could
- * forge a log line or control a terminal. Pure.
+ * forge a log line or control a terminal. Values that are copied into a status have the CRD's bounds, because the API
+ * server would refuse the whole status. Pure.
  */
 final class MessageCheck {
     private static final int MAX_ID = 63;
@@ -23,7 +24,8 @@ final class MessageCheck {
     private static final int MAX_GROUPS = 64;
     private static final int MAX_OBSERVERS = 1_000;
     private static final int MAX_PORT = 65_535;
-    private static final long MAX_STEP = (1L << 53) - 1;
+    private static final int MAX_LEVEL_MILLI = 300_000;
+    private static final long MAX_JSON_INTEGER = (1L << 53) - 1;
     private static final int MAX_HUNG_MEMBERS = 8;
     private static final int MAX_PROGRESS_BYTES = 16 * 1024;
 
@@ -104,7 +106,7 @@ final class MessageCheck {
         if (hello.getGroupsCount() > MAX_GROUPS) {
             return Optional.of("more than " + MAX_GROUPS + " groups");
         }
-        if (hello.getPeerPort() < 0 || hello.getPeerPort() > MAX_PORT) {
+        if (!within(hello.getPeerPort(), 0, MAX_PORT)) {
             return Optional.of("peer_port must be 0 to " + MAX_PORT);
         }
         Optional<String> fault = id(hello.getMember(), "member");
@@ -122,13 +124,21 @@ final class MessageCheck {
 
     private static Optional<String> group(GroupReport report) {
         boolean unknown = report.getFuse() == FuseState.FUSE_UNSPECIFIED || report.getFuse() == FuseState.UNRECOGNIZED;
-        return epoch(report.getGroupEpoch()).or(() -> unknown ? Optional.of("unknown fuse state") : Optional.empty());
+        return epoch(report.getGroupEpoch())
+                .or(() -> unknown ? Optional.of("unknown fuse state") : Optional.empty())
+                .or(() -> report.getCause().getSubjectsList().stream()
+                        .flatMap(subject -> id(subject, "cause.subjects").stream())
+                        .findFirst());
     }
 
     private static Optional<String> member(MemberReport report) {
         boolean unknown = report.getState() == MemberReport.State.STATE_UNSPECIFIED
                 || report.getState() == MemberReport.State.UNRECOGNIZED;
+        boolean inRange = within(report.getVotes(), 0, MAX_OBSERVERS)
+                && within(report.getObservers(), 0, MAX_OBSERVERS)
+                && within(report.getLevelMilli(), 0, MAX_LEVEL_MILLI);
         return epoch(report.getGroupEpoch())
+                .or(() -> inRange ? Optional.empty() : Optional.of("votes, observers or level out of range"))
                 .or(() -> id(report.getSubject(), "subject"))
                 .or(() -> unknown ? Optional.of("unknown member state") : Optional.empty())
                 .or(() -> report.getBlindObserversCount() > MAX_OBSERVERS
@@ -138,7 +148,7 @@ final class MessageCheck {
 
     private static Optional<String> progress(ProgressReport report) {
         boolean inRange = report.getStep() >= 0
-                && report.getStep() <= MAX_STEP
+                && report.getStep() <= MAX_JSON_INTEGER
                 && report.getHangMilliseconds() >= 0
                 && report.getHungMembersCount() <= MAX_HUNG_MEMBERS
                 && report.getSerializedSize() <= MAX_PROGRESS_BYTES;
@@ -155,7 +165,7 @@ final class MessageCheck {
 
     private static Optional<String> epoch(GroupEpoch groupEpoch) {
         int length = groupEpoch.getGroup().length();
-        return length < 1 || length > MAX_GROUP || groupEpoch.getEpoch() < 1
+        return !within(length, 1, MAX_GROUP) || !within(groupEpoch.getEpoch(), 1, MAX_JSON_INTEGER)
                 ? Optional.of("group or epoch out of range")
                 : Optional.empty();
     }
@@ -164,5 +174,9 @@ final class MessageCheck {
         return id.isEmpty() || id.length() > MAX_ID
                 ? Optional.of(field + " must have 1 to " + MAX_ID + " characters")
                 : Optional.empty();
+    }
+
+    private static boolean within(long value, long min, long max) {
+        return value >= min && value <= max;
     }
 }

@@ -1,0 +1,41 @@
+package dev.fusebox.operator.ingest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.TextFormat;
+import dev.fusebox.proto.v1.AgentMessage;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Values that are copied into a status must fit the CRD, or the API server refuses the whole status. */
+class MessageCheckTest {
+    private static Optional<String> fault(String start, Object value, String end) throws TextFormat.ParseException {
+        return MessageCheck.fault(TextFormat.parse(start + value + end, AgentMessage.class));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"votes, 1000", "observers, 1000", "level_milli, 300000"})
+    void theFiguresOfASuspectAreBounded(String field, int max) throws TextFormat.ParseException {
+        String start = "member { group_epoch { group: 'g' epoch: 1 } subject: 'b' state: FAILED " + field + ": ";
+        assertThat(fault(start, 0, "}")).isEmpty();
+        assertThat(fault(start, max, "}")).isEmpty();
+        assertThat(fault(start, max + 1, "}")).isPresent();
+        assertThat(fault(start, 1L << 31, "}")).as("negative as an int").isPresent();
+    }
+
+    @Test
+    void anEpochIsBounded() throws TextFormat.ParseException {
+        String start = "hello { member: 'a' groups { fuse: INTACT group_epoch { group: 'g' epoch: ";
+        assertThat(fault(start, (1L << 53) - 1, "}}}")).isEmpty();
+        assertThat(fault(start, 1L << 53, "}}}")).isPresent();
+    }
+
+    @Test
+    void theSubjectsOfABurnAreIds() throws TextFormat.ParseException {
+        String start = "group { group_epoch { group: 'g' epoch: 1 } fuse: BURNT cause { subjects: 'a' subjects: '";
+        assertThat(fault(start, "b".repeat(63), "'}}")).isEmpty();
+        assertThat(fault(start, "b".repeat(64), "'}}")).isPresent();
+    }
+}
