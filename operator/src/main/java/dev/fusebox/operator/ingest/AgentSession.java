@@ -76,11 +76,16 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
         }
         switch (incoming) {
             case AgentGrpcMethods.Incoming.Unreadable unreadable -> drop(unreadable.why());
-            case AgentGrpcMethods.Incoming.Read read -> handle(MessageCheck.printable(read.message()));
+            case AgentGrpcMethods.Incoming.Read read ->
+                handle(MessageCheck.printable(NewerMessages.withoutUnsupportedGroups(read.message())));
         }
     }
 
     private void handle(AgentMessage message) {
+        if (uid.isPresent() && NewerMessages.isUnsupported(message)) {
+            drop(rateLimit.tryAcquire(clock.getAsLong()) ? DropReason.UNSUPPORTED : DropReason.TOO_FAST);
+            return;
+        }
         Optional<String> fault = MessageCheck.fault(message);
         if (fault.isPresent()) {
             drop(DropReason.MALFORMED);

@@ -6,6 +6,8 @@ import java.util.Locale;
 public enum DropReason {
     /** The message could not be decoded, or a field is out of range. */
     MALFORMED,
+    /** Of a kind, or about a state, that only a newer operator knows. */
+    UNSUPPORTED,
     /** Longer than 64 KiB. */
     OVERSIZED,
     /** The first message of a stream did not state or did not prove the agent's identity. */
@@ -35,7 +37,7 @@ public enum DropReason {
         return switch (this) {
             case MALFORMED, OVERSIZED, UNKNOWN_GROUP, FOREIGN_GROUP, WRONG_EPOCH -> 1;
             case TOO_FAST -> 0.01;
-            case STRANGER, NO_ROOM, STALE, QUARANTINED -> 0;
+            case UNSUPPORTED, STRANGER, NO_ROOM, STALE, QUARANTINED -> 0;
         };
     }
 }
