@@ -10,8 +10,10 @@ import io.fabric8.kubernetes.api.model.events.v1.EventSeries;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.HttpURLConnection;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -26,6 +28,9 @@ import org.slf4j.LoggerFactory;
 public final class EventQueue implements AutoCloseable {
     private static final long FIRST_WAIT_MILLISECONDS = 200;
     private static final long LONGEST_WAIT_MILLISECONDS = 5_000;
+    /** A failed write of an older event is not retried. Kubernetes keeps events for this long by default. */
+    private static final Duration MAX_AGE = Duration.ofHours(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(EventQueue.class);
 
     private final EventBacklog waiting = new EventBacklog();
@@ -50,7 +55,7 @@ public final class EventQueue implements AutoCloseable {
 
     /** Queues an event for the FailureGroup, and for the pod or node that the event names. Does not block. */
     public void offer(String namespace, String name, String uid, GroupEvent event) {
-        if (!waiting.offer(new EventBacklog.Entry(namespace, name, uid, event, wall.instant()))) {
+        if (!waiting.offer(new EventBacklog.Entry(namespace, name, uid, event, wall.instant(), Optional.empty()))) {
             LOG.warn(
                     "group={}/{} too many events, not written: {} {}",
                     namespace,
@@ -72,11 +77,15 @@ public final class EventQueue implements AutoCloseable {
 
     private void run() {
         try {
+            long bound = FIRST_WAIT_MILLISECONDS;
             while (true) {
-                EventBacklog.Entry next = waiting.take();
-                for (Event event : EventDocuments.of(
-                        next.namespace(), next.name(), next.uid(), next.event(), instance, next.at())) {
-                    write(event);
+                EventBacklog.Entry next =
+                        waiting.take(1 + ThreadLocalRandom.current().nextLong(bound));
+                if (!write(next)) {
+                    bound = Math.clamp(2 * bound, FIRST_WAIT_MILLISECONDS, LONGEST_WAIT_MILLISECONDS);
+                } else if (next.failedIn().isPresent()) {
+                    // An outage may be over, so the next paused namespace is retried at once.
+                    bound = 1;
                 }
             }
         } catch (InterruptedException ended) {
@@ -84,11 +93,35 @@ public final class EventQueue implements AutoCloseable {
         }
     }
 
-    private void write(Event event) throws InterruptedException {
-        long bound = FIRST_WAIT_MILLISECONDS;
-        while (!leads.getAsBoolean() || !tryWrite(event)) {
-            TimeUnit.MILLISECONDS.sleep(1 + ThreadLocalRandom.current().nextLong(bound));
-            bound = Math.min(LONGEST_WAIT_MILLISECONDS, 2 * bound);
+    /** Writes the entry's objects. Returns false after a failure that may be temporary. */
+    private boolean write(EventBacklog.Entry entry) throws InterruptedException {
+        for (Event event :
+                EventDocuments.of(entry.namespace(), entry.name(), entry.uid(), entry.event(), instance, entry.at())) {
+            while (!leads.getAsBoolean()) {
+                TimeUnit.MILLISECONDS.sleep(FIRST_WAIT_MILLISECONDS);
+            }
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            if (!tryWrite(event)) {
+                retryOrGiveUp(entry, event.getMetadata().getNamespace());
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void retryOrGiveUp(EventBacklog.Entry entry, String failedIn) {
+        if (wall.instant().isBefore(entry.at().plus(MAX_AGE))) {
+            waiting.putBack(entry, failedIn);
+        } else {
+            LOG.warn(
+                    "group={}/{} the API server still fails in namespace {}, event not written: {} {}",
+                    entry.namespace(),
+                    entry.name(),
+                    failedIn,
+                    entry.event().reason(),
+                    entry.event().message());
         }
     }
 
