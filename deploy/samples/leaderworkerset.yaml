@@ -19,8 +19,9 @@ spec:
   replicas: 1
   leaderWorkerTemplate:
     size: 4
-    # What Fusebox does in place and at once, the controller need not do by deleting all pods.
-    restartPolicy: None
+    # Keep this default: the operator repairs no pod of a LeaderWorkerSet. fusebox-run starts a failed command again
+    # inside its container, which does not make the controller recreate the group.
+    restartPolicy: RecreateGroupOnPodRestart
     workerTemplate:
       spec:
         containers:
