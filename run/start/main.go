@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 )
@@ -15,19 +16,47 @@ const java = "/java/bin/java"
 
 var ignored = []string{"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "LD_PRELOAD", "LD_LIBRARY_PATH"}
 
-// javaEnvironment removes the ignored variables. FUSEBOX_JAVA_OPTIONS becomes _JAVA_OPTIONS, which
-// overrides the image's own options.
+// The operator's java.args set this heap and direct memory, for the chart's default memory limit.
+const (
+	defaultLimitMiB  = 384
+	defaultHeapMiB   = 160
+	defaultDirectMiB = 64
+)
+
+// maxLimitMiB keeps the heap small enough for compressed pointers, which the class archive needs.
+const maxLimitMiB = 48 * 1024
+
+// memoryOptions scales the operator's heap and direct memory up to a memory limit above the default.
+func memoryOptions(limitMiB string) []string {
+	limit, err := strconv.Atoi(limitMiB)
+	if err != nil || limit <= defaultLimitMiB {
+		return nil
+	}
+	limit = min(limit, maxLimitMiB)
+	return []string{
+		fmt.Sprintf("-Xmx%dm", limit*defaultHeapMiB/defaultLimitMiB),
+		fmt.Sprintf("-XX:MaxDirectMemorySize=%dm", limit*defaultDirectMiB/defaultLimitMiB),
+	}
+}
+
+// javaEnvironment removes the ignored variables and sets _JAVA_OPTIONS, which overrides the image's
+// own options. FUSEBOX_JAVA_OPTIONS comes last in it, and so overrides the memory options.
 func javaEnvironment(environment []string) []string {
-	var kept []string
+	var kept, options []string
 	for _, variable := range environment {
-		name, value, _ := strings.Cut(variable, "=")
-		if name == "FUSEBOX_JAVA_OPTIONS" {
-			kept = append(kept, "_JAVA_OPTIONS="+value)
-		} else if !slices.Contains(ignored, name) {
+		switch name, value, _ := strings.Cut(variable, "="); {
+		case name == "FUSEBOX_OPERATOR_MEMORY_MIB":
+			options = append(memoryOptions(value), options...)
+		case name == "FUSEBOX_JAVA_OPTIONS":
+			options = append(options, value)
+		case !slices.Contains(ignored, name):
 			kept = append(kept, variable)
 		}
 	}
-	return kept
+	if len(options) == 0 {
+		return kept
+	}
+	return append([]string{"_JAVA_OPTIONS=" + strings.Join(options, " ")}, kept...)
 }
 
 func main() {

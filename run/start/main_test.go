@@ -14,3 +14,25 @@ func TestOnlyFuseboxOptionsReachJava(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestTheOperatorsHeapGrowsWithItsMemoryLimit(t *testing.T) {
+	for limit, want := range map[string][]string{
+		"":        nil,
+		"much":    nil,
+		"256":     nil,
+		"384":     nil,
+		"768":     {"_JAVA_OPTIONS=-Xmx320m -XX:MaxDirectMemorySize=128m"},
+		"1000000": {"_JAVA_OPTIONS=-Xmx20480m -XX:MaxDirectMemorySize=8192m"},
+	} {
+		if got := javaEnvironment([]string{"FUSEBOX_OPERATOR_MEMORY_MIB=" + limit}); !slices.Equal(got, want) {
+			t.Errorf("limit %q: got %q, want %q", limit, got, want)
+		}
+	}
+}
+
+func TestExplicitOptionsOverrideTheMemoryLimit(t *testing.T) {
+	got := javaEnvironment([]string{"FUSEBOX_JAVA_OPTIONS=-Xmx500m", "FUSEBOX_OPERATOR_MEMORY_MIB=768"})
+	if want := []string{"_JAVA_OPTIONS=-Xmx320m -XX:MaxDirectMemorySize=128m -Xmx500m"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
