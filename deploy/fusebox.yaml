@@ -1533,6 +1533,9 @@ spec:
           valueFrom: {fieldRef: {fieldPath: status.podIP}}
         - name: FUSEBOX_LOG_FORMAT
           value: plain
+        # The heap grows with this limit.
+        - name: FUSEBOX_OPERATOR_MEMORY_MIB
+          valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: 1Mi}}
         ports:
         - {name: agents, containerPort: 7443}
         - {name: metrics, containerPort: 9090}

@@ -3,7 +3,7 @@
 # Operators: one leads, the others are ready to. 0 switches it off: agents go on detecting and telling without it.
 replicas: 2
 
-# Whether replicas elect a leader, by a Lease in this namespace. Only a single replica can do without.
+# Whether replicas elect a leader, by a Lease in this namespace. Only a single replica can do without; an upgrade then stops it before it starts the new one.
 leaderElection: true
 
 # Whether a FlowSchema gives that Lease priority on an overloaded API server.
@@ -125,12 +125,16 @@ networkPolicy:
   # Lets in agents (7443) and, with metrics, scrapes (9090); nothing else.
   enabled: false
 
+# The operator's heap and its limit of agents grow with limits.memory: 160 MiB and 5000 agents for each 384Mi.
 resources:
   requests:
     cpu: 50m
     memory: 192Mi
   limits:
     memory: 384Mi
+
+# The operator's PriorityClass. Choose one at least as high as that of your workloads, or their pods can preempt the operator.
+priorityClassName: ""
 
 nodeSelector:
   kubernetes.io/os: linux

@@ -7,8 +7,13 @@ metadata:
 spec:
   replicas: {{ .Values.replicas }}
   strategy:
+    {{- if .Values.leaderElection }}
     type: RollingUpdate
     rollingUpdate: {maxSurge: 1, maxUnavailable: 1}
+    {{- else }}
+    # Without an election, an old and a new pod would both lead.
+    type: Recreate
+    {{- end }}
   selector:
     matchLabels: {{- include "fusebox.selector" . | nindent 6 }}
   template:
@@ -22,6 +27,9 @@ spec:
         {{- end }}
     spec:
       serviceAccountName: {{ include "fusebox.operator" . }}
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ quote . }}
+      {{- end }}
       enableServiceLinks: false
       terminationGracePeriodSeconds: 15
       containers:
@@ -58,6 +66,11 @@ spec:
           valueFrom: {fieldRef: {fieldPath: status.podIP}}
         - name: FUSEBOX_LOG_FORMAT
           value: {{ .Values.logFormat }}
+        {{- if ((.Values.resources).limits).memory }}
+        # The heap grows with this limit.
+        - name: FUSEBOX_OPERATOR_MEMORY_MIB
+          valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: 1Mi}}
+        {{- end }}
         ports:
         - {name: agents, containerPort: 7443}
         {{- if .Values.metrics.enabled }}
