@@ -14,8 +14,8 @@
 
   <properties>
     <skipPitest>false</skipPitest>
-    <targetClasses>dev.fusebox.operator.health.judgement.*</targetClasses>
-    <targetTests>${targetClasses},dev.fusebox.operator.health.review.*</targetTests>
+    <targetClasses>dev.fusebox.operator.rules.*</targetClasses>
+    <targetTests>${targetClasses}</targetTests>
     <fusebox.image.skip>false</fusebox.image.skip>
     <fusebox.image.name>operator</fusebox.image.name>
     <fusebox.image.main>dev.fusebox.operator.Main</fusebox.image.main>

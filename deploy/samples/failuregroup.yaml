@@ -47,4 +47,5 @@ spec:
     minIntervalSeconds: 60
     stormCooldownSeconds: 60
     healthyDelaySeconds: 30
+    nodeConditions: []  # faults that other tools report, such as {type: KernelDeadlock}
     # Do not list pauses in a manifest, not even as an empty list: each apply would undo `kubectl fusebox pause`.

@@ -31,6 +31,7 @@ nodeActions:
   # Whether the operator may cordon, taint and mark nodes, for FailureGroups that ask for it.
   enabled: false
   # Namespaces whose FailureGroups may ask for that; empty means all. Who may edit FailureGroups there chooses what is done to a dead node.
+  # Only namespaces named here may also act on a live node, because of spec.remediation.nodeConditions.
   namespaces: []
   # Definitions of the remediation templates in the operator's namespace that FailureGroups may ask for, such as
   # selfnoderemediationtemplates.self-node-remediation.medik8s.io: it then makes objects of them, and deletes these.

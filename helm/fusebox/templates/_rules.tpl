@@ -32,7 +32,7 @@
 {{- end }}
 {{- end }}
 
-{{/* Leadership, the ledger of budgets, and remediation templates. Objects that are yet to be made have no names for RBAC. */}}
+{{/* Leadership, the ledger of earlier releases, and remediation templates. Objects that are yet to be made have no names for RBAC. */}}
 {{- define "fusebox.ownRules" -}}
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -47,7 +47,7 @@
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [fusebox-ledger]
-  verbs: [get, update]
+  verbs: [get]
 {{- if include "fusebox.identity" . }}
 - apiGroups: [""]
   resources: [secrets]

@@ -376,9 +376,10 @@ spec:
                     - type: "string"
                     default: "25%"
                     description: "With more unhealthy members than this, counting\
-                      \ those of one node as one, the operator distrusts its own view\
-                      \ and does nothing. A number from 1 to 1000, or 1% to 100% of\
-                      \ the members, rounded down and at least 1."
+                      \ those of one node as one unless every node has some, the operator\
+                      \ distrusts its own view and does nothing. A number from 1 to\
+                      \ 1000, or 1% to 100% of the members, rounded down and at least\
+                      \ 1."
                     maxLength: 4
                     maximum: 1000.0
                     minimum: 1.0
@@ -412,12 +413,36 @@ spec:
                     - "RemediationTemplate"
                     - "Taint"
                     type: "string"
+                  nodeConditions:
+                    description: "Node conditions by which other tools report a fault,\
+                      \ such as GpuXidError or KernelDeadlock. When a member fails\
+                      \ on a node that has one, podAction Restart evicts it, and nodeAction\
+                      \ applies even to a Ready node if the chart's nodeActions.namespaces\
+                      \ names this namespace. At most 16."
+                    items:
+                      properties:
+                        status:
+                          default: "True"
+                          description: "The status that means a fault: True or False."
+                          maxLength: 5
+                          pattern: "^(True|False)$"
+                          type: "string"
+                        type:
+                          description: "The condition's type."
+                          maxLength: 316
+                          minLength: 1
+                          type: "string"
+                      required:
+                      - "type"
+                      type: "object"
+                    maxItems: 16
+                    type: "array"
                   patienceSeconds:
                     default: 30
                     description: "Before anything is done to a failed pod its kubelet\
-                      \ has so long to mend it, counted anew from each start of its\
-                      \ containers; while a container is down that its kubelet starts\
-                      \ again, nothing is done at all. 0 to 3600 s."
+                      \ has this long to mend it, counted anew from each start of\
+                      \ its containers. Until the third restart, nothing is done while\
+                      \ the kubelet waits to restart a container. 0 to 3600 s."
                     maximum: 3600.0
                     minimum: 0.0
                     type: "integer"
@@ -437,10 +462,11 @@ spec:
                     default: "Restart"
                     description: "What may be done to a failed pod: None; Restart\
                       \ lets its own agent restart its containers in place, and means\
-                      \ Evict where the agent's container has no rule for that; Evict\
-                      \ respects PodDisruptionBudgets; Delete does not. A restart\
-                      \ in place runs init containers again, and under restartPolicy\
-                      \ OnFailure counts against a Job's backoffLimit once per container."
+                      \ Evict if the agent does not answer, its container has no rule\
+                      \ for that, or the node has one of nodeConditions; Evict respects\
+                      \ PodDisruptionBudgets; Delete does not. A restart in place\
+                      \ runs init containers again, and under restartPolicy OnFailure\
+                      \ counts against a Job's backoffLimit once per container."
                     enum:
                     - "Delete"
                     - "Evict"
@@ -718,6 +744,11 @@ spec:
                         type: "string"
                       maxItems: 32
                       type: "array"
+                    replacingPods:
+                      description: "True while the surviving pods are being replaced\
+                        \ under fate RestartPods, so that a new leader goes on with\
+                        \ it."
+                      type: "boolean"
                     result:
                       description: "How the action ended, or the reason of the first\
                         \ rule that forbade one; one CamelCase word, of the newest\
@@ -859,6 +890,45 @@ spec:
                 maximum: 9.007199254740991E15
                 minimum: 0.0
                 type: "integer"
+              repairs:
+                description: "The repairs that count against maxActions and minIntervalSeconds."
+                properties:
+                  actions:
+                    description: "The repairs, newest first. All evictions after one\
+                      \ burn under fate RestartPods are one."
+                    items:
+                      properties:
+                        action:
+                          description: "A value of podAction or nodeAction; empty\
+                            \ for a repair by an earlier release."
+                          maxLength: 63
+                          type: "string"
+                        at:
+                          description: "When the repair began."
+                          maxLength: 40
+                          type: "string"
+                        id:
+                          description: "The same for every attempt at this repair."
+                          maxLength: 63
+                          type: "string"
+                        uid:
+                          description: "UID of the pod or node; empty for a repair\
+                            \ by an earlier release."
+                          maxLength: 63
+                          type: "string"
+                      type: "object"
+                    maxItems: 1000
+                    type: "array"
+                  exhausted:
+                    description: "Whether maxActions was reached; it lasts until that\
+                      \ annotation has a new value."
+                    type: "boolean"
+                  resumeHash:
+                    description: "Hash of the annotation fusebox.dev/resume under\
+                      \ which these repairs count."
+                    maxLength: 16
+                    type: "string"
+                type: "object"
               step:
                 description: "The lowest step that the members' applications report.\
                   \ Updated every 30 s."

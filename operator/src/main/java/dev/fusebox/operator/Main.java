@@ -1,8 +1,8 @@
 package dev.fusebox.operator;
 
+import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
-import dev.fusebox.operator.hub.Moment;
 import dev.fusebox.operator.ingest.AgentAttachGate;
 import dev.fusebox.operator.ingest.AgentGateway;
 import dev.fusebox.operator.kubernetes.DeniedPermissions;
@@ -10,13 +10,14 @@ import dev.fusebox.operator.kubernetes.EventQueue;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.kubernetes.KubernetesApi;
 import dev.fusebox.operator.kubernetes.RbacPermission;
+import dev.fusebox.operator.kubernetes.Read;
 import dev.fusebox.operator.leader.LeaderCandidate;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.leader.Redirects;
 import dev.fusebox.operator.leader.ReplicaIdentity;
 import dev.fusebox.operator.loop.HubLoop;
-import dev.fusebox.operator.remediation.Read;
 import dev.fusebox.operator.status.EventComposer;
+import dev.fusebox.operator.worker.RepairWorker;
 import dev.fusebox.proto.v1.Refusal;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -25,11 +26,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -148,6 +149,8 @@ public final class Main implements Callable<Integer> {
         DeniedPermissions rights =
                 new DeniedPermissions(missing -> loop.ifPresent(hub -> hub.submit(new HubInput.RightsMissing(
                         missing.stream().collect(Collectors.toMap(RbacPermission::text, RbacPermission::neededIn))))));
+        Supplier<Moment> moments =
+                () -> new Moment(clock.getAsLong(), wall.instant(), leadership.isLeader(), leadership.sinceNanos());
         Redirects redirects = new Redirects(leadership, new Random());
         String namespace = ReplicaIdentity.of(System.getenv(), agentsPort).namespace();
         try (KubernetesClient client = ApiClient.create();
@@ -164,12 +167,13 @@ public final class Main implements Callable<Integer> {
                         () -> cluster.filter(ControllerManager::synced).isPresent(),
                         () -> loop.map(HubLoop::lagNanos).orElse(0L));
                 HubLoop hub = new HubLoop(
-                        new Hub.Settings(
-                                "i-" + UUID.randomUUID().toString().substring(0, 13), Set.copyOf(nodeActionNamespaces)),
-                        () -> new Moment(
-                                clock.getAsLong(), wall.instant(), leadership.isLeader(), leadership.sinceNanos()),
-                        leadership::term,
-                        new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
+                        Set.copyOf(nodeActionNamespaces),
+                        moments,
+                        orders -> new RepairWorker(
+                                new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
+                                orders,
+                                leadership::term,
+                                moments)::run,
                         outputs(monitoring, events));
                 TransportSecurity security = security(client, instance, hub.hub(), monitoring, clock, wall);
                 AgentGateway agents = new AgentGateway(

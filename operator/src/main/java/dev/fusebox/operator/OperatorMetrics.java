@@ -160,14 +160,9 @@ final class OperatorMetrics implements AutoCloseable {
                                 group.progress().getHangMilliseconds() / 1e3, namespace(group), name(group))));
         gauge(
                 "fusebox_breaker_state",
-                "The cluster's breaker: 0 closed, 1 half open, 2 open.",
+                "The cluster's breaker: 0 closed, 2 open.",
                 List.of(),
-                gauge -> gauge.call(
-                        switch (hub.restraints().clusterBreaker()) {
-                            case CLOSED -> 0;
-                            case HALF_OPEN -> 1;
-                            case OPEN -> 2;
-                        }));
+                gauge -> gauge.call(hub.isBreakerOpen() ? 2 : 0));
         gauge(
                 "fusebox_nodes_held",
                 "Nodes that carry this operator's mark: cordoned, tainted or given to a remediator.",

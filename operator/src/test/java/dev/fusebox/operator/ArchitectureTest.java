@@ -56,36 +56,37 @@ class ArchitectureTest {
             .resideInAnyPackage("io.fabric8..", "io.javaoperatorsdk..");
 
     @ArchTest
-    static final ArchRule JUDGEMENT_SEES_FACTS_AND_NOTHING_ELSE = classes()
+    static final ArchRule RULES_SEE_FACTS_AND_NOTHING_ELSE = classes()
             .that()
-            .resideInAPackage("dev.fusebox.operator.health.judgement..")
+            .resideInAPackage("dev.fusebox.operator.rules..")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "dev.fusebox.operator.health.judgement..",
+                    "dev.fusebox.operator.rules..",
                     "dev.fusebox.operator.roster..",
                     "java.lang..",
                     "java.util",
+                    "java.time",
+                    "java.nio.charset",
+                    "dev.fusebox.proto.v1",
                     "java.util.function",
                     "java.util.stream",
                     "org.jspecify..");
 
     @ArchTest
-    static final ArchRule JUDGEMENT_THROWS_NO_DICE = noClasses()
-            .that()
-            .resideInAPackage("dev.fusebox.operator.health.judgement..")
-            .should()
-            .dependOnClassesThat()
-            .belongToAnyOf(java.util.Random.class, java.util.SplittableRandom.class, java.util.UUID.class);
-
-    @ArchTest
     static final ArchRule THE_HUB_HAS_NO_THREAD_CLOCK_OR_RANDOMNESS = noClasses()
             .that()
-            .resideInAnyPackage("dev.fusebox.operator.hub..", "dev.fusebox.operator.health..")
+            .resideInAnyPackage(
+                    "dev.fusebox.operator.hub..",
+                    "dev.fusebox.operator.health..",
+                    "dev.fusebox.operator.repair..",
+                    "dev.fusebox.operator.rules..")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(
-                    "java[.](lang[.](Thread|System)|time[.]Clock|net[.].*|nio[.].*|.*(Random|UUID|Future|Executor|Blocking).*)")
+                    "java[.](lang[.](Thread|System)|time[.]Clock|net[.].*|nio[.]file.*|.*(Random|Future|Executor|Blocking).*)")
             .orShould()
-            .callMethod(java.time.Instant.class, "now");
+            .callMethod(java.time.Instant.class, "now")
+            .orShould()
+            .callMethod(java.util.UUID.class, "randomUUID");
 }

@@ -3,16 +3,14 @@ package dev.fusebox.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.hub.HubInput;
-import dev.fusebox.operator.hub.Moment;
 import dev.fusebox.operator.kubernetes.DeniedPermissions;
 import dev.fusebox.operator.kubernetes.EventQueue;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
-import dev.fusebox.operator.kubernetes.KubernetesApi;
 import dev.fusebox.operator.kubernetes.TestingApi;
 import dev.fusebox.operator.loop.HubLoop;
-import dev.fusebox.operator.remediation.Read;
+import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.proto.v1.AgentHello;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -60,12 +58,11 @@ class ControllerManagerTest {
         client = api.client();
         events = new EventQueue(client, () -> leads, "test", Clock.systemUTC());
         hub = new HubLoop(
-                new Hub.Settings("test", Set.of()),
+                Set.of(),
                 // A fast clock, so that the tests do not wait for agents to attach.
                 // The hub never holds the Lease, so it starts no jobs.
                 () -> new Moment(10 * System.nanoTime(), Instant.EPOCH, false, 0),
-                () -> 1,
-                new KubernetesApi(client, "shop", "test", () -> new Read.Found<>(false)),
+                orders -> job -> Result.DONE,
                 new HubLoop.Outputs(
                         push -> rosters.add(new long[] {
                             push.message().getRoster().getGroupEpoch().getEpoch(), storedEpoch()

@@ -61,6 +61,9 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription("The newest action that was carried out or given up; absent before the first.")
     public LastAction lastAction;
 
+    @JsonPropertyDescription("The repairs that count against maxActions and minIntervalSeconds.")
+    public RepairsStatus repairs;
+
     @Size(max = 16)
     @JsonPropertyDescription(
             "Conditions that people and tools wait for; reasons are listed in docs/reference/status.md.")

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -32,7 +34,7 @@ public final class RemediationSpec {
 
     @Default("\"Restart\"")
     @JsonPropertyDescription(
-            "What may be done to a failed pod: None; Restart lets its own agent restart its containers in place, and means Evict where the agent's container has no rule for that; Evict respects PodDisruptionBudgets; Delete does not. A restart in place runs init containers again, and under restartPolicy OnFailure counts against a Job's backoffLimit once per container.")
+            "What may be done to a failed pod: None; Restart lets its own agent restart its containers in place, and means Evict if the agent does not answer, its container has no rule for that, or the node has one of nodeConditions; Evict respects PodDisruptionBudgets; Delete does not. A restart in place runs init containers again, and under restartPolicy OnFailure counts against a Job's backoffLimit once per container.")
     public PodAction podAction = PodAction.Restart;
 
     @Default("\"None\"")
@@ -44,15 +46,20 @@ public final class RemediationSpec {
     @Max(3_600)
     @Default("30")
     @JsonPropertyDescription(
-            "Before anything is done to a failed pod its kubelet has so long to mend it, counted anew from each start of its containers; while a container is down that its kubelet starts again, nothing is done at all. 0 to 3600 s.")
+            "Before anything is done to a failed pod its kubelet has this long to mend it, counted anew from each start of its containers. Until the third restart, nothing is done while the kubelet waits to restart a container. 0 to 3600 s.")
     public Integer patienceSeconds = 30;
 
     @JsonPropertyDescription("The template for nodeAction RemediationTemplate; for no other.")
     public TemplateReference remediationTemplate;
 
+    @Size(max = 16)
+    @JsonPropertyDescription(
+            "Node conditions by which other tools report a fault, such as GpuXidError or KernelDeadlock. When a member fails on a node that has one, podAction Restart evicts it, and nodeAction applies even to a Ready node if the chart's nodeActions.namespaces names this namespace. At most 16.")
+    public List<NodeCondition> nodeConditions;
+
     @Default("\"25%\"")
     @JsonPropertyDescription(
-            "With more unhealthy members than this, counting those of one node as one, the operator distrusts its own view and does nothing. A number from 1 to 1000, or 1% to 100% of the members, rounded down and at least 1.")
+            "With more unhealthy members than this, counting those of one node as one unless every node has some, the operator distrusts its own view and does nothing. A number from 1 to 1000, or 1% to 100% of the members, rounded down and at least 1.")
     public IntOrString maxUnhealthy = new IntOrString("25%");
 
     @Min(0)
@@ -126,5 +133,20 @@ public final class RemediationSpec {
         Cordon,
         Taint,
         RemediationTemplate
+    }
+
+    /** A node condition that counts as a fault. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static final class NodeCondition {
+        @Required
+        @Size(min = 1, max = 316)
+        @JsonPropertyDescription("The condition's type.")
+        public String type;
+
+        @Default("\"True\"")
+        @Size(max = 5)
+        @Pattern("^(True|False)$")
+        @JsonPropertyDescription("The status that means a fault: True or False.")
+        public String status = "True";
     }
 }

@@ -28,6 +28,9 @@ public final class AgentStates {
     /** Maximum number of member reports kept per agent, over all its groups. */
     static final int MAX_MEMBERS = 4_096;
 
+    /** A higher epoch comes from a broken agent, and would leave no room below the CRD's bound. */
+    private static final long MAX_ADOPTED_EPOCH = 1L << 52;
+
     private static final int MAX_SHARED_BYTES = 512;
     private static final long MAX_AGE_MILLISECONDS = 86_400_000;
 
@@ -318,7 +321,11 @@ public final class AgentStates {
 
     /** Returns the highest epoch that these agents report in the group; 0 if they report none. */
     long newestEpoch(Set<String> uids, String group) {
-        return uids.stream().mapToLong(uid -> epochOf(uid, group)).max().orElse(0);
+        return uids.stream()
+                .mapToLong(uid -> epochOf(uid, group))
+                .filter(epoch -> epoch <= MAX_ADOPTED_EPOCH)
+                .max()
+                .orElse(0);
     }
 
     /** Removes all reports about a deleted group. Returns the highest epoch reported, or 0 if there was none. */

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.judgement.RuleReason;
+import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
@@ -71,7 +71,7 @@ final class BurnReports {
                 switch (cause.getKind()) {
                     case VERDICT -> SuspicionAggregator.name(cause.getVerdict());
                     case SIGNAL, NOT_FORMED, EPOCH_LOST, TOMBSTONE ->
-                        RuleReason.camelCase(cause.getKind().name());
+                        Reason.camelCase(cause.getKind().name());
                     case CAUSE_UNSPECIFIED, UNRECOGNIZED -> "Unknown";
                 };
         String detail = cause.getDetail().isEmpty() ? "" : " (" + cause.getDetail() + ")";

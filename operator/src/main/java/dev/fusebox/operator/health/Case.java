@@ -1,12 +1,11 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.judgement.Vote;
 import java.time.Instant;
 import java.util.List;
 
 /**
  * A verdict about a member, with the evidence at the time of the verdict. A case outlives its epoch: it stays open
- * until the member is back in an intact group, its pod is gone, or the case expires.
+ * until the member is back in an intact group, or its pod is gone.
  *
  * @param uid the member's pod
  * @param name the pod's name
@@ -18,7 +17,7 @@ import java.util.List;
  * @param epoch the epoch of the verdict
  * @param openedNanos monotonic
  * @param since wall-clock time, for display
- * @param uncorroborated whether the verdict is enough for a burn only, and never for a repair
+ * @param uncorroborated whether the verdict had less than a quorum behind it
  * @param voters the current votes, each reported by the observer that cast it
  */
 public record Case(

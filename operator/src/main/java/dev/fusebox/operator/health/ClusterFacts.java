@@ -132,7 +132,8 @@ public final class ClusterFacts {
                         Optional.ofNullable(wrongClocks.get(pod.node())).filter(text -> pod.peerTls()));
     }
 
-    private List<PodFact> podsOn(String node) {
+    /** Returns all pods on a node. */
+    public List<PodFact> podsOn(String node) {
         return byNode.get(node).stream().map(pods::get).toList();
     }
 }

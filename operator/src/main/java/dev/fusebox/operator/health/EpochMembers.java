@@ -1,9 +1,9 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.judgement.Judgement;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.TimingRule;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
@@ -247,7 +247,7 @@ final class EpochMembers {
     private int untilEndIsKnownMilliseconds() {
         boolean mayFinish =
                 pods.values().stream().anyMatch(pod -> pod.containers().mayFinish());
-        return mayFinish ? Judgement.FATE_SECONDS * 1_000 : 0;
+        return mayFinish ? TimingRule.FATE_SECONDS * 1_000 : 0;
     }
 
     private boolean changesRoster(PodFact pod) {

@@ -166,6 +166,10 @@ public final class GroupController {
             broadcastFacts(byUid, nodesGone, nowNanos);
         }
         recordBurns(candidates, byUid, nowNanos, wall);
+        if (fuse == Fuse.BURNT && members.isEmpty()) {
+            // The next epoch may begin below, and the verdicts of this one end with it.
+            updateCases(suspicions(candidates), byUid, nowNanos, wall);
+        }
         replace(candidates, byUid, nowNanos, wall);
         if (phase().hasEpoch()) {
             revise(candidates, byUid, nowNanos);
@@ -181,9 +185,8 @@ public final class GroupController {
         pushes.addAll(
                 dismissals.update(spec, groupEpoch(), members.uids(), byUid, persisted.isLate(nowNanos), nowNanos));
         sendRosters(candidates, nowNanos);
-        SuspicionAggregator suspicions = new SuspicionAggregator(groupEpoch(), members.uids(), agentStates);
-        cases.discredit(epoch, suspicions.discredited());
-        events.addAll(cases.update(epoch, suspicions.all(), recovered(), byUid, nowNanos, wall));
+        SuspicionAggregator suspicions = suspicions(candidates);
+        updateCases(suspicions, byUid, nowNanos, wall);
         if (phase() == GroupPhase.FORMING) {
             Set<String> silent =
                     uids(members.firstMembers(), uid -> reports().of(uid).isEmpty());
@@ -214,6 +217,17 @@ public final class GroupController {
 
     private static Set<String> uids(Collection<String> of, Predicate<String> which) {
         return of.stream().filter(which).collect(Collectors.toSet());
+    }
+
+    /** A leader that takes over a burnt epoch does not know its roster, so all pods count as members. */
+    private SuspicionAggregator suspicions(List<PodFact> candidates) {
+        return new SuspicionAggregator(
+                groupEpoch(), fuse == Fuse.BURNT && members.isEmpty() ? uids(candidates) : members.uids(), agentStates);
+    }
+
+    private void updateCases(SuspicionAggregator suspicions, Map<String, PodFact> byUid, long nowNanos, Instant wall) {
+        cases.discredit(epoch, suspicions.discredited());
+        events.addAll(cases.update(epoch, suspicions.all(), recovered(), byUid, nowNanos, wall));
     }
 
     private EpochReports reports() {

@@ -118,9 +118,7 @@ public record GroupState(
 
     /** Returns the pod UIDs of the members that {@link #healthy} counts. */
     public Set<String> healthyMembers() {
-        Set<String> against = Stream.concat(
-                        cases.stream().map(Case::uid), missing.stream().map(MissingMember::uid))
-                .collect(Collectors.toSet());
+        Set<String> against = faulty();
         return fuse == Fuse.NONE
                 ? Set.of()
                 : present.stream().filter(uid -> !against.contains(uid)).collect(Collectors.toSet());
@@ -129,5 +127,16 @@ public record GroupState(
     /** Returns the epoch and fuse. */
     public EpochState life() {
         return new EpochState(epoch, fuse);
+    }
+
+    /** Returns the pod UIDs of the members that their peers watch without finding a fault. */
+    public Stream<String> reachedByPeers() {
+        Set<String> faulty = faulty();
+        return roster.stream().filter(uid -> fuse == Fuse.INTACT && !present.isEmpty() && !faulty.contains(uid));
+    }
+
+    private Set<String> faulty() {
+        return Stream.concat(cases.stream().map(Case::uid), missing.stream().map(MissingMember::uid))
+                .collect(Collectors.toSet());
     }
 }

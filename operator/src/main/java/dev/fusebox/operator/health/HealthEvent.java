@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.judgement.Action;
+import dev.fusebox.operator.rules.Action;
 
 /** A change of a member, a node or an action. Emitted once, when it happens. */
 public sealed interface HealthEvent {

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.judgement.Channels.Lease;
+import dev.fusebox.operator.rules.Lease;
 import java.util.HashMap;
 import java.util.Map;
 

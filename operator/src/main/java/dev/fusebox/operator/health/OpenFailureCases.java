@@ -1,6 +1,5 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.judgement.Vote;
 import dev.fusebox.operator.roster.PodFact;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,18 +13,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The open cases of one group. A verdict opens one case; it is closed when the member is back (Recovered), its pod is
- * gone or ending (Gone), or after 10 min. Not thread-safe; time is an argument.
+ * The open cases of one group. A verdict opens one case; it is closed when the member is back or its pod is gone
+ * or ending. Not thread-safe; time is an argument.
  */
 final class OpenFailureCases {
-    static final long LONGEST_NANOS = 600_000_000_000L;
+
     static final int MAX_OPEN = 32;
 
     /** The limit on the observers of one member, and on the voters listed in a status. */
     static final int MAX_VOTERS = 16;
 
     private final Map<String, Case> open = new TreeMap<>();
-    private final Set<String> settled = new HashSet<>();
+
     private Set<String> suspected = Set.of();
     private long epoch;
 
@@ -62,10 +61,7 @@ final class OpenFailureCases {
             Map<String, PodFact> pods,
             long nowNanos,
             Instant now) {
-        if (currentEpoch != epoch) {
-            epoch = currentEpoch;
-            settled.clear();
-        }
+        epoch = currentEpoch;
         List<HealthEvent> events = new ArrayList<>();
         Set<String> failed = new HashSet<>();
         Set<String> nowSuspected = new HashSet<>();
@@ -87,13 +83,11 @@ final class OpenFailureCases {
             PodFact pod = pods.get(existing.uid());
             boolean gone = pod == null || !pod.live();
             boolean returned = back.contains(existing.uid()) && !failed.contains(existing.uid());
-            if (gone || returned || nowNanos - existing.openedNanos() >= LONGEST_NANOS) {
+            if (gone || returned) {
                 open.remove(existing.uid());
-                settled.add(existing.uid());
             }
             if (returned && !gone) {
                 events.add(new HealthEvent.Recovered(existing));
-                settled.remove(existing.uid());
             }
         }
         return events;
@@ -113,7 +107,7 @@ final class OpenFailureCases {
             boolean uncorroborated = existing.uncorroborated() && suspicion.uncorroborated();
             open.put(suspicion.uid(), existing.with(uncorroborated, voters));
         }
-        if (existing != null || settled.contains(suspicion.uid()) || open.size() >= MAX_OPEN) {
+        if (existing != null || open.size() >= MAX_OPEN) {
             return Optional.empty();
         }
         Case opened = new Case(
@@ -140,9 +134,7 @@ final class OpenFailureCases {
                                 observer.uid(),
                                 observer.node(),
                                 observer.zone(),
-                                evidence.getVote().getWeight(),
-                                accused.contains(observer.uid()),
-                                false)))
+                                evidence.getVote().getWeight() > 0 && !accused.contains(observer.uid()))))
                 .limit(MAX_VOTERS)
                 .toList();
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -38,17 +39,26 @@ public final class ProbeAssignments {
         sent.remove(uid);
     }
 
-    /** Replaces the open cases of one group. {@code pods} finds a pod by its UID. */
-    public void update(String group, List<Case> cases, Function<String, Optional<PodFact>> pods) {
+    /**
+     * Replaces the assignments of one group.
+     *
+     * @param forRepairs further members that shall probe, by subject
+     * @param pods finds a pod by its UID
+     */
+    public void update(
+            String group,
+            List<Case> cases,
+            Map<String, List<String>> forRepairs,
+            Function<String, Optional<PodFact>> pods) {
         Map<String, List<CaseWatch.Subject>> byVoter = new HashMap<>();
-        for (Case open : cases) {
-            pods.apply(open.uid())
-                    .filter(pod -> !pod.address().isEmpty())
-                    .map(ProbeAssignments::subject)
-                    .ifPresent(subject -> open.voters()
-                            .forEach(voter -> byVoter.computeIfAbsent(voter.observer(), v -> new ArrayList<>())
-                                    .add(subject)));
-        }
+        BiConsumer<String, List<String>> assign = (uid, probers) -> pods.apply(uid)
+                .filter(pod -> !pod.address().isEmpty())
+                .map(ProbeAssignments::subject)
+                .ifPresent(subject -> probers.forEach(prober ->
+                        byVoter.computeIfAbsent(prober, p -> new ArrayList<>()).add(subject)));
+        cases.forEach(open -> assign.accept(
+                open.uid(), open.voters().stream().map(Vote::observer).toList()));
+        forRepairs.forEach(assign);
         if (!byVoter.equals(wanted.getOrDefault(group, Map.of()))) {
             remove(group);
             wanted.put(group, byVoter);

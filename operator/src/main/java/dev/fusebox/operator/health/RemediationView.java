@@ -1,20 +1,22 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.judgement.Decision;
-import dev.fusebox.operator.health.judgement.RuleReason;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Decision;
+import dev.fusebox.operator.rules.Reason;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What is decided and done about one group's failures, as status, conditions and events show it.
  *
  * @param policy what the owner allows
  * @param decisions the newest decisions about each open case
- * @param announced pod UIDs of the cases with decisions that have been stable long enough to be announced
+ * @param abandoned UIDs of the pods that get no repair, because of a dry run or an exhausted budget
  * @param stall why the group waits for a person, if it does
  * @param against reasons that block every action, regardless of the member
  * @param done actions that ended, newest first
@@ -22,35 +24,24 @@ import java.util.stream.Collectors;
 public record RemediationView(
         RemediationPolicy policy,
         List<Decision> decisions,
-        Set<String> announced,
+        Set<String> abandoned,
         Optional<Stall> stall,
-        List<RuleReason> against,
+        List<Reason> against,
         List<Done> done) {
     /** The view of a group with no decisions and no actions. */
     public static final RemediationView EMPTY =
             new RemediationView(RemediationPolicy.DEFAULT, List.of(), Set.of(), Optional.empty(), List.of(), List.of());
 
-    /**
-     * Returns the pods that need a repair but, by an announced decision, will get none: the action is allowed but only
-     * a dry run, or the budget is exhausted until a person resets it.
-     */
-    public Set<String> abandoned() {
+    /** Returns the decisions, those about pods first: users ask about the pod, unless it has no action. */
+    public Stream<Decision> podsFirst() {
         return decisions.stream()
-                .filter(d -> announced.contains(d.caseUid()))
-                .filter(d -> (d.dryRun() && d.allowed()) || lacksBudget(d))
-                .map(Decision::caseUid)
-                .collect(Collectors.toSet());
-    }
-
-    private static boolean lacksBudget(Decision decision) {
-        return decision.blockedBy()
-                .filter(rule -> rule.why() == RuleReason.BUDGET_EXHAUSTED)
-                .isPresent();
+                .sorted(Comparator.comparing((Decision d) -> d.action().kind() == Action.Kind.NONE)
+                        .thenComparing(d -> d.action().isOnNode()));
     }
 
     /** Returns a copy with the given policy, and with {@code waiting} as its stall if it has none. */
-    RemediationView under(RemediationPolicy newer, Optional<Stall> waiting) {
-        return new RemediationView(newer, decisions, announced, stall.or(() -> waiting), against, done);
+    public RemediationView under(RemediationPolicy newer, Optional<Stall> waiting) {
+        return new RemediationView(newer, decisions, abandoned, stall.or(() -> waiting), against, done);
     }
 
     /**
@@ -64,8 +55,7 @@ public record RemediationView(
         public enum Kind {
             /** spec.remediation.maxActions are spent. */
             BUDGET_EXHAUSTED,
-            /** The pod's owner has used up its budget. */
-            LINEAGE_EXHAUSTED,
+
             /** A PodDisruptionBudget refuses the eviction. */
             PDB_BLOCKED,
             /** The fuse burnt, and spec.reform is Manual. */

@@ -1,6 +1,6 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.operator.health.judgement.RuleReason;
+import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.Evidence;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.MemberReport;
@@ -169,7 +169,7 @@ final class SuspicionAggregator {
         return switch (verdict) {
             case VERDICT_UNSPECIFIED, UNRECOGNIZED -> "Unknown";
             case LEFT, APPLICATION_FAILED, REPORTED, LINK_DEGRADED, UNREACHABLE, ISOLATED ->
-                RuleReason.camelCase(verdict.name());
+                Reason.camelCase(verdict.name());
         };
     }
 }

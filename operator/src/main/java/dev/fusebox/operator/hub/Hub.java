@@ -6,13 +6,11 @@ import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.HealthEvent;
+import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.health.ProbeAssignments;
-import dev.fusebox.operator.health.review.Docket;
-import dev.fusebox.operator.health.review.Restraints;
-import dev.fusebox.operator.health.review.Review;
-import dev.fusebox.operator.remediation.Bench;
-import dev.fusebox.operator.remediation.Job;
-import dev.fusebox.operator.remediation.Result;
+import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.RepairPlanner;
+import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * All decisions of the operator: facts and time go in, effects come out. It has no thread, clock or client, so the
@@ -39,6 +36,9 @@ public final class Hub {
     private static final String QUARANTINED =
             "its agent sent too many messages that had to be refused; it may come back in a while";
     private static final long TICK_NANOS = TickSchedule.TICK_NANOS;
+
+    /** A loop that is this late may have missed that a member is back. */
+    private static final long LATE_NANOS = 1_000_000_000L;
 
     /**
      * Agents reach a new leader within 30 s plus a refusal or two. For this long, counts that only reflect returning
@@ -55,9 +55,8 @@ public final class Hub {
     private final LoopLag loopLag = new LoopLag();
     private final Consumer<HubEffect> effects;
     private final AgentReports reports;
-    private final Remedies remedies;
-    private final String idPrefix;
-    private long ids;
+    private final RepairPlanner planner;
+    private final SizeLimits sizeLimits = new SizeLimits();
     private Moment now;
     private long termBeganNanos;
 
@@ -70,28 +69,20 @@ public final class Hub {
     private volatile long tickAtNanos;
     private volatile boolean leading;
     private volatile int attached;
-
-    /**
-     * What a hub needs to know about its process.
-     *
-     * @param idPrefix begins the ids of actions; no other process has it, now or later
-     * @param nodeActionNamespaces namespaces in which groups may act on nodes; empty for all
-     */
-    public record Settings(String idPrefix, Set<String> nodeActionNamespaces) {}
+    private volatile int heldNodes;
 
     /**
      * Creates a follower that knows nothing.
      *
+     * @param nodeActionNamespaces namespaces in which groups may act on nodes; empty for all
      * @param effects receives each effect at once, so that a roster does not wait for the evaluation of other groups
      */
-    public Hub(Settings settings, Moment start, Consumer<HubEffect> effects) {
+    public Hub(Set<String> nodeActionNamespaces, Moment start, Consumer<HubEffect> effects) {
         this.effects = effects;
-        this.idPrefix = settings.idPrefix();
         this.now = start;
         this.tickAtNanos = start.nanos() + TICK_NANOS;
         this.reports = new AgentReports(agentStates, facts, groups, effects);
-        this.remedies = new Remedies(facts, agentStates, this::operatorHealth, () -> now.nanos(), this::emit);
-        remedies.restraints().nodeActionsOnlyFor(settings.nodeActionNamespaces());
+        this.planner = new RepairPlanner(facts, agentStates, nodeActionNamespaces, this::emit);
     }
 
     /** Records a fact. The groups that it concerns are evaluated by the next {@link #advance}. */
@@ -104,14 +95,14 @@ public final class Hub {
             case HubInput.RoleChanged(boolean leader) -> {
                 leading = leader;
                 termBeganNanos = now.nanos();
-                remedies.newTerm();
+                sizeLimits.clear();
                 groups.all()
                         .forEach(group -> probeAssignments.remove(group.spec().key()));
                 groups.clear();
             }
             case HubInput.JobEnded(Job job, Result result) -> {
                 jobEnded = true;
-                remedies.finished(job, result, now.wall());
+                planner.ended(job, result, now);
             }
         }
     }
@@ -153,12 +144,6 @@ public final class Hub {
         return tickAtNanos;
     }
 
-    /** Answers a question of the running job. */
-    public <T> T answer(Function<Bench, T> question, Moment at) {
-        now = at;
-        return question.apply(remedies);
-    }
-
     /** Returns the debounced state of the group with that UID, so that an unrelated reconcile writes nothing early. */
     public Optional<GroupState> published(String key, String uid) {
         return groups.get(key, uid).flatMap(ManagedGroup::published);
@@ -196,12 +181,12 @@ public final class Hub {
 
     /** Returns the number of nodes that carry this operator's mark, for metrics. */
     public int heldNodes() {
-        return remedies.heldNodes();
+        return heldNodes;
     }
 
-    /** Returns the cluster's breaker and the budgets, for metrics. */
-    public Restraints restraints() {
-        return remedies.restraints();
+    /** Returns whether too many nodes fail at once for any repair, for metrics. */
+    public boolean isBreakerOpen() {
+        return planner.isBreakerOpen();
     }
 
     /** Returns whether any state of that agent is kept. On the hub's thread. */
@@ -214,6 +199,8 @@ public final class Hub {
             case HubInput.GroupRead read -> {
                 if (leading) {
                     send(groups.put(read.spec(), read.stored(), now.nanos()));
+                    groups.get(read.spec().key()).orElseThrow().planner().historyRead(read.history());
+                    read.history().ifPresent(planner::onHistory);
                 }
             }
             case HubInput.GroupInvalid(String key) ->
@@ -250,18 +237,18 @@ public final class Hub {
             case HubInput.LeaseDeleted(String node) -> facts.leases().onDelete(node);
             case HubInput.LeaseWatch watch -> facts.leases().watching(watch.connected(), watch.atNanos());
             case HubInput.NodeClock clock -> markGroupsOf(facts.wrongClock(clock.node(), clock.diagnosis()));
-            case HubInput.RightsMissing missing -> remedies.rightsMissing(missing.rights());
+            case HubInput.RightsMissing missing -> planner.watchesLack(missing.rights());
         }
     }
 
     private void podChanged(PodFact pod) {
-        boolean lived = facts.pod(pod.uid()).filter(PodFact::live).isPresent();
+        boolean wasEvicted = facts.pod(pod.uid()).filter(PodFact::evicted).isPresent();
         if (facts.pod(pod)) {
             agentPods.put(pod);
             groups.podChanged(pod);
         }
-        if (leading && lived && pod.evicted()) {
-            remedies.evicted(pod);
+        if (!wasEvicted && pod.evicted()) {
+            planner.onEviction(pod, now);
         }
     }
 
@@ -278,7 +265,7 @@ public final class Hub {
                 }
             }
             case HubInput.AgentOverLimit(String uid, int limit) ->
-                facts.pod(uid).ifPresent(pod -> remedies.sizeLimits().refused(uid, limit));
+                facts.pod(uid).ifPresent(pod -> sizeLimits.refused(uid, limit));
             case HubInput.AgentQuarantined(String uid) ->
                 facts.pod(uid).ifPresent(pod -> groups.of(uid).stream()
                         .map(ManagedGroup::spec)
@@ -290,7 +277,7 @@ public final class Hub {
     private void agentAttached(AgentHello hello) {
         String uid = hello.getMember();
         agentStates.attached(hello, now.nanos());
-        remedies.sizeLimits().forget(uid);
+        sizeLimits.forget(uid);
         groups.of(uid).forEach(group -> group.controller().reattached(uid));
         groups.agentChanged(uid);
         send(groups.dismissals(hello));
@@ -298,7 +285,7 @@ public final class Hub {
     }
 
     private void forgetAgent(String uid) {
-        remedies.sizeLimits().forget(uid);
+        sizeLimits.forget(uid);
         agentStates.forget(uid);
         probeAssignments.forget(uid);
     }
@@ -312,8 +299,7 @@ public final class Hub {
         send(controller.evaluate(group.pods(facts), facts.nodesGone(), now.nanos(), now.wall()));
         controller.drainEvents().forEach(event -> emit(group.spec(), event));
         GroupState state = controller.state().orElseThrow();
-        probeAssignments.update(
-                state.key(), state.cases(), uid -> facts.pod(uid).map(agentStates::addressed));
+        assignProbes(group, state);
         reviewWanted |= !state.toJudge().isEmpty() || !group.isJudged();
         boolean returning =
                 controller.isConfirmed() && state.awaitsAgents() && now.nanos() - termBeganNanos < RETURN_NANOS;
@@ -330,19 +316,28 @@ public final class Hub {
             return;
         }
         jobEnded = false;
-        Map<ManagedGroup, Docket> dockets = new LinkedHashMap<>();
-        groups.all().forEach(group -> group.docket().ifPresent(docket -> dockets.put(group, docket)));
-        reviewWanted =
-                dockets.values().stream().anyMatch(docket -> !docket.toJudge().isEmpty());
-        remedies.look(dockets.values());
-        dockets.forEach((group, docket) -> {
-            boolean due = group.evaluatedSinceJudged() || !docket.isIdle();
-            if (due && group.judged(remedies.view(docket, group.pods(facts)))) {
-                groups.markDirty(group);
+        Map<String, RepairPlanner.Group> all = new LinkedHashMap<>();
+        groups.all().forEach(group -> group.forReview(facts)
+                .ifPresent(one -> all.put(one.state().key(), one)));
+        Optional<Job> job = planner.review(all, loopLag.worst(now.nanos()) >= LATE_NANOS, now);
+        reviewWanted = all.values().stream().anyMatch(one -> !one.planner().isIdle());
+        all.forEach((key, one) -> {
+            ManagedGroup group = groups.get(key).orElseThrow();
+            if (group.evaluatedSinceJudged() || !one.planner().isIdle()) {
+                assignProbes(group, one.state());
+                if (group.judged(planner.view(one).under(one.spec().remediation(), sizeLimits.stall(one.state())))) {
+                    groups.markDirty(group);
+                }
             }
         });
+        heldNodes = (int)
+                facts.nodes().stream().filter(node -> !node.marker().isEmpty()).count();
+        job.map(HubEffect.RunJob::new).ifPresent(effects);
+    }
 
-        remedies.next(() -> idPrefix + "-" + ++ids).map(HubEffect.RunJob::new).ifPresent(effects);
+    private void assignProbes(ManagedGroup group, GroupState state) {
+        probeAssignments.update(state.key(), state.cases(), group.planner().probers(), uid -> facts.pod(uid)
+                .map(agentStates::addressed));
     }
 
     private void send(List<AgentPush> pushes) {
@@ -351,9 +346,5 @@ public final class Hub {
 
     private void emit(GroupSpec group, HealthEvent event) {
         effects.accept(new HubEffect.Emit(group, event));
-    }
-
-    private Review.Post operatorHealth() {
-        return new Review.Post(now.leading(), now.nanos() - now.leadingSinceNanos(), loopLag.worst(now.nanos()));
     }
 }

@@ -2,11 +2,12 @@ package dev.fusebox.operator.hub;
 
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
-import dev.fusebox.operator.remediation.Job;
-import dev.fusebox.operator.remediation.Result;
+import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.RepairHistory;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
 import java.util.Map;
@@ -24,7 +25,7 @@ public sealed interface HubInput {
     sealed interface OfGroup extends HubInput {}
 
     /** A group was read, with its stored status. A follower ignores it. */
-    record GroupRead(GroupSpec spec, RestoredStatus stored) implements OfGroup {}
+    record GroupRead(GroupSpec spec, RestoredStatus stored, Optional<RepairHistory> history) implements OfGroup {}
 
     /** A spec is invalid. The group keeps its last valid spec, with all repairs disabled. */
     record GroupInvalid(String key) implements OfGroup {}

@@ -8,8 +8,8 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.ProgressTracker;
 import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.health.RestoredStatus;
-import dev.fusebox.operator.health.review.CaseFile;
-import dev.fusebox.operator.health.review.Docket;
+import dev.fusebox.operator.repair.GroupPlanner;
+import dev.fusebox.operator.repair.RepairPlanner;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;
@@ -30,7 +30,7 @@ final class ManagedGroup {
 
     private final GroupController controller;
     private final ProgressTracker progress = new ProgressTracker();
-    private final CaseFile file = new CaseFile();
+    private final GroupPlanner planner = new GroupPlanner();
     private final StatusDebounce debounce = new StatusDebounce();
     /** UIDs of the pods that the group selects or once selected, kept until the pods are deleted. */
     private final Set<String> pods = new LinkedHashSet<>();
@@ -106,8 +106,12 @@ final class ManagedGroup {
     }
 
     /** Returns the input for the repair rules; empty before the first evaluation. */
-    Optional<Docket> docket() {
-        return state().map(state -> new Docket(spec(), state, file));
+    Optional<RepairPlanner.Group> forReview(ClusterFacts facts) {
+        return state().map(state -> new RepairPlanner.Group(spec(), state, () -> pods(facts), planner));
+    }
+
+    GroupPlanner planner() {
+        return planner;
     }
 
     /** Returns the state to write to the status. */

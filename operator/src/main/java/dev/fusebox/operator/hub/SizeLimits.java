@@ -51,7 +51,7 @@ final class SizeLimits {
         return Optional.of(new Stall(
                 Stall.Kind.AGENT_LIMIT_REACHED,
                 "the operator has reached its limit of " + maxAgents + " agents and refuses those of "
-                        + NameList.of(names) + ", which keep trying: give it more heap and memory,"
-                        + " with -Xmx in FUSEBOX_JAVA_OPTIONS: 32 MiB of heap for 1000 agents"));
+                        + NameList.of(names) + ", which keep trying: raise the chart's resources.limits.memory;"
+                        + " each 384Mi allows 5000 agents"));
     }
 }

@@ -2,7 +2,6 @@ package dev.fusebox.operator.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
-import dev.fusebox.operator.remediation.Answer;
 import dev.fusebox.operator.status.GroupEvent;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.events.v1.Event;

@@ -44,7 +44,8 @@ public record GroupSync(Hub hub, Consumer<HubInput> inputs) {
     public Optional<FailureGroupStatus> sync(FailureGroup group, long nowNanos, Instant wall) {
         Optional<FailureGroupStatus> stored = Optional.ofNullable(group.getStatus());
         try {
-            inputs.accept(new HubInput.GroupRead(SpecReader.spec(group), StatusReader.stored(stored, nowNanos)));
+            inputs.accept(new HubInput.GroupRead(
+                    SpecReader.spec(group), StatusReader.stored(stored, nowNanos), StoredHistory.of(group)));
         } catch (IllegalArgumentException contradiction) {
             inputs.accept(new HubInput.GroupInvalid(key(group)));
             return Optional.of(InvalidSpec.status(

@@ -3,15 +3,12 @@ package dev.fusebox.operator.kubernetes;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
-import dev.fusebox.operator.health.judgement.Action;
-import dev.fusebox.operator.health.judgement.Coordination.NodeLease;
 import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
-import dev.fusebox.operator.remediation.Answer;
-import dev.fusebox.operator.remediation.ClusterApi;
-import dev.fusebox.operator.remediation.Read;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.RepairHistory;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,14 +25,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link ClusterApi} on the real API server. Thread-safe; blocks for at most five seconds per request. */
-public final class KubernetesApi implements ClusterApi {
+/** The uncached requests of repairs, without retries. Thread-safe; blocks for at most five seconds per request. */
+public final class KubernetesApi {
     /** Differs from the status's field manager, so that managed fields show what repairs changed on pods and nodes. */
     static final String FIELD_MANAGER = "fusebox-remediation";
 
     static final String TAINT = "fusebox.dev/unreachable";
-    static final String LEDGER = "fusebox-ledger";
-    private static final String LEDGER_KEY = "ledger.json";
+
+    /** A FailureGroup as it is now. Its spec is empty if invalid; {@code leaderEpoch} is the term that 0.1.0 wrote. */
+    public record GroupNow(Optional<GroupSpec> spec, Optional<RepairHistory> history, long leaderEpoch) {}
 
     private final ApiRequests requests;
     private final NodeRepairLock nodeLock;
@@ -69,29 +67,33 @@ public final class KubernetesApi implements ClusterApi {
         this.leading = leading;
     }
 
-    @Override
+    /** Reads a pod. */
     public Read<PodFact> pod(String ns, String name) {
         return read("/api/v1/namespaces/" + ns + "/pods/" + name, body -> PodReader.fact(convert(body, Pod.class)));
     }
 
-    @Override
+    /** Reads a node. */
     public Read<NodeFact> node(String name) {
         return read("/api/v1/nodes/" + name, body -> NodeReader.fact(convert(body, Node.class)));
     }
 
-    @Override
-    public Read<GroupNow> group(String ns, String name) {
-        return read(
-                "/apis/fusebox.dev/v1alpha1/namespaces/" + ns + "/failuregroups/" + name,
-                body -> new GroupNow(spec(body), body.at("/status/leaderEpoch").asLong()));
+    /** Reads the group {@code namespace/name}. */
+    public Read<GroupNow> group(String key) {
+        return read(StoredHistory.path(key), body -> {
+            FailureGroup group = convert(body, FailureGroup.class);
+            return new GroupNow(
+                    spec(group),
+                    StoredHistory.of(group),
+                    body.at("/status/leaderEpoch").asLong());
+        });
     }
 
-    @Override
+    /** Reads whether this process holds the leader's Lease. */
     public Read<Boolean> leading() {
         return leading.get();
     }
 
-    @Override
+    /** Asks what an eviction would answer, without evicting. */
     public Answer tryEviction(String ns, String pod, String uid) {
         // Admission webhooks see only the query's dryRun, and would have side effects without it.
         Reply reply =
@@ -102,20 +104,20 @@ public final class KubernetesApi implements ClusterApi {
         return cannot ? Answer.REFUSED : reply.answer();
     }
 
-    @Override
+    /** Evicts the pod if it still has that UID and version. */
     public Answer evict(String ns, String pod, String uid, String resourceVersion) {
         return evict(ns, pod, "", Map.of("preconditions", preconditions(uid, resourceVersion)))
                 .answer();
     }
 
-    @Override
+    /** Marks the pod as the target of a disruption and deletes it, if it still has that UID and version. */
     public Answer delete(String ns, String pod, String uid, String resourceVersion) {
         String path = "/api/v1/namespaces/" + ns + "/pods/" + pod;
         Map<String, Object> condition = Map.of(
                 "type", "DisruptionTarget",
                 "status", "True",
                 "reason", "FuseboxRemediation",
-                "message", "deleted by fusebox: its group has convicted it",
+                "message", "deleted by fusebox: its group has found it failed",
                 // Without a time, the disruption controller treats the condition as stale and resets it at once.
                 "lastTransitionTime", wall.get().truncatedTo(ChronoUnit.SECONDS).toString());
         Reply marked = requests.patch(
@@ -133,8 +135,8 @@ public final class KubernetesApi implements ClusterApi {
                 .answer();
     }
 
-    @Override
-    public Answer act(Action.OnNode action, String resourceVersion, String marker) {
+    /** Leaves the marker on the node and acts on it, if it still has that version. */
+    public Answer act(Action action, String template, String resourceVersion, String marker) {
         String node = action.node();
         String uid = action.uid();
         Map<String, String> annotation = Map.of(NodeFact.MARKER, marker);
@@ -149,19 +151,19 @@ public final class KubernetesApi implements ClusterApi {
                         : now.answer();
             }
             case REMEDIATION_TEMPLATE -> {
-                Map<String, String> mark = Map.of(NodeFact.REMEDIATED, marker + " " + action.template());
+                Map<String, String> mark = Map.of(NodeFact.REMEDIATED, marker + " " + template);
                 Answer marked = patchNode(node, resourceVersion, uid, mark, Map.of());
                 yield marked == Answer.DONE
-                        ? RemediationTemplateInstance.of(requests, namespace, action.template(), node)
+                        ? RemediationTemplateInstance.of(requests, namespace, template, node)
                                 .map(instance -> instance.make(uid, marker.replaceFirst(".*/", "")))
                                 .orElse(Answer.ABSENT)
                         : marked;
             }
-            case NONE -> throw new IllegalArgumentException("nothing to do to a node");
+            default -> throw new IllegalArgumentException("nothing to do to a node");
         };
     }
 
-    @Override
+    /** Undoes what the node's markers stand for, and removes them. A node that was taken over keeps its cordon. */
     public Answer release(String node, String uid, String resourceVersion, boolean takenOver) {
         Reply now = requests.get("/api/v1/nodes/" + node);
         if (!now.good()) {
@@ -190,14 +192,14 @@ public final class KubernetesApi implements ClusterApi {
         return patchNode(node, resourceVersion, uid, annotations, spec);
     }
 
-    @Override
+    /** Reads the id of the action that made the node's remediation object; empty if another tool made it. */
     public Read<String> remediation(String template, String node) {
         return RemediationTemplateInstance.of(requests, namespace, template, node)
                 .map(instance -> read(instance.path(), RemediationTemplateInstance::madeBy))
                 .orElse(new Read.Absent<>());
     }
 
-    @Override
+    /** Asks whether the operator has a right. */
     public Read<Boolean> may(String verb, String resource, String ns) {
         String[] names = resource.split("[/.]", 2);
         Map<String, String> wish = Map.of(
@@ -217,33 +219,26 @@ public final class KubernetesApi implements ClusterApi {
                 : new Read.Unknown<>("no review");
     }
 
-    @Override
-    public Read<String> ledger() {
-        return read(
-                ledgerPath() + "/" + LEDGER,
-                body -> body.path("data").path(LEDGER_KEY).asText());
+    /** Checks whether the template exists. */
+    public Answer findTemplate(String template) {
+        return RemediationTemplateInstance.of(requests, namespace, template, "")
+                .map(instance -> instance.readTemplate().answer())
+                .orElse(Answer.ABSENT);
     }
 
-    @Override
-    public Answer writeLedger(String text, String resourceVersion) {
-        Map<String, Object> metadata = new HashMap<>(Map.of("name", LEDGER, "namespace", namespace));
-        Map<String, Object> map =
-                Map.of("apiVersion", "v1", "kind", "ConfigMap", "metadata", metadata, "data", Map.of(LEDGER_KEY, text));
-        if (resourceVersion.isEmpty()) {
-            return requests.post(ledgerPath(), map).answer();
-        }
-        metadata.put("resourceVersion", resourceVersion);
-        return requests.put(ledgerPath() + "/" + LEDGER, map).answer();
+    /** Reads what earlier releases recorded about the group; empty if that fails. */
+    public Optional<RepairHistory> formerHistory(GroupSpec spec) {
+        return LegacyLedger.read(requests, namespace, spec, wall.get());
     }
 
-    @Override
-    public NodeLease holdNode(String node) {
-        return nodeLock.acquire(node);
+    /** Writes the history into the group's status, if the group still has that version. */
+    public Answer saveHistory(String key, RepairHistory history, String resourceVersion) {
+        return StoredHistory.save(requests, key, history, resourceVersion);
     }
 
-    @Override
-    public void releaseNode(String node) {
-        nodeLock.release(node);
+    /** Returns the lock that operators share to repair nodes. */
+    public NodeRepairLock nodeLock() {
+        return nodeLock;
     }
 
     private Reply evict(String ns, String pod, String query, Map<String, Object> options) {
@@ -298,18 +293,14 @@ public final class KubernetesApi implements ClusterApi {
                 : new Read.Unknown<>("GET " + path + ": " + (reply.code() == 0 ? "no answer" : reply.code()));
     }
 
-    private String ledgerPath() {
-        return "/api/v1/namespaces/" + namespace + "/configmaps";
-    }
-
     private static Map<String, Object> preconditions(String uid, String resourceVersion) {
         return Map.of("uid", uid, "resourceVersion", resourceVersion);
     }
 
-    private static Optional<GroupSpec> spec(JsonNode group) {
+    private static Optional<GroupSpec> spec(FailureGroup group) {
         try {
-            return Optional.of(SpecReader.spec(convert(group, FailureGroup.class)));
-        } catch (IllegalArgumentException | IllegalStateException invalid) {
+            return Optional.of(SpecReader.spec(group)).filter(valid -> !group.isMarkedForDeletion());
+        } catch (IllegalArgumentException invalid) {
             return Optional.empty();
         }
     }

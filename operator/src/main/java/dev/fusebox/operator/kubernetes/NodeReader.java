@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Converts a Node into a {@link NodeFact}. Pure. */
@@ -33,6 +34,12 @@ public final class NodeReader {
             // cluster-autoscaler
             "ToBeDeletedByClusterAutoscaler",
             "DeletionCandidateOfClusterAutoscaler");
+
+    /** A remediator that Fusebox has called removes these only when Fusebox deletes its object. */
+    private static final Set<String> REMEDIATOR_TAINTS = Set.of(
+            "remediation.medik8s.io/self-node-remediation",
+            "medik8s.io/remediation",
+            "node.kubernetes.io/out-of-service");
 
     /** Annotations that indicate maintenance if their value is not false. */
     static final Set<String> MAINTENANCE_ANNOTATIONS =
@@ -71,13 +78,20 @@ public final class NodeReader {
                         .flatMap(key -> Stream.ofNullable(
                                 LabelsAndAnnotations.annotations(metadata).get(key)))
                         .findFirst()
-                        .orElse(""));
+                        .orElse(""),
+                conditions.stream()
+                        .map(c -> (c.getType() + "=" + c.getStatus()).intern())
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     private static boolean maintenance(ObjectMeta metadata, List<NodeCondition> conditions, List<Taint> taints) {
         Map<String, String> annotations = LabelsAndAnnotations.annotations(metadata);
         return metadata.getDeletionTimestamp() != null
-                || taints.stream().anyMatch(t -> MAINTENANCE_TAINTS.contains(t.getKey()))
+                || taints.stream()
+                        .map(Taint::getKey)
+                        .filter(key ->
+                                !(annotations.containsKey(NodeFact.REMEDIATED) && REMEDIATOR_TAINTS.contains(key)))
+                        .anyMatch(MAINTENANCE_TAINTS::contains)
                 || MAINTENANCE_ANNOTATIONS.stream()
                         .anyMatch(key -> !annotations.getOrDefault(key, "false").equals("false"))
                 || conditions.stream()

@@ -1,9 +1,7 @@
 package dev.fusebox.operator.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.health.judgement.Coordination.NodeLease;
 import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
-import dev.fusebox.operator.remediation.Answer;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -16,7 +14,15 @@ import java.util.function.Supplier;
  * repair nodes use for mutual exclusion (github.com/medik8s/common, package lease). Without that namespace the lock is
  * not used.
  */
-final class NodeRepairLock {
+public final class NodeRepairLock {
+    /** The result of an attempt to take the lock. */
+    public enum State {
+        NOT_USED,
+        HELD,
+        HELD_BY_OTHER,
+        UNKNOWN
+    }
+
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/medik8s-leases/leases";
     private static final int DURATION_SECONDS = 60;
 
@@ -30,25 +36,27 @@ final class NodeRepairLock {
         this.holder = holder;
     }
 
-    NodeLease acquire(String node) {
+    /** Takes or renews the lock. */
+    public State acquire(String node) {
         Reply now = requests.get(path(node));
         if (now.good()) {
             String version = now.body().at("/metadata/resourceVersion").asText();
             return heldByOther(now.body())
-                    ? NodeLease.HELD_BY_OTHER
+                    ? State.HELD_BY_OTHER
                     : hold(requests.put(path(node), lease(node, version)).answer());
         }
         int namespace = requests.get("/api/v1/namespaces/medik8s-leases").code();
         if (namespace == HttpURLConnection.HTTP_NOT_FOUND) {
-            return NodeLease.NOT_USED;
+            return State.NOT_USED;
         }
         // A Lease that cannot be read may still exist.
         return now.code() == HttpURLConnection.HTTP_NOT_FOUND && namespace == HttpURLConnection.HTTP_OK
                 ? hold(requests.post(LEASES, lease(node, "")).answer())
-                : NodeLease.UNKNOWN;
+                : State.UNKNOWN;
     }
 
-    void release(String node) {
+    /** Gives the lock back, if this replica holds it. */
+    public void release(String node) {
         Reply now = requests.get(path(node));
         if (now.good() && now.body().at("/spec/holderIdentity").asText().equals(holder)) {
             String version = now.body().at("/metadata/resourceVersion").asText();
@@ -56,11 +64,11 @@ final class NodeRepairLock {
         }
     }
 
-    private static NodeLease hold(Answer answer) {
+    private static State hold(Answer answer) {
         return switch (answer) {
-            case DONE -> NodeLease.HELD;
-            case CONFLICT -> NodeLease.HELD_BY_OTHER;
-            case FORBIDDEN, ABSENT, REFUSED, THROTTLED, UNCERTAIN -> NodeLease.UNKNOWN;
+            case DONE -> State.HELD;
+            case CONFLICT -> State.HELD_BY_OTHER;
+            case FORBIDDEN, ABSENT, REFUSED, THROTTLED, UNCERTAIN -> State.UNKNOWN;
         };
     }
 

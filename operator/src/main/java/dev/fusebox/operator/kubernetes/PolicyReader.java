@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts {@code spec.remediation} into a {@link RemediationPolicy}. Absent fields get their defaults. Pure. */
@@ -40,7 +42,11 @@ final class PolicyReader {
                 given(spec.minIntervalSeconds, standard.minIntervalSeconds()),
                 given(spec.stormCooldownSeconds, standard.stormCooldownSeconds()),
                 given(spec.healthyDelaySeconds, standard.healthyDelaySeconds()),
-                given(spec.pauseRequests, List.of()));
+                given(spec.pauseRequests, List.of()),
+                Stream.ofNullable(spec.nodeConditions)
+                        .flatMap(List::stream)
+                        .map(c -> c.type + "=" + c.status)
+                        .collect(Collectors.toSet()));
     }
 
     private static <T> T given(@Nullable T value, T otherwise) {

@@ -2,7 +2,6 @@ package dev.fusebox.operator.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
-import dev.fusebox.operator.remediation.Answer;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Locale;
@@ -50,8 +49,12 @@ record RemediationTemplateInstance(
         return objects(kind) + "/" + node;
     }
 
+    Reply readTemplate() {
+        return requests.get(objects(kind + "Template") + "/" + template);
+    }
+
     Answer make(String nodeUid, String id) {
-        Reply found = requests.get(objects(kind + "Template") + "/" + template);
+        Reply found = readTemplate();
         if (!found.good()) {
             return found.answer();
         }

@@ -7,7 +7,7 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.RestoredStatus;
-import dev.fusebox.operator.health.judgement.Vote;
+import dev.fusebox.operator.health.Vote;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -45,7 +45,7 @@ final class StatusReader {
                 .toList();
     }
 
-    /** Restores a case. Without voters it justifies no action until the agents vote again. */
+    /** Restores a case.  */
     private static Case openCase(SuspectStatus suspect, long currentEpoch, long nowNanos) {
         List<Vote> voters = suspect.voters == null
                 ? List.of()
@@ -65,9 +65,9 @@ final class StatusReader {
                 voters);
     }
 
-    /** Restores a vote with weight 1, because only votes that count are stored. */
+    /** Restores a vote. Only votes that count are stored. */
     private static Vote vote(SuspectStatus.Voter written) {
-        return new Vote(text(written.podUID), text(written.nodeName), text(written.zone), 1, false, false);
+        return new Vote(text(written.podUID), text(written.nodeName), text(written.zone), true);
     }
 
     private static List<Incident> incidents(Optional<FailureGroupStatus> status) {
@@ -93,7 +93,7 @@ final class StatusReader {
         return value == null ? 0 : value;
     }
 
-    private static Instant instant(String text) {
+    static Instant instant(String text) {
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException damaged) {

@@ -2,27 +2,24 @@ package dev.fusebox.operator.loop;
 
 import dev.fusebox.operator.health.AgentPush;
 import dev.fusebox.operator.health.HealthEvent;
+import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.hub.Hub;
-import dev.fusebox.operator.hub.HubBench;
 import dev.fusebox.operator.hub.HubEffect;
 import dev.fusebox.operator.hub.HubInput;
-import dev.fusebox.operator.hub.Moment;
 import dev.fusebox.operator.ingest.AgentListener;
 import dev.fusebox.operator.ingest.DropListener;
-import dev.fusebox.operator.remediation.Bench;
-import dev.fusebox.operator.remediation.ClusterApi;
-import dev.fusebox.operator.remediation.Job;
-import dev.fusebox.operator.remediation.Remediator;
-import dev.fusebox.operator.remediation.Result;
+import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Orders;
+import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Runs the {@link Hub} on one thread, and its jobs on another. Input from agents is bounded: on overflow the caller
  * waits, and only a stuck loop disconnects the agent. Other input never blocks and is never dropped. Thread-safe.
  */
-public final class HubLoop implements AgentListener, HubBench, AutoCloseable {
+public final class HubLoop implements AgentListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HubLoop.class);
 
     private final WorkQueue inbox = new WorkQueue(Duration.ofSeconds(5));
@@ -39,7 +36,7 @@ public final class HubLoop implements AgentListener, HubBench, AutoCloseable {
     private final Outputs outputs;
     private final Hub hub;
     private final PendingOrders orders;
-    private final Remediator worker;
+    private final Function<Job, Result> worker;
     private final Thread thread;
     private volatile long lastTurnNanos;
 
@@ -50,13 +47,17 @@ public final class HubLoop implements AgentListener, HubBench, AutoCloseable {
             BiConsumer<GroupSpec, HealthEvent> events,
             DropListener dropped) {}
 
-    /** Starts the loop. {@code term} is that of this replica as leader. */
-    public HubLoop(Hub.Settings settings, Supplier<Moment> clock, LongSupplier term, ClusterApi api, Outputs outputs) {
+    /** Starts the loop. {@code workers} creates the worker, given the way to send orders. */
+    public HubLoop(
+            Set<String> nodeActionNamespaces,
+            Supplier<Moment> clock,
+            Function<Orders, Function<Job, Result>> workers,
+            Outputs outputs) {
         this.clock = clock;
         this.outputs = outputs;
-        this.hub = new Hub(settings, clock.get(), this::execute);
+        this.hub = new Hub(nodeActionNamespaces, clock.get(), this::execute);
         this.orders = new PendingOrders(outputs.agents());
-        this.worker = new Remediator(api, orders, this, term, this::nowNanos);
+        this.worker = workers.apply(orders);
         this.lastTurnNanos = nowNanos();
         this.thread = Thread.ofPlatform().name("hub").daemon().start(this::run);
     }
@@ -99,11 +100,6 @@ public final class HubLoop implements AgentListener, HubBench, AutoCloseable {
     @Override
     public void detached(String uid) {
         submit(new HubInput.AgentDetached(uid));
-    }
-
-    @Override
-    public <T> Optional<T> ask(Function<Bench, Optional<T>> question) {
-        return inbox.ask(() -> hub.answer(question, clock.get()));
     }
 
     @Override
@@ -154,10 +150,10 @@ public final class HubLoop implements AgentListener, HubBench, AutoCloseable {
 
     private Result runJob(Job job) {
         try {
-            return worker.run(job);
+            return worker.apply(job);
         } catch (RuntimeException defect) {
             LOG.error("a defect in {}: it is left as it is, and looked at again", job, defect);
-            return new Result(Result.Kind.OPEN, "a defect in the operator, see its log");
+            return Result.blocked(Reason.READ_NOT_FRESH);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.fusebox.operator.loop;
 
 import dev.fusebox.operator.health.AgentPush;
-import dev.fusebox.operator.remediation.Orders;
+import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.proto.v1.OrderResult;
 import dev.fusebox.proto.v1.OrderResult.Outcome;
 import java.util.Map;

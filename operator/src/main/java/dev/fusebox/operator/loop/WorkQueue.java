@@ -3,13 +3,10 @@ package dev.fusebox.operator.loop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * The hub's work queue. Work from agents is bounded. Work from Kubernetes is proportional to the number of objects, and
@@ -18,8 +15,6 @@ import java.util.function.Supplier;
 final class WorkQueue {
     /** Maximum number of queued messages from agents. */
     static final int FROM_AGENTS = 16_384;
-
-    private static final int ASK_SECONDS = 2;
 
     private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(FROM_AGENTS);
@@ -49,14 +44,6 @@ final class WorkQueue {
             work.run();
         });
         return true;
-    }
-
-    /** Runs a query on the loop's thread and waits briefly for the result. Returns empty on timeout. */
-    <T> Optional<T> ask(Supplier<Optional<T>> question) {
-        CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
-        submit(() -> answer.complete(question.get()));
-        return answer.completeOnTimeout(Optional.empty(), ASK_SECONDS, TimeUnit.SECONDS)
-                .join();
     }
 
     /**

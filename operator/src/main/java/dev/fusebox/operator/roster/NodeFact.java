@@ -1,5 +1,7 @@
 package dev.fusebox.operator.roster;
 
+import java.util.Set;
+
 /**
  * The fields of a node that the operator uses. Its Lease is tracked separately, by the time at which the operator saw
  * it change.
@@ -10,6 +12,7 @@ package dev.fusebox.operator.roster;
  * @param maintenance whether it is being deleted, or a taint, annotation or condition indicates maintenance
  * @param unschedulable whether it is cordoned, by Fusebox or otherwise
  * @param marker the value of {@link #MARKER}, else of {@link #REMEDIATED}; empty if it has neither
+ * @param conditions each as {@code Type=Status}
  */
 public record NodeFact(
         String name,
@@ -20,7 +23,8 @@ public record NodeFact(
         boolean excluded,
         boolean maintenance,
         boolean unschedulable,
-        String marker) {
+        String marker,
+        Set<String> conditions) {
     /** Label or annotation with which a pod or node opts out. */
     public static final String EXCLUDE = "fusebox.dev/exclude-from-remediation";
 

@@ -1,6 +1,8 @@
 package dev.fusebox.operator.roster;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What the owner of a group allows, with defaults filled in: {@code spec.remediation}.
@@ -20,6 +22,7 @@ import java.util.List;
  * @param stormCooldownSeconds without new actions after a storm
  * @param healthyDelaySeconds how long a node must be healthy before Fusebox undoes its cordon
  * @param pauseRequests reasons; any stops new actions
+ * @param nodeConditions those that count as a fault, each as {@code Type=Status}
  */
 public record RemediationPolicy(
         Mode mode,
@@ -35,7 +38,8 @@ public record RemediationPolicy(
         int minIntervalSeconds,
         int stormCooldownSeconds,
         int healthyDelaySeconds,
-        List<String> pauseRequests) {
+        List<String> pauseRequests,
+        Set<String> nodeConditions) {
     /** The default policy, which changes nothing in the cluster. */
     public static final RemediationPolicy DEFAULT = new RemediationPolicy(
             Mode.OBSERVE,
@@ -51,10 +55,16 @@ public record RemediationPolicy(
             60,
             60,
             30,
-            List.of());
+            List.of(),
+            Set.of());
 
     public RemediationPolicy {
         pauseRequests = List.copyOf(pauseRequests);
+    }
+
+    /** Returns whether the node has one of the {@code nodeConditions}. */
+    public boolean namesFaultOf(NodeFact node) {
+        return !Collections.disjoint(nodeConditions, node.conditions());
     }
 
     /** Whether repairs are off, only reported, or carried out. */

@@ -81,8 +81,7 @@ final class ConditionComposer {
                 .withType(draft.type())
                 .withStatus(draft.status())
                 .withReason(draft.reason())
-                .withMessage(
-                        same.filter(draft::repeats).map(Condition::getMessage).orElse(draft.message()))
+                .withMessage(draft.message())
                 .withObservedGeneration(generation)
                 .withLastTransitionTime(
                         same.map(Condition::getLastTransitionTime).orElseGet(now::toString))

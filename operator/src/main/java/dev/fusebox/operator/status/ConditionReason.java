@@ -1,7 +1,7 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.operator.health.RemediationView;
-import dev.fusebox.operator.health.judgement.RuleReason;
+import dev.fusebox.operator.rules.Reason;
 
 /** Condition types and reasons, as docs/reference/status.md lists them. Stable: people and tools wait for them. */
 final class ConditionReason {
@@ -50,6 +50,6 @@ final class ConditionReason {
     private ConditionReason() {}
 
     static String of(RemediationView.Stall.Kind kind) {
-        return RuleReason.camelCase(kind.name());
+        return Reason.camelCase(kind.name());
     }
 }

@@ -4,8 +4,8 @@ import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus.FuseState;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.HealthEvent;
-import dev.fusebox.operator.health.judgement.Action;
-import dev.fusebox.operator.health.judgement.RuleReason;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Reason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,17 +60,13 @@ public final class EventComposer {
     }
 
     private static Optional<GroupEvent.Target> pod(Action action) {
-        return action instanceof Action.OnPod on
-                ? Optional.of(new GroupEvent.Target("Pod", on.pod(), on.uid()))
-                : Optional.empty();
+        return action.isOnNode()
+                ? Optional.empty()
+                : Optional.of(new GroupEvent.Target("Pod", action.object(), action.uid()));
     }
 
     private static String what(Action action) {
-        return switch (action) {
-            case Action.None none -> none.name();
-            case Action.OnPod pod -> pod.name() + " of " + pod.pod() + " on " + pod.node();
-            case Action.OnNode node -> node.name() + " of node " + node.node();
-        };
+        return action.name() + " of " + (action.isOnNode() ? "node " : action.object() + " on ") + action.node();
     }
 
     private static String colon(String text) {
@@ -110,8 +106,7 @@ public final class EventComposer {
     }
 
     private static boolean spent(Condition stalled) {
-        return stalled.getReason().equals(RuleReason.BUDGET_EXHAUSTED.text())
-                || stalled.getReason().equals(RuleReason.LINEAGE_EXHAUSTED.text());
+        return stalled.getReason().equals(Reason.BUDGET_EXHAUSTED.text());
     }
 
     /** Returns the condition if it matches in the later status and did not match in the earlier one. */

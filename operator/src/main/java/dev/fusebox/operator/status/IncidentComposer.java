@@ -6,8 +6,7 @@ import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.RemediationView;
-import dev.fusebox.operator.health.judgement.RuleOutcome;
-import dev.fusebox.operator.health.judgement.RuleReason;
+import dev.fusebox.operator.rules.Reason;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -84,13 +83,12 @@ final class IncidentComposer {
                 .filter(c -> c.epoch() == burn.epoch())
                 .map(Case::uid)
                 .toList();
-        return state.remediation().decisions().stream()
-                .filter(d -> uids.stream().limit(1).anyMatch(d.caseUid()::equals))
+        return state.remediation()
+                .podsFirst()
+                .filter(d -> uids.stream().limit(1).anyMatch(d.podUid()::equals))
                 .flatMap(d -> d.blockedBy().stream())
-                .map(RuleOutcome::why)
-                // The node's decision comes first and the pod's last. Users ask about the pod, so prefer that.
-                .reduce((ofNode, ofPod) -> ofPod == RuleReason.NO_ACTION_CONFIGURED ? ofNode : ofPod)
-                .map(RuleReason::text);
+                .findFirst()
+                .map(Reason::text);
     }
 
     private static String sentence(IncidentStatus burn) {

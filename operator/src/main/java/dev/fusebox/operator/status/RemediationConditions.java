@@ -1,17 +1,14 @@
 package dev.fusebox.operator.status;
 
-import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RemediationView;
-import dev.fusebox.operator.health.judgement.Action;
-import dev.fusebox.operator.health.judgement.Decision;
-import dev.fusebox.operator.health.judgement.RuleReason;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Decision;
+import dev.fusebox.operator.rules.Reason;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The conditions about what the operator may do, and what it waits for. */
 final class RemediationConditions {
@@ -27,7 +24,7 @@ final class RemediationConditions {
     }
 
     static ConditionDraft storm(GroupState state) {
-        return state.remediation().against().contains(RuleReason.STORM_ACTIVE)
+        return state.remediation().against().contains(Reason.STORM_ACTIVE)
                 ? ConditionDraft.yes(
                         ConditionReason.STORM_ACTIVE,
                         ConditionReason.MANY_FAILURES,
@@ -54,7 +51,7 @@ final class RemediationConditions {
             return not(ConditionReason.of(stall.get().kind()), stall.get().message());
         }
         return blocked(state)
-                .or(() -> view.against().stream().findFirst().map(reason -> not(reason.text(), reason.meaning())))
+                .or(() -> view.against().stream().findFirst().map(reason -> not(reason.text(), reason.message())))
                 .orElseGet(() -> willing(state));
     }
 
@@ -70,18 +67,20 @@ final class RemediationConditions {
 
     /** Returns the first rule that blocks the first case with an action; empty if any case may be acted on. */
     private static Optional<ConditionDraft> blocked(GroupState state) {
-        List<Decision> due = state.remediation().decisions().stream()
-                .filter(d -> !(d.action() instanceof Action.None))
+        List<Decision> due = state.remediation()
+                .podsFirst()
+                .filter(d -> d.action().kind() != Action.Kind.NONE)
                 .toList();
-        if (due.isEmpty() || due.stream().anyMatch(Decision::allowed)) {
+        if (due.isEmpty()
+                || due.stream()
+                        .anyMatch(d -> d.blockedBy().isEmpty()
+                                && d.action().isOnNode()
+                                        == due.getFirst().action().isOnNode())) {
             return Optional.empty();
         }
-        Map<String, String> names = state.toJudge().stream().collect(Collectors.toMap(Case::uid, Case::name));
-        Decision first = due.get(0);
-        String name = names.getOrDefault(first.caseUid(), first.caseUid());
-        return first.blockedBy()
-                .map(rule -> ConditionDraft.against(
-                        name, ConditionReason.REMEDIATION_ALLOWED, rule.reason(), rule.message()));
+        return due.getFirst()
+                .blockedBy()
+                .map(reason -> not(reason.text(), due.getFirst().podName() + ": " + reason.message()));
     }
 
     private static ConditionDraft not(String reason, String message) {

@@ -3,10 +3,9 @@ package dev.fusebox.operator.status;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.GroupState;
-import dev.fusebox.operator.health.judgement.Decision;
-import dev.fusebox.operator.health.judgement.RuleOutcome;
-import dev.fusebox.operator.health.judgement.RuleReason;
-import dev.fusebox.operator.health.judgement.Vote;
+import dev.fusebox.operator.health.Vote;
+import dev.fusebox.operator.rules.Decision;
+import dev.fusebox.operator.rules.Reason;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +21,9 @@ final class SuspectComposer {
     private SuspectComposer() {}
 
     static List<SuspectStatus> suspects(GroupState state) {
-        Map<String, Decision> decisions = state.remediation().decisions().stream()
-                .collect(Collectors.toMap(Decision::caseUid, Function.identity(), (first, second) -> first));
+        Map<String, Decision> decisions = state.remediation()
+                .podsFirst()
+                .collect(Collectors.toMap(Decision::podUid, Function.identity(), (first, second) -> first));
         return state.cases().stream()
                 .limit(MAX_SUSPECTS)
                 .map(open -> suspect(open, Optional.ofNullable(decisions.get(open.uid()))))
@@ -40,25 +40,12 @@ final class SuspectComposer {
         suspect.votes = open.votes();
         suspect.observers = open.observers();
         suspect.phiMilliAtVerdict = open.levelMilli();
-        suspect.voters = isGround(open, decision) ? voters(open) : null;
+        suspect.voters = open.uncorroborated() ? null : voters(open);
         suspect.since = open.since().truncatedTo(ChronoUnit.SECONDS).toString();
         suspect.action = decision.map(d -> d.action().name()).orElse(null);
         suspect.blockedBy =
-                decision.flatMap(Decision::blockedBy).map(RuleOutcome::reason).orElse(null);
+                decision.flatMap(Decision::blockedBy).map(Reason::text).orElse(null);
         return suspect;
-    }
-
-    /**
-     * Returns whether the case's votes may be stored. Votes that are uncorroborated, or invalid since a breaker closed,
-     * are left out, because the next leader would treat them as valid.
-     */
-    private static boolean isGround(Case open, Optional<Decision> decision) {
-        return !open.uncorroborated()
-                && decision.filter(SuspectComposer::isVoid).isEmpty();
-    }
-
-    private static boolean isVoid(Decision decision) {
-        return decision.outcomes().stream().anyMatch(o -> o.why() == RuleReason.EVIDENCE_VOID);
     }
 
     private static @Nullable List<SuspectStatus.Voter> voters(Case open) {

@@ -6,6 +6,7 @@ import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ClusterFactsTest {
@@ -16,7 +17,7 @@ class ClusterFactsTest {
     }
 
     private static NodeFact node(String name, String zone) {
-        return new NodeFact(name, "uid-" + name, zone, ConditionStatus.TRUE, false, false, false, false, "");
+        return new NodeFact(name, "uid-" + name, zone, ConditionStatus.TRUE, false, false, false, false, "", Set.of());
     }
 
     @Test

@@ -1,12 +1,12 @@
 package dev.fusebox.operator.health;
 
-import static dev.fusebox.operator.health.judgement.Channels.Lease.EXPIRED;
-import static dev.fusebox.operator.health.judgement.Channels.Lease.FRESH;
-import static dev.fusebox.operator.health.judgement.Channels.Lease.HALF_EXPIRED;
-import static dev.fusebox.operator.health.judgement.Channels.Lease.UNKNOWN;
+import static dev.fusebox.operator.rules.Lease.EXPIRED;
+import static dev.fusebox.operator.rules.Lease.FRESH;
+import static dev.fusebox.operator.rules.Lease.HALF_EXPIRED;
+import static dev.fusebox.operator.rules.Lease.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.judgement.Channels.Lease;
+import dev.fusebox.operator.rules.Lease;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

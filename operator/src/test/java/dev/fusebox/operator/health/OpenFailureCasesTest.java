@@ -2,7 +2,6 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.judgement.Vote;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.Evidence;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -79,13 +79,11 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void anOldCaseClosesAndTheSameVerdictOpensNoOther() {
+    void aCaseStaysOpenHoweverOldItIs() {
         in(1, List.of(VERDICT));
-        nowNanos += OpenFailureCases.LONGEST_NANOS;
-        assertThat(in(1, List.of(VERDICT))).isEmpty();
-        assertThat(cases.open()).isEmpty();
-        assertThat(in(1, List.of(VERDICT))).isEmpty();
-        assertThat(cases.open()).isEmpty();
+        nowNanos += TimeUnit.DAYS.toNanos(30);
+        assertThat(in(2, List.of())).isEmpty();
+        assertThat(cases.open()).hasSize(1);
     }
 
     @Test
@@ -126,7 +124,7 @@ class OpenFailureCasesTest {
         observer("b", "n2");
         observer("c", "n3");
         in(1, List.of(voted("b")));
-        assertThat(cases.open().get(0).voters()).containsExactly(new Vote("b", "n2", "z1", 1, false, false));
+        assertThat(cases.open().get(0).voters()).containsExactly(new Vote("b", "n2", "z1", true));
         in(1, List.of(voted("b", "c")));
         assertThat(cases.open().get(0).voters()).extracting(Vote::node).containsExactly("n2", "n3");
         in(2, List.of(voted("b")));
@@ -137,8 +135,8 @@ class OpenFailureCasesTest {
     void aVoterThatIsItselfAccusedIsMarked() {
         observer("b", "n2");
         in(1, List.of(voted("b"), new Suspicion("b", Suspicion.SUSPECTED, 1, 4, 8_100, false, List.of())));
-        assertThat(cases.open().get(0).voters()).singleElement().satisfies(v -> assertThat(v.suspectedItself())
-                .isTrue());
+        assertThat(cases.open().get(0).voters()).singleElement().satisfies(v -> assertThat(v.counts())
+                .isFalse());
     }
 
     @Test

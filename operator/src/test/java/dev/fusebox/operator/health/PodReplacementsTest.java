@@ -2,15 +2,10 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.judgement.Action;
-import dev.fusebox.operator.health.judgement.Decision;
-import dev.fusebox.operator.health.judgement.RuleOutcome;
-import dev.fusebox.operator.health.judgement.RuleReason;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
-import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingPolicy;
 import dev.fusebox.operator.roster.TestingSpec;
@@ -231,46 +226,25 @@ class PodReplacementsTest {
         assertThat(large.state().replacements()).hasSize(32);
     }
 
-    /** Decides that the first {@code members} members are not replaced: for the given reason, or else as a dry run. */
-    private void decided(int members, boolean dryRun, Optional<RuleReason> against) {
-        decided(members, true, dryRun, against);
-    }
-
-    private void decided(int members, boolean told, boolean dryRun, Optional<RuleReason> against) {
+    /** Reports that the first {@code members} members will not be replaced. */
+    private void abandon(int members) {
         Set<String> uids =
                 IntStream.range(0, members).mapToObj(VirtualCluster::uid).collect(Collectors.toSet());
-        List<Decision> decisions = uids.stream()
-                .map(uid -> new Decision(
-                        uid,
-                        new Action.OnPod(PodAction.EVICT, "shop", "pod", uid, "n"),
-                        against.stream()
-                                .map(reason -> new RuleOutcome(reason, "so it is"))
-                                .toList(),
-                        dryRun))
-                .toList();
         cluster.controller.remediation(new RemediationView(
-                RemediationPolicy.DEFAULT, decisions, told ? uids : Set.of(), Optional.empty(), List.of(), List.of()));
+                RemediationPolicy.DEFAULT, List.of(), uids, Optional.empty(), List.of(), List.of()));
     }
 
     @Test
     void nobodyWaitsForABudgetThatAPersonMustFillUp() {
         burn(restartsPods());
-        decided(MEMBERS - 1, false, Optional.of(RuleReason.BUDGET_EXHAUSTED));
+        abandon(MEMBERS - 1);
         pass(5_000);
         assertThat(cluster.state().epoch()).as("one may still be replaced").isEqualTo(1);
-        decided(MEMBERS, false, Optional.of(RuleReason.BUDGET_EXHAUSTED));
+        abandon(MEMBERS);
         pass(5_000);
         assertThat(toReplace()).isEmpty();
         assertThat(cluster.state().epoch()).isEqualTo(2);
         assertThat(cluster.state().roster()).hasSize(MEMBERS);
-    }
-
-    @Test
-    void theNextEpochWaitsUntilPeopleAreToldWhyNobodyIsReplaced() {
-        burn(restartsPods());
-        decided(MEMBERS, false, false, Optional.of(RuleReason.BUDGET_EXHAUSTED));
-        pass(5_000);
-        assertThat(cluster.state().epoch()).isEqualTo(1);
     }
 
     @Test
@@ -280,7 +254,7 @@ class PodReplacementsTest {
         cluster.accuse(0, MEMBERS - 1, 1, VerdictKind.APPLICATION_FAILED);
         everybodySaysBurnt();
         cluster.run(100);
-        decided(MEMBERS - 1, false, Optional.of(RuleReason.BUDGET_EXHAUSTED));
+        abandon(MEMBERS - 1);
         cluster.run(200);
         assertThat(toReplace()).isEmpty();
         assertThat(cluster.state().waitingFor()).doesNotContain("RestartPods");
@@ -289,7 +263,7 @@ class PodReplacementsTest {
     @Test
     void whatStandsInTheWayForAMomentIsWaitedFor() {
         burn(restartsPods());
-        decided(MEMBERS, false, Optional.of(RuleReason.WARMING_UP));
+        abandon(0);
         pass(5_000);
         assertThat(cluster.state().epoch()).isEqualTo(1);
     }
@@ -298,10 +272,10 @@ class PodReplacementsTest {
     void aDryRunSaysWhoWouldBeReplacedAndWaitsForNobody() {
         burn(fate(Fate.RESTART_PODS, policy(Mode.DRY_RUN)));
         assertThat(toReplace()).hasSize(MEMBERS);
-        decided(MEMBERS, true, Optional.of(RuleReason.WARMING_UP));
+        abandon(0);
         pass(5_000);
         assertThat(toReplace()).as("it is not said yet").hasSize(MEMBERS);
-        decided(MEMBERS, true, Optional.empty());
+        abandon(MEMBERS);
         pass(5_000);
         assertThat(toReplace()).isEmpty();
         assertThat(cluster.state().epoch()).isEqualTo(2);

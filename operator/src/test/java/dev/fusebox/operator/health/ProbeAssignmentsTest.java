@@ -2,7 +2,6 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.judgement.Vote;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.CaseWatch;
@@ -39,9 +38,7 @@ class ProbeAssignmentsTest {
                 0,
                 Instant.EPOCH,
                 false,
-                Stream.of(voters)
-                        .map(v -> new Vote(v, "n2", "", 1, false, false))
-                        .toList());
+                Stream.of(voters).map(v -> new Vote(v, "n2", "", true)).toList());
     }
 
     /** A group with these cases. */
@@ -70,7 +67,7 @@ class ProbeAssignmentsTest {
 
     private List<String> due(Set<String> attached, GroupState... groups) {
         for (int i = 0; i < groups.length; i++) {
-            watches.update("shop/g" + i, groups[i].cases(), uid -> Optional.ofNullable(PODS.get(uid)));
+            watches.update("shop/g" + i, groups[i].cases(), Map.of(), uid -> Optional.ofNullable(PODS.get(uid)));
         }
         return watches.due(attached::contains).stream()
                 .map(push -> push.uid() + " probes "
@@ -114,7 +111,7 @@ class ProbeAssignmentsTest {
 
     @Test
     void theAddressIsThatOfTheSubjectsAgent() {
-        watches.update("shop/cart", List.of(about("a", "b")), uid -> Optional.ofNullable(PODS.get(uid)));
+        watches.update("shop/cart", List.of(about("a", "b")), Map.of(), uid -> Optional.ofNullable(PODS.get(uid)));
         assertThat(watches.due(ALL::contains)
                         .get(0)
                         .message()
@@ -127,7 +124,7 @@ class ProbeAssignmentsTest {
     @Test
     void onlyTheVotersOfAChangedGroupAreVisited() {
         due(ALL, group(about("a", "b")), group(about("x", "c")));
-        watches.update("shop/g0", List.of(about("a", "b")), uid -> Optional.ofNullable(PODS.get(uid)));
+        watches.update("shop/g0", List.of(about("a", "b")), Map.of(), uid -> Optional.ofNullable(PODS.get(uid)));
         watches.remove("shop/g1");
         List<String> visited = new ArrayList<>();
         assertThat(watches.due(visited::add)).extracting(AgentPush::uid).containsExactly("c");

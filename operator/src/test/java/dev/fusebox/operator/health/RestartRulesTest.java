@@ -2,7 +2,6 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.judgement.RuleReason;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
@@ -10,6 +9,7 @@ import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingPolicy;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.Roster;
@@ -154,10 +154,10 @@ class RestartRulesTest {
                 List.of(),
                 Set.of(),
                 Optional.empty(),
-                List.of(RuleReason.STORM_ACTIVE),
+                List.of(Reason.STORM_ACTIVE),
                 List.of()));
         cluster.run(100);
-        assertThat(cluster.state().remediation().against()).containsExactly(RuleReason.STORM_ACTIVE);
+        assertThat(cluster.state().remediation().against()).containsExactly(Reason.STORM_ACTIVE);
         assertThat(cluster.state().remediation().policy().pauseRequests()).containsExactly("upgrade");
     }
 }

@@ -59,4 +59,11 @@ class TakeoverTest {
         assertThat(cluster.rosters(0).getLast().getDetection())
                 .isEqualTo(kept ? earlier : VirtualCluster.SPEC.detection());
     }
+
+    @Test
+    void anEpochNearTheBoundOfTheStatusIsNotAdopted() {
+        VirtualCluster group = VirtualCluster.intact(3);
+        group.attach(0, VirtualCluster.groupReport((1L << 53) - 1, 1, FuseState.BURNT));
+        assertThat(group.run(100).epoch()).isEqualTo(1);
+    }
 }

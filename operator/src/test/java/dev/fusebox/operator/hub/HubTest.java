@@ -2,6 +2,7 @@ package dev.fusebox.operator.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.proto.v1.AgentHello;
 import java.time.Instant;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class HubTest {
     private static final Moment NOW = new Moment(0, Instant.EPOCH, true, 0);
-    private final Hub hub = new Hub(new Hub.Settings("test", Set.of()), NOW, effect -> {});
+    private final Hub hub = new Hub(Set.of(), NOW, effect -> {});
 
     private void attachAndDetach(String uid) {
         hub.receive(

@@ -8,7 +8,6 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RemediationView.Stall;
 import dev.fusebox.operator.health.RestoredStatus;
-import dev.fusebox.operator.health.review.Review;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
@@ -17,7 +16,6 @@ import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.CaseReport;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,8 +28,7 @@ class LargeGroupsTest {
     private final ClusterFacts facts = new ClusterFacts();
     private final AgentStates agents = new AgentStates();
     private final ManagedGroups groups = new ManagedGroups(agents, facts);
-    private final Remedies remedies =
-            new Remedies(facts, agents, () -> new Review.Post(true, 0, 0), () -> 0, (spec, event) -> {});
+    private final SizeLimits limits = new SizeLimits();
 
     private PodFact pod(int number) {
         PodFact pod = new TestingPod("p" + number)
@@ -52,7 +49,7 @@ class LargeGroupsTest {
 
     private Optional<Stall> stall(ManagedGroup group) {
         group.controller().evaluate(group.pods(facts), Set.of(), 0, Instant.EPOCH);
-        return remedies.view(group.docket().orElseThrow(), List.of()).stall();
+        return limits.stall(group.state().orElseThrow());
     }
 
     @Test
@@ -97,12 +94,12 @@ class LargeGroupsTest {
     @Test
     void aGroupIsStalledWhileTheOperatorHasNoRoomForItsAgent() {
         ManagedGroup group = group(3);
-        remedies.sizeLimits().refused("p1", 77);
+        limits.refused("p1", 77);
         assertThat(stall(group).map(Stall::kind)).contains(Stall.Kind.AGENT_LIMIT_REACHED);
         assertThat(stall(group).orElseThrow().message())
                 .contains("limit of 77 agents", "cart-1")
                 .doesNotContain("cart-0");
-        remedies.sizeLimits().forget("p1");
+        limits.forget("p1");
         assertThat(stall(group)).isEmpty();
     }
 

@@ -2,7 +2,6 @@ package dev.fusebox.operator.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.remediation.Answer;
 import org.junit.jupiter.api.Test;
 
 class ApiRequestsTest {

@@ -185,10 +185,11 @@ public final class ApiServerModel implements ApiRequests {
             return error(409);
         }
         // The body speaks of storage alone: webhooks would act.
-        if (query.contains("dryRun=All") && options.has("dryRun") || ending) {
+        if (query.contains("dryRun=All") && options.has("dryRun")
+                || pod.findValuesAsText("reason").contains("EvictionByEvictionAPI")) {
             return new Reply(201, MissingNode.getInstance());
         }
-        disruptionsAllowed.computeIfPresent(namespace, (n, left) -> left - 1);
+        disruptionsAllowed.computeIfPresent(namespace, (n, left) -> ending ? left : left - 1);
         ObjectNode marked = pod.deepCopy();
         marked.withObject("/status")
                 .withArray("conditions")

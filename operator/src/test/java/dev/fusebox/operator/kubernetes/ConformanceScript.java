@@ -3,8 +3,6 @@ package dev.fusebox.operator.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.operator.remediation.Answer;
-import dev.fusebox.operator.remediation.Read;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +98,26 @@ abstract class ConformanceScript {
                 .isFalse();
         assertThat(api().evict("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
         assertThat(api().evict("default", name + "-none", uid(pod), "1")).isEqualTo(Answer.ABSENT);
+    }
+
+    /** That is how the drain of a dead node shows. */
+    @Test
+    void anEvictionMarksAPodThatIsAlreadyTerminating() {
+        String name = name();
+        String path = PODS + "/" + name;
+        String uid = uid(requests().post(PODS, pod(name)).body());
+        requests()
+                .patch(
+                        path,
+                        ApiRequests.MERGE_PATCH,
+                        Map.of("metadata", Map.of("finalizers", List.of("example.com/test"))));
+        requests().delete(path, Map.of());
+        assertThat(api().tryEviction("default", name, uid)).isEqualTo(Answer.DONE);
+        assertThat(api().pod("default", name).found().orElseThrow().evicted()).isFalse();
+        assertThat(api().evict("default", name, uid, api().pod("default", name).version()))
+                .isEqualTo(Answer.DONE);
+        assertThat(api().pod("default", name).found().orElseThrow().evicted()).isTrue();
+        requests().patch(path, ApiRequests.MERGE_PATCH, Map.of("metadata", Map.of("finalizers", List.of())));
     }
 
     @Test

@@ -2,41 +2,48 @@ package dev.fusebox.operator.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.judgement.Action;
-import dev.fusebox.operator.health.judgement.Decision;
-import dev.fusebox.operator.health.review.Sighting;
-import dev.fusebox.operator.remediation.Answer;
-import dev.fusebox.operator.remediation.Bench;
-import dev.fusebox.operator.remediation.ClusterApi;
-import dev.fusebox.operator.remediation.Job;
-import dev.fusebox.operator.remediation.Proposal;
-import dev.fusebox.operator.remediation.Read;
-import dev.fusebox.operator.remediation.Remediator;
-import dev.fusebox.operator.remediation.Result;
-import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.NodeFact;
-import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.ReleaseRule;
+import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.operator.worker.RepairWorker;
 import dev.fusebox.proto.v1.OrderResult;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes and the ledger are changed only as they were seen; cordons and taints are taken back only where the marker is ours. */
+/** Nodes are changed only as they were seen; cordons and taints are taken back only where the marker is ours. */
 class CordonTest {
     private static final String MARKER = "shop/cart/intent-1";
     private static final String TEMPLATE = "fence.example/v1/FenceTemplate/fence";
 
-    private final ModelCluster cluster = new ModelCluster("{}", effect -> {});
+    private static final String NODE = "/api/v1/nodes/n1";
+    private static final String FENCES = "/apis/fence.example/v1/namespaces/system/fences";
+
+    private final ApiServerModel server = new ApiServerModel();
+    private String leader = "a";
 
     CordonTest() {
-        cluster.node("n1");
-        cluster.lead("a");
+        server.post(
+                "/api/v1/nodes",
+                Map.of(
+                        "metadata",
+                        Map.of("name", "n1"),
+                        "status",
+                        Map.of("conditions", List.of(Map.of("type", "Ready", "status", "True")))));
+        server.post(FENCES.replace("fences", "fencetemplates"), Map.of("metadata", Map.of("name", "fence")));
     }
 
-    private ClusterApi api(String name) {
-        return cluster.api(name, () -> ModelCluster.Weather.FINE, () -> {}, () -> Instant.EPOCH);
+    private KubernetesApi api(String name) {
+        return new KubernetesApi(
+                server, "system", name, () -> new Read.Found<>(name.equals(leader)), () -> Instant.EPOCH);
     }
 
     private Read<NodeFact> node() {
@@ -44,22 +51,24 @@ class CordonTest {
     }
 
     private Answer close(boolean taints, String uid, String version) {
-        NodeAction kind = taints ? NodeAction.TAINT : NodeAction.CORDON;
-        return api("a").act(new Action.OnNode(kind, "n1", uid, ""), version, MARKER);
+        return api("a").act(
+                        new Action(taints ? Action.Kind.TAINT : Action.Kind.CORDON, "n1", uid, "n1"),
+                        "",
+                        version,
+                        MARKER);
     }
 
-    /** What the leader of that name comes to. */
-    private Result.Kind undo(String name) {
-        Remediator remediator = new Remediator(
-                api(name),
-                (pod, id, leader, why) -> OrderResult.Outcome.OUTCOME_UNSPECIFIED,
-                new Nobody(),
-                () -> 1,
-                () -> 0);
-        return remediator
-                .run(new Job.Undo(
-                        "shop/cart", "n1", node().found().orElseThrow().uid(), MARKER, false))
-                .kind();
+    private Result undo(String name) {
+        return undo(name, node().found().orElseThrow());
+    }
+
+    private Result undo(String name, NodeFact planned) {
+        return new RepairWorker(
+                        api(name),
+                        (pod, id, term, why) -> OrderResult.Outcome.OUTCOME_UNSPECIFIED,
+                        () -> 1,
+                        () -> new Moment(0, Instant.EPOCH, true, 0))
+                .run(new Job.Release("shop/cart", planned, new ReleaseRule(30, 0), false));
     }
 
     @ParameterizedTest
@@ -79,9 +88,9 @@ class CordonTest {
     @ValueSource(booleans = {false, true})
     void whatIsOursIsTakenBackByAnyLaterLeaderAndNobodyElse(boolean taints) {
         close(taints, node().found().orElseThrow().uid(), node().version());
-        cluster.lead("b");
-        assertThat(undo("a")).isEqualTo(Result.Kind.DEPOSED);
-        assertThat(undo("b")).isEqualTo(Result.Kind.DONE);
+        leader = "b";
+        assertThat(undo("a")).isEqualTo(Result.blocked(Reason.NOT_LEADING));
+        assertThat(undo("b")).isEqualTo(Result.DONE);
         assertThat(node().found().orElseThrow().marker()).isEmpty();
         assertThat(node().found().orElseThrow().unschedulable()).isFalse();
     }
@@ -89,8 +98,12 @@ class CordonTest {
     @Test
     void whatSomebodyElseTookOverStays() {
         close(false, node().found().orElseThrow().uid(), node().version());
-        cluster.mark("n1", "shop/other/intent-7");
-        assertThat(undo("a")).isEqualTo(Result.Kind.TARGET_GONE);
+        NodeFact planned = node().found().orElseThrow();
+        server.patch(
+                NODE,
+                ApiRequests.MERGE_PATCH,
+                Map.of("metadata", Map.of("annotations", Map.of(NodeFact.MARKER, "shop/other/7"))));
+        assertThat(undo("a", planned)).isEqualTo(Result.blocked(Reason.READ_NOT_FRESH));
         assertThat(node().found().orElseThrow().unschedulable()).isTrue();
     }
 
@@ -108,12 +121,12 @@ class CordonTest {
     }
 
     private Answer remediate(String id) {
-        Action.OnNode action = new Action.OnNode(
-                NodeAction.REMEDIATION_TEMPLATE,
+        Action action = new Action(
+                Action.Kind.REMEDIATION_TEMPLATE,
                 "n1",
                 node().found().orElseThrow().uid(),
-                TEMPLATE);
-        return api("a").act(action, node().version(), "shop/cart/" + id);
+                "n1");
+        return api("a").act(action, TEMPLATE, node().version(), "shop/cart/" + id);
     }
 
     @Test
@@ -121,7 +134,7 @@ class CordonTest {
         assertThat(remediate("i-1")).isEqualTo(Answer.DONE);
         assertThat(api("a").remediation(TEMPLATE, "n1").found()).contains("i-1");
         assertThat(remediate("i-2")).as("there is one").isEqualTo(Answer.CONFLICT);
-        cluster.cordon("n1");
+        server.patch(NODE, ApiRequests.MERGE_PATCH, Map.of("spec", Map.of("unschedulable", true)));
         assertThat(release()).isEqualTo(Answer.DONE);
         assertThat(api("a").remediation(TEMPLATE, "n1")).isEqualTo(new Read.Absent<>());
         assertThat(node().found().orElseThrow().marker()).isEmpty();
@@ -130,38 +143,16 @@ class CordonTest {
 
     @Test
     void aRemediationBySomebodyElseStays() {
-        cluster.fence("n1");
+        server.post(FENCES, Map.of("metadata", Map.of("name", "n1")));
         assertThat(remediate("i-1")).isEqualTo(Answer.CONFLICT);
         assertThat(release()).isEqualTo(Answer.DONE);
         assertThat(api("a").remediation(TEMPLATE, "n1").found()).contains("");
     }
 
     @Test
-    void theLedgerIsWrittenOnlyOverWhatWasRead() {
-        ClusterApi api = api("a");
-        assertThat(api.writeLedger("one", "")).isEqualTo(Answer.DONE);
-        String version = api.ledger().version();
-        assertThat(api.writeLedger("two", version)).isEqualTo(Answer.DONE);
-        assertThat(api.writeLedger("three", version)).isEqualTo(Answer.CONFLICT);
-        assertThat(api.writeLedger("four", "")).isEqualTo(Answer.CONFLICT);
-        assertThat(api.ledger().found()).contains("two");
-    }
-
-    /** A stub that is never called. */
-    private record Nobody() implements Bench {
-        @Override
-        public Optional<Decision> again(Proposal proposal, GroupSpec spec, Sighting seen) {
-            return Optional.empty();
-        }
-
-        @Override
-        public boolean ledgerRead(Optional<String> text) {
-            return false;
-        }
-
-        @Override
-        public Optional<String> pay(Proposal proposal) {
-            return Optional.empty();
-        }
+    void aHistoryThatAnOldDefinitionDropsIsNotSaved() {
+        ApiRequests pruning = (method, path, type, body) -> new ApiRequests.Reply(200, ApiServerModel.parse("{}"));
+        assertThat(StoredHistory.save(pruning, "shop/cart", new RepairHistory("0", List.of(), false), "1"))
+                .isEqualTo(Answer.ABSENT);
     }
 }

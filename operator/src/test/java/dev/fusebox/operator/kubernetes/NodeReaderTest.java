@@ -6,6 +6,7 @@ import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +25,8 @@ class NodeReaderTest {
     @Test
     void aNodeThatIsWellIsReadyAndNothingElse() {
         assertThat(node(", labels: {topology.kubernetes.io/zone: z1}", "", "{type: Ready, status: 'True'}"))
-                .isEqualTo(new NodeFact("n1", "u", "z1", ConditionStatus.TRUE, false, false, false, false, ""));
+                .isEqualTo(new NodeFact(
+                        "n1", "u", "z1", ConditionStatus.TRUE, false, false, false, false, "", Set.of("Ready=True")));
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.fusebox.operator.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.fusebox.operator.health.judgement.Coordination.NodeLease;
 import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import java.time.Instant;
 import java.util.Map;
@@ -28,20 +27,20 @@ class NodeRepairLockTest {
 
     @Test
     void whereNobodyKeepsLeasesNoneIsNeeded() {
-        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeLease.NOT_USED);
+        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeRepairLock.State.NOT_USED);
     }
 
     @Test
     void oneAtATimeUntilItIsGivenBackOrNotRenewedForTwiceItsDuration() {
         others();
-        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeLease.HELD);
-        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeLease.HELD);
-        assertThat(of("b", NOW.plusSeconds(119)).acquire("n1")).isEqualTo(NodeLease.HELD_BY_OTHER);
-        assertThat(of("b", NOW.plusSeconds(120)).acquire("n1")).isEqualTo(NodeLease.HELD);
+        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeRepairLock.State.HELD);
+        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeRepairLock.State.HELD);
+        assertThat(of("b", NOW.plusSeconds(119)).acquire("n1")).isEqualTo(NodeRepairLock.State.HELD_BY_OTHER);
+        assertThat(of("b", NOW.plusSeconds(120)).acquire("n1")).isEqualTo(NodeRepairLock.State.HELD);
         of("a", NOW).release("n1");
-        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeLease.HELD_BY_OTHER);
+        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeRepairLock.State.HELD_BY_OTHER);
         of("b", NOW).release("n1");
-        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeLease.HELD);
+        assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeRepairLock.State.HELD);
     }
 
     /** By the codes with which the API server answers for the Lease and for its namespace. */
@@ -54,7 +53,7 @@ class NodeRepairLockTest {
         "0,0,UNKNOWN",
         "403,404,NOT_USED"
     })
-    void whatMayNotBeReadIsUnknown(int lease, int namespace, NodeLease hold) {
+    void whatMayNotBeReadIsUnknown(int lease, int namespace, NodeRepairLock.State hold) {
         Map<String, Integer> codes = Map.of(NAMESPACE, namespace);
         ApiRequests requests =
                 (method, path, type, body) -> new Reply(codes.getOrDefault(path, lease), MissingNode.getInstance());
@@ -67,6 +66,6 @@ class NodeRepairLockTest {
         ApiRequests requests = (method, path, type, body) -> method.equals("GET")
                 ? server.send(method, path, type, body)
                 : new Reply(403, MissingNode.getInstance());
-        assertThat(new NodeRepairLock(requests, "a", () -> NOW).acquire("n1")).isEqualTo(NodeLease.UNKNOWN);
+        assertThat(new NodeRepairLock(requests, "a", () -> NOW).acquire("n1")).isEqualTo(NodeRepairLock.State.UNKNOWN);
     }
 }

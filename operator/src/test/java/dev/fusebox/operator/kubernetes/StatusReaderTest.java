@@ -8,7 +8,7 @@ import dev.fusebox.api.v1alpha1.SuspectStatus;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
-import dev.fusebox.operator.health.judgement.Vote;
+import dev.fusebox.operator.health.Vote;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +85,7 @@ class StatusReaderTest {
                 .singleElement()
                 .satisfies(read -> {
                     assertThat(read.uncorroborated()).isFalse();
-                    assertThat(read.voters()).containsExactly(new Vote("uid-b", "node-b", "zone-b", 1, false, false));
+                    assertThat(read.voters()).containsExactly(new Vote("uid-b", "node-b", "zone-b", true));
                 });
     }
 

@@ -4,6 +4,7 @@ import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
 import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
 import java.util.List;
+import java.util.Set;
 
 /** What a new group's owner allows, but for what a test says otherwise. */
 public final class TestingPolicy {
@@ -11,6 +12,7 @@ public final class TestingPolicy {
     private PodAction podAction = RemediationPolicy.DEFAULT.podAction();
     private int patienceSeconds = RemediationPolicy.DEFAULT.patienceSeconds();
     private NodeAction nodeAction = RemediationPolicy.DEFAULT.nodeAction();
+    private Set<String> nodeConditions = Set.of();
     private String template = "";
     private int restartDelayMilliseconds;
     private boolean actOnPeersOnly;
@@ -67,6 +69,16 @@ public final class TestingPolicy {
         return this;
     }
 
+    public TestingPolicy nodeCondition(String condition) {
+        nodeConditions = Set.of(condition);
+        return this;
+    }
+
+    public TestingPolicy mode(Mode wanted) {
+        mode = wanted;
+        return this;
+    }
+
     public RemediationPolicy policy() {
         RemediationPolicy standard = RemediationPolicy.DEFAULT;
         return new RemediationPolicy(
@@ -83,6 +95,7 @@ public final class TestingPolicy {
                 standard.minIntervalSeconds(),
                 standard.stormCooldownSeconds(),
                 standard.healthyDelaySeconds(),
-                pauses);
+                pauses,
+                nodeConditions);
     }
 }

@@ -18,10 +18,9 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.HealthEvent;
 import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.health.RemediationView.Stall.Kind;
-import dev.fusebox.operator.health.judgement.Action;
-import dev.fusebox.operator.health.judgement.RuleReason;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
-import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,12 +39,7 @@ class EventsTest {
 
     private static RemediationView storm() {
         return new RemediationView(
-                policy(Mode.ENFORCE),
-                List.of(),
-                Set.of(),
-                Optional.empty(),
-                List.of(RuleReason.STORM_ACTIVE),
-                List.of());
+                policy(Mode.ENFORCE), List.of(), Set.of(), Optional.empty(), List.of(Reason.STORM_ACTIVE), List.of());
     }
 
     private static List<String> between(FailureGroupStatus before, FailureGroupStatus after) {
@@ -65,9 +59,6 @@ class EventsTest {
     void aSpentBudgetIsToldOnce() {
         FailureGroupStatus spent = with(stalled(Kind.BUDGET_EXHAUSTED, "5 of 5 actions in 3600 s"));
         assertThat(between(CALM, spent)).containsExactly("BudgetExhausted");
-        FailureGroupStatus ofLineage = with(stalled(Kind.LINEAGE_EXHAUSTED, "3 of 3 actions in an hour"));
-        assertThat(between(CALM, ofLineage)).containsExactly("BudgetExhausted");
-        assertThat(between(spent, ofLineage)).isEmpty();
         assertThat(between(CALM, with(stalled(Kind.PDB_BLOCKED, "none may go"))))
                 .isEmpty();
     }
@@ -102,7 +93,7 @@ class EventsTest {
 
     @Test
     void whatIsDoneToANodeIsSeenAtTheNodeToo() {
-        Action cordon = new Action.OnNode(NodeAction.CORDON, "n1", "node-uid", "");
+        Action cordon = new Action(Action.Kind.CORDON, "n1", "node-uid", "n1");
         assertThat(EventComposer.of(new HealthEvent.ActionTaken(cordon, "Done", ""))
                         .message())
                 .isEqualTo("Cordon of node n1: Done");
@@ -127,9 +118,7 @@ class EventsTest {
 
     @Test
     void aBlockedCaseChangesTheStatusAndIsToldByItsDecisionOnly() {
-        assertThat(between(
-                        first(burnt(view(Mode.ENFORCE))),
-                        first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum", "m"))))))
+        assertThat(between(first(burnt(view(Mode.ENFORCE))), first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum"))))))
                 .isEmpty();
     }
 }

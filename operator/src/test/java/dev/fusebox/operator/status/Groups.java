@@ -6,15 +6,14 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.RemediationView;
-import dev.fusebox.operator.health.judgement.Action;
-import dev.fusebox.operator.health.judgement.Decision;
-import dev.fusebox.operator.health.judgement.Outcomes;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
-import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingPolicy;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Decision;
+import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.proto.v1.ProgressReport;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Groups of two members, a and b, as tests of the status need them. */
 final class Groups {
@@ -134,16 +134,23 @@ final class Groups {
     }
 
     static Action restart(String uid) {
-        return new Action.OnPod(PodAction.RESTART, "shop", "pod-" + uid, uid, "n1");
+        return new Action(Action.Kind.RESTART, "pod-" + uid, uid, "n1");
     }
 
-    static Decision allows(String uid, boolean dryRun) {
-        return new Decision(uid, restart(uid), List.of(Outcomes.of("ModeEnforce", "ok")), dryRun);
+    static Decision allows(String uid) {
+        return new Decision(uid, "pod-" + uid, restart(uid), Optional.empty());
     }
 
-    static Decision blocks(String uid, String reason, String message) {
-        return new Decision(
-                uid, restart(uid), List.of(Outcomes.of("ModeEnforce", "ok"), Outcomes.of(reason, message)), false);
+    static Decision blocks(String uid, String reason) {
+        return blocks(uid, Action.Kind.RESTART, reason);
+    }
+
+    static Decision blocks(String uid, Action.Kind kind, String reason) {
+        Reason named = Stream.of(Reason.values())
+                .filter(each -> each.text().equals(reason))
+                .findFirst()
+                .orElseThrow();
+        return new Decision(uid, "pod-" + uid, new Action(kind, "pod-" + uid, uid, "n1"), Optional.of(named));
     }
 
     static FailureGroupStatus first(GroupState state) {

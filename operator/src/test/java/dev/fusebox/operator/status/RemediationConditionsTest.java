@@ -2,13 +2,11 @@ package dev.fusebox.operator.status;
 
 import static dev.fusebox.operator.status.Groups.A;
 import static dev.fusebox.operator.status.Groups.B;
-import static dev.fusebox.operator.status.Groups.CASE;
 import static dev.fusebox.operator.status.Groups.allows;
 import static dev.fusebox.operator.status.Groups.blocks;
 import static dev.fusebox.operator.status.Groups.burnt;
 import static dev.fusebox.operator.status.Groups.condition;
 import static dev.fusebox.operator.status.Groups.first;
-import static dev.fusebox.operator.status.Groups.next;
 import static dev.fusebox.operator.status.Groups.policy;
 import static dev.fusebox.operator.status.Groups.stalled;
 import static dev.fusebox.operator.status.Groups.state;
@@ -19,12 +17,11 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.health.RemediationView.Stall.Kind;
-import dev.fusebox.operator.health.judgement.Action;
-import dev.fusebox.operator.health.judgement.Decision;
-import dev.fusebox.operator.health.judgement.Outcomes;
-import dev.fusebox.operator.health.judgement.RuleReason;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Decision;
+import dev.fusebox.operator.rules.Reason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;
@@ -43,13 +40,13 @@ class RemediationConditionsTest {
         assertThat(condition.getStatus() + " " + condition.getReason()).isEqualTo(status + " " + reason);
     }
 
-    private static RemediationView view(RemediationPolicy policy, RuleReason... against) {
+    private static RemediationView view(RemediationPolicy policy, Reason... against) {
         return new RemediationView(policy, List.of(), Set.of(), Optional.empty(), List.of(against), List.of());
     }
 
     @Test
     void inModeObserveNothingElseMatters() {
-        says(allowed(Groups.view(Mode.OBSERVE, blocks("a", "NoQuorum", "2 of 3"))), "False", "ModeObserve");
+        says(allowed(Groups.view(Mode.OBSERVE, blocks("a", "NoQuorum"))), "False", "ModeObserve");
     }
 
     @Test
@@ -62,72 +59,36 @@ class RemediationConditionsTest {
     @Test
     void inModeEnforceWithoutObjectionsItIsAllowed() {
         says(allowed(Groups.view(Mode.ENFORCE)), "True", "Allowed");
-        says(allowed(Groups.view(Mode.ENFORCE, allows("a", false))), "True", "Allowed");
+        says(allowed(Groups.view(Mode.ENFORCE, allows("a"))), "True", "Allowed");
     }
 
     @Test
     void aDryRunIsNeverAllowedAndStillNamesTheRuleThatWouldBlock() {
-        says(allowed(Groups.view(Mode.DRY_RUN, allows("a", true))), "False", "ModeDryRun");
-        says(allowed(Groups.view(Mode.DRY_RUN, blocks("a", "NoQuorum", "2 of 3"))), "False", "NoQuorum");
+        says(allowed(Groups.view(Mode.DRY_RUN, allows("a"))), "False", "ModeDryRun");
+        says(allowed(Groups.view(Mode.DRY_RUN, blocks("a", "NoQuorum"))), "False", "NoQuorum");
     }
 
     @Test
-    void theFirstRuleThatDoesNotHoldIsTheReason() {
-        Decision twice = new Decision(
-                "a",
-                Groups.restart("a"),
-                List.of(
-                        Outcomes.of("Quorum", "ok"),
-                        Outcomes.of("LeaseFresh", "renewed 1 s ago"),
-                        Outcomes.of("TooSoon", "20 s")),
-                false);
-        Condition allowed = allowed(Groups.view(Mode.ENFORCE, twice));
-        says(allowed, "False", "LeaseFresh");
-        assertThat(allowed.getMessage()).isEqualTo("pod-a: renewed 1 s ago");
+    void theMessageNamesThePodAndWhatToDo() {
+        assertThat(allowed(Groups.view(Mode.ENFORCE, blocks("a", "NoQuorum"))).getMessage())
+                .startsWith("pod-a: fewer than two")
+                .endsWith("spread the group over three nodes");
     }
 
     @Test
     void oneCaseThatMayBeActedOnIsEnough() {
-        says(
-                allowed(Groups.view(Mode.ENFORCE, blocks("a", "NoQuorum", "2 of 3"), allows("b", false))),
-                "True",
-                "Allowed");
+        says(allowed(Groups.view(Mode.ENFORCE, blocks("a", "NoQuorum"), allows("b"))), "True", "Allowed");
     }
 
     @Test
     void aCaseThatCallsForNothingBlocksNothing() {
-        Decision nothing = new Decision(
-                "a", new Action.None(), List.of(Outcomes.of("NoActionConfigured", "podAction is None")), false);
+        Decision nothing = blocks("a", Action.Kind.NONE, "NoActionConfigured");
         says(allowed(Groups.view(Mode.ENFORCE, nothing)), "True", "Allowed");
     }
 
     @Test
-    void figuresThatMoveDoNotRewriteTheStatus() {
-        FailureGroupStatus before = first(burnt(Groups.view(Mode.ENFORCE, blocks("a", "NoQuorum", "2 of 3 nodes"))));
-        FailureGroupStatus after =
-                next(burnt(Groups.view(Mode.ENFORCE, blocks("a", "NoQuorum", "1 of 3 nodes"))), before);
-        assertThat(after).usingRecursiveComparison().isEqualTo(before);
-    }
-
-    @Test
-    void anotherReasonOrAnotherMemberDoes() {
-        FailureGroupStatus before = first(burnt(Groups.view(Mode.ENFORCE, blocks("a", "NoQuorum", "2 of 3 nodes"))));
-        Condition other = condition(
-                next(burnt(Groups.view(Mode.ENFORCE, blocks("a", "TooSoon", "20 s"))), before), "RemediationAllowed");
-        assertThat(other.getMessage()).isEqualTo("pod-a: 20 s");
-        GroupState aboutB = state(
-                1,
-                Fuse.BURNT,
-                List.of(A, B),
-                List.of(CASE, Groups.of("b")),
-                Groups.view(Mode.ENFORCE, blocks("b", "NoQuorum", "1 of 3 nodes")));
-        assertThat(condition(next(aboutB, before), "RemediationAllowed").getMessage())
-                .isEqualTo("pod-b: 1 of 3 nodes");
-    }
-
-    @Test
     void aStormStopsActionsAndHasItsOwnCondition() {
-        FailureGroupStatus storm = first(burnt(view(policy(Mode.ENFORCE), RuleReason.STORM_ACTIVE)));
+        FailureGroupStatus storm = first(burnt(view(policy(Mode.ENFORCE), Reason.STORM_ACTIVE)));
         says(condition(storm, "StormActive"), "True", "ManyFailures");
         says(condition(storm, "RemediationAllowed"), "False", "StormActive");
         says(condition(first(burnt(Groups.view(Mode.ENFORCE))), "StormActive"), "False", "NoStorm");
@@ -135,7 +96,7 @@ class RemediationConditionsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BREAKER_OPEN", "LEDGER_UNKNOWN"})
-    void whatStopsEveryActionIsSaidBeforeAMemberFails(RuleReason against) {
+    void whatStopsEveryActionIsSaidBeforeAMemberFails(Reason against) {
         GroupState whole = state(1, Fuse.INTACT, List.of(A, B), List.of(), view(policy(Mode.ENFORCE), against));
         says(condition(first(whole), "RemediationAllowed"), "False", against.text());
     }
@@ -143,7 +104,6 @@ class RemediationConditionsTest {
     @ParameterizedTest
     @CsvSource({
         "BUDGET_EXHAUSTED,BudgetExhausted,True",
-        "LINEAGE_EXHAUSTED,LineageExhausted,False",
         "PDB_BLOCKED,PDBBlocked,False",
         "REFORM_MANUAL,ReformManual,False",
         "MEMBERS_CANNOT_START,MembersCannotStart,False",

@@ -71,7 +71,7 @@ class StatusTest {
                 .hasSize(9);
 
         FailureGroupStatus settled = StatusComposer.compose(empty, emptied, Groups.EARLY.plusSeconds(10));
-        assertThat(settled.conditions).extracting(Condition::getType).hasSize(7).doesNotContain("Ready");
+        assertThat(settled.conditions).extracting(Condition::getType).hasSize(8).doesNotContain("Ready");
         assertThat(Groups.next(empty, settled).conditions).isEqualTo(settled.conditions);
         assertThat(EmptyGroup.readyEndsAt(settled.conditions)).isEmpty();
         assertThat(condition(Groups.next(state(1, Fuse.NONE, List.of(A), List.of()), settled), "Ready")

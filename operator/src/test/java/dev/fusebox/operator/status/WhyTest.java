@@ -22,8 +22,9 @@ import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RemediationView;
-import dev.fusebox.operator.health.judgement.Vote;
+import dev.fusebox.operator.health.Vote;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.rules.Action;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;
@@ -48,14 +49,14 @@ class WhyTest {
 
     @Test
     void aSuspectShowsWhatIsCalledForAndWhatStandsAgainstIt() {
-        SuspectStatus blocked = first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum", "2 of 3"))))
+        SuspectStatus blocked = first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum"))))
                 .suspects
                 .get(0);
         assertThat(blocked.action).isEqualTo("Restart");
         assertThat(blocked.blockedBy).isEqualTo("NoQuorum");
         assertThat(blocked.epoch).isEqualTo(1);
         SuspectStatus free =
-                first(burnt(view(Mode.ENFORCE, allows("a", false)))).suspects.get(0);
+                first(burnt(view(Mode.ENFORCE, allows("a")))).suspects.get(0);
         assertThat(free.blockedBy).isNull();
         SuspectStatus undecided = first(burnt(view(Mode.ENFORCE))).suspects.get(0);
         assertThat(undecided.action).isNull();
@@ -77,16 +78,15 @@ class WhyTest {
         Case corroborated = voted(false, voter("b", 1, false));
         assertThat(voters(voted(true, voter("b", 1, false)), view(Mode.ENFORCE)))
                 .isNull();
-        assertThat(voters(corroborated, view(Mode.ENFORCE, blocks("a", "EvidenceVoid", ""))))
-                .isNull();
-        assertThat(voters(corroborated, view(Mode.ENFORCE, blocks("a", "NoFreshProbes", ""))))
+
+        assertThat(voters(corroborated, view(Mode.ENFORCE, blocks("a", "NoFreshProbes"))))
                 .isNotEmpty();
         assertThat(voters(voted(false, voter("b", 0, false)), view(Mode.ENFORCE)))
                 .isNull();
     }
 
     private static Vote voter(String uid, int weight, boolean suspected) {
-        return new Vote(uid, "node-" + uid, "zone-" + uid, weight, suspected, false);
+        return new Vote(uid, "node-" + uid, "zone-" + uid, weight > 0 && !suspected);
     }
 
     private static Case voted(boolean uncorroborated, Vote... voters) {
@@ -102,7 +102,7 @@ class WhyTest {
 
     @Test
     void anIncidentIsASentence() {
-        assertThat(incident(first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum", "2 of 3"))))).message)
+        assertThat(incident(first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum"))))).message)
                 .isEqualTo("Unreachable pod-a; 1 member told, half of them within 430 ms; nothing done: NoQuorum");
         assertThat(incident(first(burnt(done(DONE)))).message)
                 .isEqualTo("Unreachable pod-a; 1 member told, half of them within 430 ms; Restart: Obeyed");
@@ -112,7 +112,7 @@ class WhyTest {
     @Test
     void whatWasDoneStandsThoughARuleForbidsMore() {
         FailureGroupStatus before = first(burnt(done(DONE)));
-        FailureGroupStatus after = next(burnt(view(Mode.ENFORCE, blocks("a", "TooSoon", "20 s"))), before);
+        FailureGroupStatus after = next(burnt(view(Mode.ENFORCE, blocks("a", "TooSoon"))), before);
         assertThat(incident(after).message).endsWith("; Restart: Obeyed");
     }
 
@@ -132,11 +132,15 @@ class WhyTest {
     @Test
     void whyNothingWasDoneIsAboutThePodUnlessPodsAreLeftAlone() {
         assertThat(incident(first(burnt(view(
-                                Mode.ENFORCE, blocks("a", "OnlyItsOwnPod", ""), blocks("a", "KubeletRestarts", "")))))
+                                Mode.ENFORCE,
+                                Groups.blocks("a", Action.Kind.CORDON, "OnlyItsOwnPod"),
+                                blocks("a", "KubeletRestarts")))))
                         .message)
                 .endsWith("; nothing done: KubeletRestarts");
         assertThat(incident(first(burnt(view(
-                                Mode.ENFORCE, blocks("a", "LeaseFresh", ""), blocks("a", "NoActionConfigured", "")))))
+                                Mode.ENFORCE,
+                                Groups.blocks("a", Action.Kind.CORDON, "LeaseFresh"),
+                                Groups.blocks("a", Action.Kind.NONE, "NoActionConfigured")))))
                         .message)
                 .endsWith("; nothing done: LeaseFresh");
     }
@@ -185,12 +189,7 @@ class WhyTest {
     @Test
     void theAnswerOutlivesTheCaseAndTheOperator() {
         FailureGroupStatus before = first(burnt(new RemediationView(
-                policy(Mode.ENFORCE),
-                List.of(allows("a", false)),
-                Set.of(),
-                Optional.empty(),
-                List.of(),
-                List.of(DONE))));
+                policy(Mode.ENFORCE), List.of(allows("a")), Set.of(), Optional.empty(), List.of(), List.of(DONE))));
         GroupState later = state(1, Fuse.BURNT, List.of(A, B), List.of(), RemediationView.EMPTY);
         FailureGroupStatus after = next(later, before);
         assertThat(incident(after)).usingRecursiveComparison().isEqualTo(incident(before));

@@ -2,8 +2,8 @@ package dev.fusebox.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.operator.health.judgement.Self;
-import dev.fusebox.operator.remediation.Remediator;
+import dev.fusebox.operator.rules.Limits;
+import dev.fusebox.operator.worker.RepairWorker;
 import dev.fusebox.world.cluster.RequestFault;
 import dev.fusebox.world.cluster.SimGroup;
 import dev.fusebox.world.cluster.World;
@@ -101,6 +101,6 @@ class CrashPointsTest {
     @Test
     void whatALeaderBeganEndsBeforeTheNextOneActs() {
         // No action has more than three requests after its record, each of at most five seconds.
-        assertThat(Remediator.LOOK_NANOS + 3 * 5_000_000_000L).isLessThan(Self.WARM_UP_NANOS);
+        assertThat(RepairWorker.PLAN_SECONDS + 3 * 5).isLessThan(Limits.WARM_UP_SECONDS);
     }
 }

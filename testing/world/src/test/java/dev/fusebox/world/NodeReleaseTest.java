@@ -56,6 +56,40 @@ class NodeReleaseTest extends Scenario {
         drainAndPowerOn(pod);
     }
 
+    @Test
+    void aDrainAfterFuseboxEvictedItsMemberKeepsTheCordon() {
+        SimPod pod = hold(BOTH).pod(0);
+        await(() -> !pod.isLive());
+        new NodeDrained().inject(world, pod, 600);
+        world.after(30, node::powerOn);
+        expectAfter(150, "held n0", "evicted m0");
+        assertThat(node.isUnschedulable()).isTrue();
+    }
+
+    @Test
+    void ownEvictionsAreNoDrainForTheNextLeader() {
+        world.nodes.subList(3, 20).forEach(unused -> unused.setUnschedulable(true));
+        world.addGroup("job", 9, BOTH + ",'minIntervalSeconds':0");
+        world.warmUp();
+        node.powerOff();
+        await(() -> world.referee.actions().size() == 4);
+        leader().crash();
+        world.after(30, node::powerOn);
+        expectAfter(120, "held n0", "evicted m0", "evicted m3", "evicted m6", "released n0");
+        assertThat(node.isUnschedulable()).isFalse();
+    }
+
+    @Test
+    void aRelapseDoublesTheDelayAndAPauseDoesNotStopTheRelease() {
+        SimGroup group = hold(CORDON + ",'healthyDelaySeconds':60");
+        group.editRemediation("'pauseRequests':['an upgrade']");
+        node.powerOn();
+        world.after(10, node::powerOff);
+        world.after(50, node::powerOn);
+        expectAfter(160, "held n0");
+        expectAfter(20, "held n0", "released n0");
+    }
+
     private void drainAndPowerOn(SimPod pod) {
         new NodeDrained().inject(world, pod, 600);
         world.run(30);

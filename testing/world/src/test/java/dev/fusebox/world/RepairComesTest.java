@@ -186,6 +186,70 @@ class RepairComesTest extends Scenario {
                 .isEqualTo("Done");
     }
 
+    @Test
+    void forANodeWhosePodsAreAlreadyTerminating() {
+        SimGroup group = start(FENCE);
+        group.tolerationSeconds = 300;
+        new OwnerPauses().inject(world, group.pod(0), 400);
+        node.powerOff();
+        expectAfter(420, "held n0");
+    }
+
+    @Test
+    void forAFrozenPodAfterTheLeaderWasLostWithIt() {
+        SimGroup group = start(EVICT + ",'actOnPeersOnly':true");
+        leader().lose(300);
+        group.pod(0).setFrozen(true);
+        expectAfter(120, "evicted m0");
+    }
+
+    @Test
+    void whereEveryNodeIsAControlPlane() {
+        world.nodes.forEach(each ->
+                world.api.merge(each.path, "{'metadata':{'labels':{'node-role.kubernetes.io/control-plane':''}}}"));
+        start(BOTH);
+        node.powerOff();
+        expectAfter(120, "evicted m0");
+    }
+
+    @Test
+    void onceTheRightToEvictIsGiven() {
+        SimGroup group = start(RESTART);
+        world.api.forbidden.add("/eviction");
+        node.powerOff();
+        expectAfter(120);
+        assertThat(group.reason("RemediationAllowed")).isEqualTo("RightsMissing");
+        assertThat(group.reason("Stalled")).isEqualTo("NotStalled");
+        world.api.forbidden.clear();
+        expectAfter(40, "evicted m0");
+    }
+
+    @Test
+    void onceAnotherOperatorUnlocksTheNode() {
+        String lock = "/apis/coordination.k8s.io/v1/namespaces/medik8s-leases/leases/node-n0";
+        SimGroup group = start(CORDON);
+        world.api.store("/api/v1/namespaces/medik8s-leases", "{'metadata':{}}");
+        world.api.store(lock, "{'metadata':{},'spec':{'holderIdentity':'other','renewTime':'" + world.wall() + "'}}");
+        node.powerOff();
+        expectAfter(100);
+        assertThat(group.reason("RemediationAllowed")).isEqualTo("NodeLeaseHeldByOther");
+        expectAfter(60, "held n0");
+        assertThat(world.api.has(lock)).isFalse();
+    }
+
+    @Test
+    void forAFailureOnANodeWithANamedCondition() {
+        SimGroup group = start(RESTART + ",'nodeAction':'Cordon','nodeConditions':[{'type':'GpuXidError'}]");
+        world.api.setCondition(node.path, "GpuXidError", "True");
+        expectAfter(60);
+        group.pod(0).setUnhealthy(true);
+        world.run(200);
+        assertThat(world.referee.actions()).as(world::timeline).containsExactly("held n0", "evicted m0");
+        world.api.setCondition(node.path, "GpuXidError", "False");
+        world.run(40);
+        assertThat(node.isHeld()).isFalse();
+    }
+
     private void failOnce(String request, RequestFault fault) {
         world.operators.requestFaults = () -> {
             if (!world.operators.requests.getLast().contains(request)) {

@@ -2,6 +2,7 @@ package dev.fusebox.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.worker.RepairWorker;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.Evidence;
@@ -9,6 +10,7 @@ import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.VerdictKind;
 import dev.fusebox.proto.v1.Vote;
+import dev.fusebox.world.cluster.RequestFault;
 import dev.fusebox.world.cluster.SimGroup;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.fault.ApiServerDown;
@@ -73,6 +75,57 @@ class RestraintTest extends Scenario {
         world.everySecond(() -> lying.forEach(RestraintTest::accuseFirstPod));
         expectAfter(240);
         assertThat(world.operators.events).as(world::timeline).containsAnyOf("MemberUnreachable", "MemberSuspected");
+    }
+
+    @Test
+    void aSharedDependencyFailsOnASingleNode() {
+        world.nodes.subList(1, 20).forEach(unused -> unused.setUnschedulable(true));
+        aSharedDependencyFails();
+    }
+
+    @Test
+    void aPodThatChangesAtTheLastMomentIsReadAgain() {
+        SimPod pod = start("'podAction':'Delete'").pod(0);
+        world.operators.requestFaults = () -> {
+            if (world.operators.requests.getLast().startsWith("DELETE")) {
+                world.api.merge(pod.path, "{'metadata':{'labels':{'fusebox.dev/exclude-from-remediation':'true'}}}");
+            }
+            return RequestFault.NONE;
+        };
+        pod.setUnhealthy(true);
+        expectAfter(90);
+        assertThat(world.api.model.stored(pod.path).toString()).contains("DisruptionTarget");
+    }
+
+    @Test
+    void aPodOfTheSameNameIsAnother() {
+        SimPod pod = start(RESTART).pod(0);
+        world.operators.requestFaults = () -> {
+            if (world.operators.requests.getLast().equals("GET " + pod.path)) {
+                world.api.store(
+                        pod.path,
+                        world.api.model.stored(pod.path).toString().replace("\"uid\":\"m0\"", "\"uid\":\"m99\""));
+            }
+            return RequestFault.NONE;
+        };
+        pod.setUnhealthy(true);
+        expectAfter(60);
+        assertThat(world.operators.requests).contains("GET " + pod.path);
+    }
+
+    @Test
+    void aWorkerThatStoodStillDropsItsPlan() {
+        SimPod pod = start(RESTART).pod(0);
+        world.operators.requestFaults = () -> {
+            if (world.operators.requests.getLast().startsWith("PATCH")) {
+                leader().pause(RepairWorker.PLAN_SECONDS);
+                pod.setUnhealthy(false);
+            }
+            return RequestFault.NONE;
+        };
+        pod.setUnhealthy(true);
+        expectAfter(90);
+        assertThat(world.operators.requests).noneMatch(request -> request.startsWith("ORDER"));
     }
 
     private static void accuseFirstPod(SimPod liar) {

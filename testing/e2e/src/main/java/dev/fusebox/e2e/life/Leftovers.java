@@ -1,17 +1,13 @@
 package dev.fusebox.e2e.life;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.e2e.cluster.Chart;
 import dev.fusebox.e2e.command.Pause;
 import dev.fusebox.e2e.observe.GroupWatch;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Finds what the operator has left behind after all failures are over. */
 record Leftovers(KubernetesClient client) {
@@ -45,25 +41,11 @@ record Leftovers(KubernetesClient client) {
                 .filter(namespace -> namespace.getMetadata().getDeletionTimestamp() != null)
                 .forEach(namespace ->
                         left.add("namespace " + namespace.getMetadata().getName() + " cannot end"));
-        client.configMaps().inNamespace(Chart.NAMESPACE).list().getItems().forEach(map -> stalls(left, map));
         return left;
     }
 
     private static void marks(List<String> left, String kind, HasMetadata object) {
         Marks.on(Serialization.jsonMapper().valueToTree(object))
                 .forEach(mark -> left.add(kind + " " + object.getMetadata().getName() + " has " + mark));
-    }
-
-    /** Adds the stalled ledger entries, which need manual action. */
-    private static void stalls(List<String> left, ConfigMap map) {
-        Map<String, String> data = map.getData() == null ? Map.of() : map.getData();
-        data.forEach((key, text) -> {
-            if (key.endsWith(".json")) {
-                JsonNode ledger = Serialization.unmarshal(text, JsonNode.class);
-                ledger.findParents("stalled").stream()
-                        .filter(entry -> entry.path("stalled").asBoolean())
-                        .forEach(entry -> left.add("the ledger blocks " + entry));
-            }
-        });
     }
 }

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 public final class Life implements AutoCloseable {
     /** The operator does nothing in its first minute. */
     private static final Duration FIRST_LOSS = Duration.ofSeconds(100);
-    /** The operator acts on at most one node in ten minutes. */
-    private static final Duration BETWEEN_LOSSES = Duration.ofSeconds(610);
+
+    private static final Duration BETWEEN_LOSSES = Duration.ofSeconds(360);
 
     private static final Duration KUBECTL = Duration.ofSeconds(30);
     /** How late an action for the last event may come: the wait for the kubelet, plus one check. */
@@ -92,6 +92,7 @@ public final class Life implements AutoCloseable {
         Deque<Happening> losses = new ArrayDeque<>(nodes.losses());
         Deque<Happening> others = new ArrayDeque<>(new PodLife(site, cluster, diary, trainer, store).all());
         others.add(nodes.drain());
+        others.addAll(new ApplicationLife(site, diary).all());
         long beganNanos = System.nanoTime();
         long nextLossNanos = beganNanos + FIRST_LOSS.toNanos();
         while (System.nanoTime() - beganNanos < duration.toNanos()) {
@@ -165,7 +166,7 @@ public final class Life implements AutoCloseable {
 
     private void leave() {
         powerAndPeople();
-        Stream.of("life-trainer", "life-store", "life-job")
+        Stream.of("life-trainer", "life-store", "life-job", ApplicationLife.NAMESPACE)
                 .forEach(name -> site.client().namespaces().withName(name).delete());
     }
 

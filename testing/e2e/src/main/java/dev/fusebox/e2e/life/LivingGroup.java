@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** A workload in its own namespace, with a FailureGroup that allows repairs. */
@@ -32,10 +33,22 @@ final class LivingGroup implements AutoCloseable {
     private final Diary diary;
     private final SampleWorkload workload;
     private final int members;
+    private final Consumer<HasMetadata> application;
     private GroupWatch watch;
 
     /** Starts the group without waiting for it to form. */
     LivingGroup(Site site, Diary diary, String namespace, SampleWorkload.Owner owner, int members) {
+        this(site, diary, namespace, owner, members, LivingGroup::runShell);
+    }
+
+    LivingGroup(
+            Site site,
+            Diary diary,
+            String namespace,
+            SampleWorkload.Owner owner,
+            int members,
+            Consumer<HasMetadata> application) {
+        this.application = application;
         this.site = site;
         this.diary = diary;
         this.workload = new SampleWorkload(site.client(), site.root(), namespace, owner);
@@ -48,16 +61,19 @@ final class LivingGroup implements AutoCloseable {
     /** Creates the missing objects. */
     private void apply() {
         diary.groupComes(namespace());
-        workload.apply(members, LivingGroup::change);
+        workload.apply(members, application.andThen(LivingGroup::change));
     }
 
     /** Enables repairs and installs the worker application; all other settings keep their defaults. */
     private static void change(HasMetadata item) {
         if (item instanceof GenericKubernetesResource group) {
             Map<String, Object> spec = new HashMap<>(group.get("spec"));
-            spec.put("remediation", Map.of("mode", "Enforce", "nodeAction", "Cordon"));
+            spec.put("remediation", Map.of("mode", "Enforce", "nodeAction", "Cordon", "maxActions", 50));
             group.setAdditionalProperty("spec", spec);
         }
+    }
+
+    private static void runShell(HasMetadata item) {
         if (item instanceof Deployment deployment) {
             Worker.into(deployment.getSpec().getTemplate().getSpec());
         }

@@ -41,11 +41,11 @@ final class NodeLife {
         return new Happening("node drained", this::drained);
     }
 
-    /** The operator cordons one node in ten minutes, so these are for the longer intervals. */
     List<Happening> losses() {
         return List.of(
                 new Happening("node lost and replaced, group deleted", () -> replaced(this::withoutGroup)),
                 new Happening("node lost, then drained by a person", this::takenOver),
+                new Happening("node lost, then a descheduler evicts a pod", this::descheduled),
                 new Happening("node lost and replaced, namespace deleted", () -> replaced(this::withoutNamespace)));
     }
 
@@ -112,6 +112,25 @@ final class NodeLife {
         return node + " " + cordoned + ", drained, " + drained(node);
     }
 
+    /** Power comes back, and one pod is evicted because of the cordon: the operator is to give the node back. */
+    private String descheduled() {
+        String node = nodeToLose();
+        String cordoned = lose(node);
+        cluster.heal();
+        diary.nodeBack(node);
+        trainer.pods().stream().filter(pod -> pod.node().equals(node)).limit(1).forEach(pod -> site.client()
+                .pods()
+                .inNamespace(trainer.namespace())
+                .withName(pod.name())
+                .evict());
+        LivingGroup.await(
+                "given back: " + node,
+                Duration.ofMinutes(10),
+                () -> !Boolean.TRUE.equals(node(node).orElseThrow().getSpec().getUnschedulable()));
+        trainer.awaitWhole(1);
+        return node + " " + cordoned + ", given back";
+    }
+
     /** Cuts its power, and waits for the operator; tells what it did. */
     private String lose(String node) {
         diary.nodeLost(node);
@@ -121,13 +140,19 @@ final class NodeLife {
             LivingGroup.await("cordoned", CORDONED, () -> !marks(node).isEmpty());
             return String.format(Locale.ROOT, "cordoned after %.1f s", PodLife.seconds(fromNanos));
         } catch (CommandFailure late) {
-            return "not cordoned ("
-                    + trainer.newest().condition("RemediationAllowed").reason() + ")";
+            throw new CommandFailure(
+                    node + " is not cordoned: "
+                            + trainer.newest().condition("RemediationAllowed").message(),
+                    late);
         }
     }
 
     /** One with members of both groups, if there is any, and never the leader's own: that is another measurement. */
     private String nodeToLose() {
+        // A quorum needs members on all three nodes, and an earlier loss may have left one empty.
+        if (trainer.pods().stream().map(MemberPod::node).distinct().count() < 3) {
+            PodLife.roll(trainer, "deployment");
+        }
         String leader = site.operatorNode();
         List<String> stores = store.pods().stream().map(MemberPod::node).toList();
         List<String> nodes = trainer.pods().stream()

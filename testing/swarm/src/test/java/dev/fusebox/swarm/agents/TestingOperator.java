@@ -2,12 +2,14 @@ package dev.fusebox.swarm.agents;
 
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.health.RestoredStatus;
-import dev.fusebox.operator.health.review.Review;
-import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.ingest.AgentAttachGate;
 import dev.fusebox.operator.ingest.AgentGateway;
 import dev.fusebox.operator.ingest.TransportCredentials;
+import dev.fusebox.operator.loop.HubLoop;
+import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.LabelRequirement;
@@ -22,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -40,21 +43,22 @@ final class TestingOperator implements AutoCloseable {
 
     // They know each other in a circle.
     private volatile Optional<AgentGateway> sender = Optional.empty();
-    private volatile Optional<Hub> self = Optional.empty();
+    private volatile Optional<HubLoop> self = Optional.empty();
     private final BlockingQueue<GroupState> states = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> refused = new LinkedBlockingQueue<>();
-    private final Hub hub;
+    private final HubLoop hub;
     private final AgentGateway gateway;
 
     TestingOperator() throws IOException {
-        hub = new Hub(
-                System::nanoTime,
-                () -> Instant.EPOCH,
-                push -> sender.ifPresent(g -> g.push(push.uid(), push.message())),
-                this::news,
-                (group, happening) -> {},
-                (uid, reason) -> refused.add(reason.text()),
-                () -> new Review.Post(true, 0, 0));
+        hub = new HubLoop(
+                Set.of(),
+                () -> new Moment(System.nanoTime(), Instant.EPOCH, true, 0),
+                orders -> job -> Result.DONE,
+                new HubLoop.Outputs(
+                        push -> sender.ifPresent(g -> g.push(push.uid(), push.message())),
+                        this::news,
+                        (group, happening) -> {},
+                        (uid, reason) -> refused.add(reason.text())));
         self = Optional.of(hub);
         gateway = new AgentGateway(
                 0,
@@ -62,7 +66,7 @@ final class TestingOperator implements AutoCloseable {
                 hub,
                 AgentAttachGate.OPEN,
                 (uid, reason) -> refused.add(reason.text()),
-                hub::quarantined,
+                uid -> hub.submit(new HubInput.AgentQuarantined(uid)),
                 List.of(),
                 System::nanoTime);
         sender = Optional.of(gateway);
@@ -70,22 +74,22 @@ final class TestingOperator implements AutoCloseable {
 
     /** Knows these pods and leads their group from its beginning. */
     void leads(List<Member> members) {
-        hub.lead();
-        members.forEach(member -> hub.pod(pod(member)));
+        hub.submit(new HubInput.RoleChanged(true));
+        members.forEach(member -> hub.submit(new HubInput.PodChanged(pod(member))));
         observe(new GroupState.EpochState(0, Fuse.NONE));
     }
 
     /** Loses its lead and all agents, and leads again with a status that says this. */
     void leadsAgain(GroupState.EpochState stored) {
-        hub.follow();
+        hub.submit(new HubInput.RoleChanged(false));
         gateway.dismissAll(all -> Refusal.newBuilder().setReason("a test").build());
-        hub.lead();
+        hub.submit(new HubInput.RoleChanged(true));
         states.clear();
         observe(stored);
     }
 
     private void observe(GroupState.EpochState stored) {
-        hub.observe(
+        hub.submit(new HubInput.GroupRead(
                 new GroupSpec(
                         NAMESPACE,
                         GROUP,
@@ -107,7 +111,8 @@ final class TestingOperator implements AutoCloseable {
                         RemediationPolicy.DEFAULT,
                         Optional.empty(),
                         ""),
-                RestoredStatus.of(stored));
+                RestoredStatus.of(stored),
+                Optional.empty()));
     }
 
     static Member member(int number) {
@@ -123,7 +128,8 @@ final class TestingOperator implements AutoCloseable {
         while (true) {
             GroupState next = states.poll(HANG_SECONDS, TimeUnit.SECONDS);
             if (next == null) {
-                throw new AssertionError("no such state; newest: " + hub.published(KEY, UID) + ", refused: " + refused);
+                throw new AssertionError(
+                        "no such state; newest: " + hub.hub().published(KEY, UID) + ", refused: " + refused);
             }
             if (wanted.test(next)) {
                 return next;
@@ -137,9 +143,9 @@ final class TestingOperator implements AutoCloseable {
     }
 
     private void news(String key) {
-        self.flatMap(h -> h.published(key, UID)).ifPresent(state -> {
+        self.flatMap(h -> h.hub().published(key, UID)).ifPresent(state -> {
             states.add(state);
-            self.ifPresent(h -> h.confirmed(key, UID, state.life()));
+            self.ifPresent(h -> h.submit(new HubInput.EpochStored(key, UID, state.life())));
         });
     }
 

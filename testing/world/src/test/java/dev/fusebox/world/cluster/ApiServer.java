@@ -1,21 +1,31 @@
 package dev.fusebox.world.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.operator.kubernetes.ApiRequests;
 import dev.fusebox.operator.kubernetes.ApiServerModel;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The model of the API server, which can be down. JSON in arguments has single quotes. */
 public final class ApiServer implements ApiRequests {
     public final ApiServerModel model = new ApiServerModel();
+
+    /** Requests whose path contains one of these are answered with 403. */
+    public final Set<String> forbidden = new HashSet<>();
+
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean up = true;
 
     @Override
     public Reply send(String method, String path, String type, String body) {
+        if (forbidden.stream().anyMatch(path::contains)) {
+            return new Reply(403, MissingNode.getInstance());
+        }
         return up ? model.send(method, path, type, body) : Reply.NONE;
     }
 

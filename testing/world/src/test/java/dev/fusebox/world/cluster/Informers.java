@@ -34,7 +34,9 @@ final class Informers {
         this.replica = replica;
         this.sync = new GroupSync(replica.hub, replica::submit);
         ApiServerModel model = world.api.model;
+        // Nodes are listed before pods.
         model.paths()
+                .reversed()
                 .forEach(path ->
                         onChange(new ApiServerModel.Change(path, MissingNode.getInstance(), model.stored(path))));
         model.watch(this::onChange);

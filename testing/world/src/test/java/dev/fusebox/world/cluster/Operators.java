@@ -34,7 +34,7 @@ public final class Operators {
     }
 
     private void add(String name) {
-        replicas.add(new Replica(world, name, "i-" + replicas.size()));
+        replicas.add(new Replica(world, name));
     }
 
     /** Returns the replica at that address. The Service picks one of the two at random, alive or not. */

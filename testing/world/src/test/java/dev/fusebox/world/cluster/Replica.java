@@ -1,14 +1,14 @@
 package dev.fusebox.world.cluster;
 
 import dev.fusebox.operator.health.AgentPush;
+import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubEffect;
 import dev.fusebox.operator.hub.HubInput;
-import dev.fusebox.operator.hub.Moment;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.leader.LeadershipListener;
 import dev.fusebox.operator.leader.Redirects;
-import dev.fusebox.operator.remediation.Job;
+import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.status.GroupEvent;
 import dev.fusebox.proto.v1.AgentMessage;
@@ -35,13 +35,13 @@ public final class Replica implements LeadershipListener {
     private final Map<String, AgentStream> streams = new TreeMap<>();
     private final List<HubInput> inbox = new ArrayList<>();
 
-    Replica(World world, String name, String idPrefix) {
+    Replica(World world, String name) {
         this.world = world;
         this.name = name;
         process = new SimProcess(world);
         leadership = new Leadership(process::nowNanos);
         redirects = new Redirects(leadership, world.random.split());
-        hub = new Hub(new Hub.Settings(idPrefix, Set.of()), now(), this::execute);
+        hub = new Hub(Set.of("job", "other"), now(), this::execute);
         informers = new Informers(world, this);
         worker = new ReplicaWorker(world, this);
         process.after(0, this::tick);

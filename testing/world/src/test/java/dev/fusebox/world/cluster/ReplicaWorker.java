@@ -1,25 +1,20 @@
 package dev.fusebox.world.cluster;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.fusebox.operator.hub.HubBench;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.ApiRequests;
 import dev.fusebox.operator.kubernetes.KubernetesApi;
+import dev.fusebox.operator.kubernetes.Read;
 import dev.fusebox.operator.leader.LeaderCandidate;
-import dev.fusebox.operator.remediation.Bench;
-import dev.fusebox.operator.remediation.ClusterApi;
-import dev.fusebox.operator.remediation.Job;
-import dev.fusebox.operator.remediation.Orders;
-import dev.fusebox.operator.remediation.Read;
-import dev.fusebox.operator.remediation.Remediator;
+import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Orders;
+import dev.fusebox.operator.worker.RepairWorker;
 import dev.fusebox.proto.v1.OrderResult;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
 
 /** Runs a replica's jobs. Each request and order takes time, and may meet a {@link RequestFault}. */
-final class ReplicaWorker implements ApiRequests, Orders, HubBench {
+final class ReplicaWorker implements ApiRequests, Orders {
     private static final double ONE_WAY_SECONDS = 0.002;
     private static final int TIMEOUT_SECONDS = 5;
     private static final int AWAY_SECONDS = 120;
@@ -28,7 +23,7 @@ final class ReplicaWorker implements ApiRequests, Orders, HubBench {
     private final World world;
     private final Replica replica;
     private final Coroutine thread;
-    private final Remediator worker;
+    private final RepairWorker worker;
     private final Map<String, OrderResult.Outcome> answers = new HashMap<>();
 
     ReplicaWorker(World world, Replica replica) {
@@ -42,8 +37,8 @@ final class ReplicaWorker implements ApiRequests, Orders, HubBench {
                 replica.leadership,
                 replica,
                 replica.process::nowNanos);
-        ClusterApi api = new KubernetesApi(this, "fusebox-system", replica.name, this::holdsLease, world::wall);
-        worker = new Remediator(api, this, this, replica.leadership::term, replica.process::nowNanos);
+        KubernetesApi api = new KubernetesApi(this, "fusebox-system", replica.name, this::holdsLease, world::wall);
+        worker = new RepairWorker(api, this, replica.leadership::term, replica::now);
     }
 
     void start(Job job) {
@@ -66,11 +61,6 @@ final class ReplicaWorker implements ApiRequests, Orders, HubBench {
                 .holdsLease()
                 .<Read<Boolean>>map(Read.Found::new)
                 .orElseGet(() -> new Read.Unknown<>("no Lease"));
-    }
-
-    @Override
-    public <T> Optional<T> ask(Function<Bench, Optional<T>> question) {
-        return replica.hub.answer(question, replica.now());
     }
 
     @Override

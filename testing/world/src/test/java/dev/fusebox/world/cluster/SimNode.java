@@ -1,6 +1,7 @@
 package dev.fusebox.world.cluster;
 
 import dev.fusebox.operator.roster.NodeFact;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -10,6 +11,7 @@ public final class SimNode {
     static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
     static final String FENCES = "/apis/fence.example/v1/namespaces/fusebox-system/fences/";
     static final int LEASE_SECONDS = 40;
+    private static final String OTHERS = "/api/v1/namespaces/others/pods/";
     private static final int RENEW_SECONDS = 10;
     private static final int GRACE_SECONDS = 50;
 
@@ -26,6 +28,10 @@ public final class SimNode {
     public boolean crashesApplications;
 
     private final World world;
+
+    /** The names of the two pods here that belong to no group. */
+    private final List<String> otherPods = new ArrayList<>();
+
     private int powerCuts;
     private boolean cutOff;
     private boolean ready;
@@ -69,6 +75,29 @@ public final class SimNode {
     public void setCutOff(boolean now) {
         cutOff = now;
         pods().forEach(SimPod::updateNetwork);
+    }
+
+    /** Evicts all pods, terminating ones too, as {@code kubectl drain} does. */
+    public void evictAll() {
+        pods().forEach(SimPod::evict);
+        otherPods.forEach(pod -> world.api.post(OTHERS + pod + "/eviction", Map.of()));
+    }
+
+    /** Ends the evicted pods of other tenants, and starts new ones. */
+    private void syncOtherPods() {
+        for (String pod : List.copyOf(otherPods)) {
+            if (world.api.model.stored(OTHERS + pod).path("metadata").has("deletionTimestamp")) {
+                otherPods.remove(pod);
+                world.api.remove(OTHERS + pod);
+            }
+        }
+        if (otherPods.size() < 2 && takesPods()) {
+            otherPods.add(name + "-" + (long) world.now());
+            world.api.store(
+                    OTHERS + otherPods.getLast(),
+                    "{'metadata':{'name':'%1$s','uid':'%1$s','namespace':'others'},'spec':{'nodeName':'%2$s'}}"
+                            .formatted(otherPods.getLast(), name));
+        }
     }
 
     /** Deletes the Node and its Lease. A kubelet that comes back registers a new one. */
@@ -143,6 +172,7 @@ public final class SimNode {
                     LEASES + name, "{'metadata':{'name':'" + name + "'},'spec':{'renewTime':'" + world.wall() + "'}}");
         }
         pods().forEach(SimPod::sync);
+        syncOtherPods();
     }
 
     private void giveUp() {

@@ -12,7 +12,7 @@ public record NodeDrained() implements Fault {
         world.api.whenUp(() -> {
             node.setUnschedulable(true);
             node.heldByPerson = true;
-            node.pods().forEach(SimPod::evict);
+            node.evictAll();
         });
         Runnable stopRetries = world.everySecond(
                 () -> node.pods().stream().filter(SimPod::isLive).forEach(SimPod::evict));

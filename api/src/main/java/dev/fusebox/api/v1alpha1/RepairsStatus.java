@@ -1,0 +1,42 @@
+package dev.fusebox.api.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The group's recent repairs. Each is written here before it is made. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public final class RepairsStatus {
+    @Size(max = 16)
+    @JsonPropertyDescription("Hash of the annotation fusebox.dev/resume under which these repairs count.")
+    public String resumeHash = "";
+
+    @JsonPropertyDescription("Whether maxActions was reached; it lasts until that annotation has a new value.")
+    public Boolean exhausted = false;
+
+    @Size(max = 1_000)
+    @JsonPropertyDescription("The repairs, newest first. All evictions after one burn under fate RestartPods are one.")
+    public List<Entry> actions = new ArrayList<>();
+
+    /** One repair. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static final class Entry {
+        @Size(max = 63)
+        @JsonPropertyDescription("The same for every attempt at this repair.")
+        public String id = "";
+
+        @Size(max = 63)
+        @JsonPropertyDescription("A value of podAction or nodeAction; empty for a repair by an earlier release.")
+        public String action = "";
+
+        @Size(max = 63)
+        @JsonPropertyDescription("UID of the pod or node; empty for a repair by an earlier release.")
+        public String uid = "";
+
+        @Size(max = 40)
+        @JsonPropertyDescription("When the repair began.")
+        public String at = "";
+    }
+}

@@ -1,0 +1,77 @@
+package dev.fusebox.operator.repair;
+
+import dev.fusebox.operator.health.HealthEvent;
+import dev.fusebox.operator.rules.Decision;
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.Situation;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** One possible action: the worker's attempts at it, and what users have been told. No rule depends on this memory. */
+final class Candidate {
+    /** A reason that comes and goes within this time was only on the way to another one. */
+    private static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Set<Decision> announced = new HashSet<>();
+    private Situation situation;
+    private Optional<Reason> byRules = Optional.empty();
+    private Optional<Result> byWorker = Optional.empty();
+    private Retry retry = new Retry();
+    private Optional<Decision> latest = Optional.empty();
+    private Optional<Decision> shown = Optional.empty();
+    private long changedNanos;
+
+    Candidate(Situation first) {
+        situation = first;
+    }
+
+    /** Asks the rules. Returns an event if a reason against the action has lasted, and is new. */
+    Optional<HealthEvent> update(Situation now, long nowNanos) {
+        byRules = now.blockedBy();
+        if (byRules.isPresent()
+                || !now.policy().equals(situation.policy())
+                || !now.id().equals(situation.id())) {
+            byWorker = Optional.empty();
+            retry = new Retry();
+        }
+        situation = now;
+        Decision decision = new Decision(
+                now.pod().uid(), now.pod().name(), now.action(), byRules.or(() -> byWorker.flatMap(Result::blockedBy)));
+        changedNanos = latest.equals(Optional.of(decision)) ? changedNanos : nowNanos;
+        latest = Optional.of(decision);
+        boolean settled = nowNanos - changedNanos >= SETTLED_NANOS;
+        shown = settled || shown.isEmpty() || is(Result.DONE) ? latest : shown;
+        return decision.blockedBy()
+                .filter(reason -> reason != Reason.MODE_OBSERVE && reason != Reason.NO_ACTION_CONFIGURED)
+                .filter(reason -> settled && announced.add(decision))
+                .map(reason -> new HealthEvent.ActionSkipped(now.action(), reason.text(), reason.message()));
+    }
+
+    Optional<Job> job(long nowNanos) {
+        boolean due = byRules.isEmpty() && retry.isDue(nowNanos) && !is(Result.DONE) && !is(Result.DRY_RUN);
+        return due ? Optional.of(new Job.Repair(situation, nowNanos)) : Optional.empty();
+    }
+
+    void ended(Job.Repair job, Result result, long nowNanos) {
+        boolean current = job.situation().policy().equals(situation.policy())
+                && job.situation().id().equals(situation.id());
+        byWorker = Optional.of(result).filter(known -> current);
+        retry.attempted(nowNanos);
+    }
+
+    Decision shown() {
+        return shown.orElseThrow();
+    }
+
+    /** Returns whether users were told that the action will not come. */
+    boolean isAbandoned() {
+        return is(Result.DRY_RUN)
+                || (announced.contains(shown()) && byRules.equals(Optional.of(Reason.BUDGET_EXHAUSTED)));
+    }
+
+    private boolean is(Result result) {
+        return byWorker.equals(Optional.of(result));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.fusebox.operator.repair;
+
+import dev.fusebox.operator.health.AgentStates;
+import dev.fusebox.operator.health.ClusterFacts;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Lease;
+import dev.fusebox.operator.rules.Limits;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The cluster at one review, computed once for all groups.
+ *
+ * @param answering the nodes with a stale Lease on which a member still answers its peers or the operator
+ */
+record ClusterView(
+        ClusterFacts facts,
+        AgentStates agents,
+        Set<String> stale,
+        Set<String> answering,
+        Limits.Cluster figures,
+        Moment now) {
+    static ClusterView of(
+            ClusterFacts facts,
+            AgentStates agents,
+            Stream<GroupState> groups,
+            Set<String> nodeActionNamespaces,
+            boolean loopLate,
+            Moment now) {
+        Set<String> stale = new HashSet<>();
+        Set<String> answering = new HashSet<>();
+        int staleWithMembers = 0;
+        int heldAlive = 0;
+        for (NodeFact node : facts.nodes()) {
+            if (facts.leases().freshness(node.name(), now.nanos()).isStale()) {
+                stale.add(node.name());
+                List<PodFact> pods = facts.podsOn(node.name());
+                staleWithMembers += pods.stream().anyMatch(pod -> pod.injected() && pod.live()) ? 1 : 0;
+                pods.stream().filter(pod -> agents.isAttached(pod.uid())).forEach(pod -> answering.add(pod.node()));
+            } else if (!node.marker().isEmpty()) {
+                heldAlive++;
+            }
+        }
+        if (!stale.isEmpty()) {
+            groups.flatMap(GroupState::reachedByPeers)
+                    .flatMap(uid -> facts.pod(uid).stream())
+                    .map(PodFact::node)
+                    .filter(stale::contains)
+                    .forEach(answering::add);
+        }
+        boolean hasWorkers = facts.nodes().stream().anyMatch(node -> !node.controlPlane());
+        long leadingSeconds = now.secondsSince(now.leadingSinceNanos());
+        return new ClusterView(
+                facts,
+                agents,
+                stale,
+                answering,
+                new Limits.Cluster(
+                        facts.nodes().size(),
+                        stale.size(),
+                        staleWithMembers,
+                        heldAlive,
+                        hasWorkers,
+                        nodeActionNamespaces,
+                        leadingSeconds,
+                        loopLate),
+                now);
+    }
+
+    Lease lease(String node) {
+        return facts.leases().freshness(node, now.nanos());
+    }
+}

@@ -1,0 +1,166 @@
+package dev.fusebox.operator.repair;
+
+import dev.fusebox.operator.health.AgentStates;
+import dev.fusebox.operator.health.AgentStates.Connection;
+import dev.fusebox.operator.health.Case;
+import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.Evidence;
+import dev.fusebox.operator.rules.Evidence.SelfReport;
+import dev.fusebox.operator.rules.EvidenceRule;
+import dev.fusebox.proto.v1.Fate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Finds the members of one group that may need a repair now, and what the agents report about them. */
+final class GroupEvidence {
+    private static final int PROBERS = 5;
+
+    /** Probe results are repeated every 5 s, so one may be lost. */
+    private static final int FRESH_PROBE_SECONDS = 12;
+
+    /** An agent sends a summary every 10 s. */
+    private static final int FRESH_REPORT_SECONDS = 15;
+
+    final List<PodFact> suspects;
+
+    /** The running members whose agents are expected to be attached. */
+    final List<PodFact> others;
+
+    private final GroupSpec spec;
+    private final GroupState state;
+    private final ClusterView cluster;
+    private final Map<String, Case> cases = new HashMap<>();
+    private final List<PodFact> probers = new ArrayList<>();
+    private final boolean spansZones;
+
+    /** Takes the group's pods, terminating ones too. */
+    GroupEvidence(GroupSpec spec, GroupState state, List<PodFact> pods, ClusterView cluster) {
+        this.spec = spec;
+        this.state = state;
+        this.cluster = cluster;
+        state.toJudge().forEach(open -> cases.put(open.uid(), open));
+        suspects = pods.stream().filter(this::isSuspect).toList();
+        others = state.selected().stream()
+                .filter(pod -> pod.injected() && pod.running())
+                .filter(pod -> !isSuspect(pod) || selfReport(pod) != SelfReport.NOTHING)
+                .toList();
+        spansZones = zones(state.selected()) > 1;
+        // One prober per node, and those in different zones first.
+        Set<String> nodes = new HashSet<>();
+        Set<String> zones = new HashSet<>();
+        others.stream()
+                .filter(pod -> cluster.agents().isAttached(pod.uid()) && nodes.add(pod.node()))
+                .forEach(pod -> probers.add(zones.add(pod.zone()) ? 0 : probers.size(), pod));
+    }
+
+    /** A failure needs no case: it may have happened between two epochs, or its pod may be stuck in termination. */
+    private boolean isSuspect(PodFact pod) {
+        if (cases.containsKey(pod.uid())) {
+            return true;
+        }
+        if (spec.remediation().mode() == RemediationPolicy.Mode.OBSERVE
+                || !pod.injected()
+                || !pod.running()
+                || pod.finished()
+                || !spec.selects(pod)) {
+            return false;
+        }
+        if (cluster.agents().isAttached(pod.uid())) {
+            return pod.live() && selfReport(pod) == SelfReport.FAILED;
+        }
+        // An agent that this leader has never seen may be blocked by its set-up, which no repair mends.
+        boolean credible = cluster.agents().connection(pod.uid()).isPresent()
+                || spec.remediation().actOnPeersOnly();
+        return cluster.stale().contains(pod.node())
+                || (credible
+                        && state.missing().stream()
+                                .anyMatch(member -> member.uid().equals(pod.uid())));
+    }
+
+    SelfReport selfReport(PodFact pod) {
+        Optional<Case> open = Optional.ofNullable(cases.get(pod.uid()));
+        Optional<Connection> stream = cluster.agents()
+                .connection(pod.uid())
+                .filter(c -> c.attached() && cluster.now().secondsSince(c.lastMessageNanos()) < FRESH_REPORT_SECONDS);
+        if (stream.isEmpty()) {
+            return SelfReport.NOTHING;
+        }
+        if (open.filter(Case::isOfFate).isPresent()) {
+            return SelfReport.BURNT;
+        }
+        boolean failed = stream.get().applicationFailed();
+        if (open.filter(c -> c.verdict().equals("ApplicationFailed")).isPresent()) {
+            return failed ? SelfReport.FAILED : SelfReport.RECOVERED;
+        }
+        // Under the other fates, the survivors of a burn report a failure while they restart.
+        return failed && spec.fate() == Fate.NOTIFY ? SelfReport.FAILED : SelfReport.NOTHING;
+    }
+
+    /** Returns the members that are asked to probe the suspect. They need not have seen it fail. */
+    List<PodFact> probersOf(PodFact suspect) {
+        return probers.stream()
+                .filter(pod -> !pod.node().equals(suspect.node()))
+                .limit(PROBERS)
+                .toList();
+    }
+
+    Evidence about(PodFact pod, long failedNanos) {
+        Moment now = cluster.now();
+        long changedNanos = cluster.agents()
+                .connection(pod.uid())
+                .map(Connection::sinceNanos)
+                .orElse(now.leadingSinceNanos());
+        boolean attached = cluster.agents().isAttached(pod.uid());
+        return new Evidence(
+                selfReport(pod),
+                probes(pod, failedNanos),
+                attached ? OptionalLong.empty() : OptionalLong.of(now.secondsSince(changedNanos)),
+                cluster.lease(pod.node()),
+                cluster.answering().contains(pod.node()),
+                now.secondsSince(failedNanos));
+    }
+
+    private Evidence.Probes probes(PodFact suspect, long failedNanos) {
+        Moment now = cluster.now();
+        List<PodFact> asked = probersOf(suspect);
+        List<PodFact> failing = new ArrayList<>();
+        int steady = 0;
+        boolean reached = false;
+        for (PodFact prober : asked) {
+            Optional<AgentStates.ProbeResult> result = cluster.agents()
+                    .probed(prober.uid(), suspect.uid())
+                    .filter(r -> r.atNanos() - failedNanos >= 0 && now.secondsSince(r.atNanos()) < FRESH_PROBE_SECONDS);
+            if (result.isPresent() && result.get().reachable()) {
+                reached = true;
+            } else if (result.isPresent()) {
+                failing.add(prober);
+                // If this prober has only just reached the operator again, the suspect's agent may be about to.
+                long attachedNanos =
+                        cluster.agents().connection(prober.uid()).orElseThrow().sinceNanos();
+                long seconds = Math.min(
+                        now.secondsSince(attachedNanos),
+                        now.secondsSince(result.get().sinceNanos()));
+                steady += seconds >= EvidenceRule.STEADY_SECONDS ? 1 : 0;
+            }
+        }
+        return new Evidence.Probes(asked.size(), failing.size(), steady, spansZones && zones(failing) < 2, reached);
+    }
+
+    private static long zones(List<PodFact> pods) {
+        return pods.stream()
+                .map(PodFact::zone)
+                .filter(zone -> !zone.isEmpty())
+                .distinct()
+                .count();
+    }
+}

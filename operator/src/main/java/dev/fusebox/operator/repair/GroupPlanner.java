@@ -1,0 +1,213 @@
+package dev.fusebox.operator.repair;
+
+import dev.fusebox.operator.health.HealthEvent;
+import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Evidence;
+import dev.fusebox.operator.rules.Evidence.SelfReport;
+import dev.fusebox.operator.rules.Limits;
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.operator.rules.Situation;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plans the repairs of one group. The rules get only two things from its memory: when a failure began, and a storm ended. */
+public final class GroupPlanner {
+    private static final int MAX_DONE = 10;
+
+    /** By pod UID. Nodes come first, so that an evicted pod's replacement does not land on the same node. */
+    private final Map<String, Candidate> onNodes = new TreeMap<>();
+
+    private final Map<String, Candidate> onPods = new TreeMap<>();
+    private final Map<String, Failure> failures = new HashMap<>();
+    private final Map<String, List<String>> probers = new TreeMap<>();
+    private Optional<Long> stormNanos = Optional.empty();
+    private Optional<RepairHistory> history = Optional.empty();
+    private Retry historyRetry = new Retry();
+    private boolean historyFails;
+    private List<Reason> against = List.of();
+    private List<RemediationView.Done> done = List.of();
+
+    /** The patience begins anew when the application starts, and when it fails. */
+    private record Failure(int restarts, boolean selfReported, long sinceNanos) {
+        Failure followedBy(Failure now) {
+            boolean anew = now.restarts > restarts || (now.selfReported && !selfReported);
+            return new Failure(now.restarts, now.selfReported, anew ? now.sinceNanos : sinceNanos);
+        }
+    }
+
+    /** Takes the history from the group's status. */
+    public void historyRead(Optional<RepairHistory> stored) {
+        if (!stored.equals(history)) {
+            history = stored;
+            historyRetry = new Retry();
+            historyFails = false;
+        }
+    }
+
+    /** Returns, by the UID of each suspect, the members that shall probe it. */
+    public Map<String, List<String>> probers() {
+        return probers;
+    }
+
+    /** Returns whether nothing fails, and no repair is blocked. */
+    public boolean isIdle() {
+        return failures.isEmpty() && against.isEmpty();
+    }
+
+    void review(RepairPlanner.Group group, ClusterView cluster, Consumer<HealthEvent> events) {
+        GroupSpec spec = group.spec();
+        Moment now = cluster.now();
+        GroupEvidence found =
+                new GroupEvidence(spec, group.state(), group.pods().get(), cluster);
+        Map<PodFact, Evidence> suspects = new LinkedHashMap<>();
+        probers.clear();
+        for (PodFact pod : found.suspects) {
+            SelfReport own = found.selfReport(pod);
+            Failure failure = new Failure(pod.containers().restarts(), own == SelfReport.FAILED, now.nanos());
+            suspects.put(
+                    pod,
+                    found.about(
+                            pod,
+                            failures.merge(pod.uid(), failure, Failure::followedBy)
+                                    .sinceNanos()));
+            if (own == SelfReport.NOTHING && spec.remediation().mode() != Mode.OBSERVE) {
+                probers.put(
+                        pod.uid(),
+                        found.probersOf(pod).stream().map(PodFact::uid).toList());
+            }
+        }
+        failures.keySet().retainAll(found.suspects.stream().map(PodFact::uid).collect(Collectors.toSet()));
+        Limits limits = limits(group, suspects, found.others, cluster);
+        against = limits.against(spec.remediation());
+        for (boolean onNode : List.of(true, false)) {
+            Map<String, Candidate> candidates = onNode ? onNodes : onPods;
+            Set<String> current = new HashSet<>();
+            suspects.forEach((pod, evidence) -> {
+                Situation situation = new Situation(
+                        onNode,
+                        group.state().epoch(),
+                        evidence,
+                        limits,
+                        spec,
+                        history,
+                        pod,
+                        cluster.facts().node(pod.node()),
+                        now.wall());
+                if (onNode ? needsNodeAction(situation) : pod.live()) {
+                    current.add(pod.uid());
+                    candidates
+                            .computeIfAbsent(pod.uid(), uid -> new Candidate(situation))
+                            .update(situation, now.nanos())
+                            .ifPresent(events);
+                }
+            });
+            candidates.keySet().retainAll(current);
+        }
+    }
+
+    private static boolean needsNodeAction(Situation now) {
+        Action.Kind kind = now.action().kind();
+        boolean held = now.node().filter(node -> !node.marker().isEmpty()).isPresent();
+        return kind != Action.Kind.NONE
+                && now.evidence().selfReport() != SelfReport.BURNT
+                && (!held || kind == Action.Kind.REMEDIATION_TEMPLATE);
+    }
+
+    private Limits limits(
+            RepairPlanner.Group group, Map<PodFact, Evidence> suspects, List<PodFact> others, ClusterView cluster) {
+        List<PodFact> members = group.state().selected();
+        List<String> nodes = suspects.entrySet().stream()
+                .filter(suspect -> suspect.getKey().live() && suspect.getValue().isUnhealthy())
+                .map(suspect -> suspect.getKey().node())
+                .toList();
+        Set<String> distinct = new HashSet<>(nodes);
+        // A node explains the failures on it only if another node has none.
+        boolean everywhere = members.stream().allMatch(pod -> pod.node().isEmpty() || distinct.contains(pod.node()));
+        int unhealthy = everywhere ? nodes.size() : distinct.size();
+        if (unhealthy > group.spec().remediation().maxUnhealthy().of(members.size())) {
+            stormNanos = Optional.of(cluster.now().nanos());
+        }
+        long calmSeconds = stormNanos.map(cluster.now()::secondsSince).orElse(Long.MAX_VALUE);
+        long attached = others.stream()
+                .map(PodFact::uid)
+                .filter(cluster.agents()::isAttached)
+                .count();
+        return new Limits(members.size(), unhealthy, calmSeconds, others.size(), (int) attached, cluster.figures());
+    }
+
+    /** Returns at most one job. */
+    Optional<Job> next(GroupSpec spec, Moment now) {
+        if (history.filter(stored -> stored.equals(stored.current(spec, now.wall())))
+                        .isEmpty()
+                && historyRetry.isDue(now.nanos())) {
+            return Optional.of(new Job.UpdateHistory(spec));
+        }
+        return candidates()
+                .flatMap(candidate -> candidate.job(now.nanos()).stream())
+                .findFirst();
+    }
+
+    void historyUpdated(Result result, Moment now) {
+        historyRetry.attempted(now.nanos());
+        historyFails = result.equals(Result.blocked(Reason.LEDGER_UNKNOWN));
+    }
+
+    void ended(Job.Repair job, Result result, long incident, Moment now) {
+        Situation planned = job.situation();
+        String uid = planned.pod().uid();
+        Optional.ofNullable((planned.onNode() ? onNodes : onPods).get(uid))
+                .ifPresent(candidate -> candidate.ended(job, result, now.nanos()));
+        if (!result.outcome().isEmpty()) {
+            RemediationView.Done last =
+                    new RemediationView.Done(uid, incident, planned.action().name(), result.outcome(), now.wall());
+            done = Stream.concat(Stream.of(last), done.stream()).limit(MAX_DONE).toList();
+        }
+    }
+
+    Optional<RepairHistory> history() {
+        return history;
+    }
+
+    /** Returns what the status shows, without a stall. */
+    RemediationView view(GroupSpec spec, Optional<Reason> lackingRight, Instant wall) {
+        List<Reason> reasons = new ArrayList<>(against);
+        if (historyFails) {
+            reasons.add(Reason.LEDGER_UNKNOWN);
+        }
+        history.filter(stored -> stored.current(spec, wall).isSpent(spec.remediation(), wall))
+                .ifPresent(spent -> reasons.add(Reason.BUDGET_EXHAUSTED));
+        lackingRight.ifPresent(reasons::add);
+        Set<String> abandoned = onPods.values().stream()
+                .filter(Candidate::isAbandoned)
+                .map(candidate -> candidate.shown().podUid())
+                .collect(Collectors.toSet());
+        return new RemediationView(
+                spec.remediation(),
+                candidates().map(Candidate::shown).toList(),
+                abandoned,
+                Optional.empty(),
+                reasons,
+                done);
+    }
+
+    private Stream<Candidate> candidates() {
+        return Stream.concat(onNodes.values().stream(), onPods.values().stream());
+    }
+}

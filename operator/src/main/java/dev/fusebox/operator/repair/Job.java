@@ -1,0 +1,21 @@
+package dev.fusebox.operator.repair;
+
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.rules.ReleaseRule;
+import dev.fusebox.operator.rules.Situation;
+
+/** One piece of work at the API server. The worker does one at a time. */
+public sealed interface Job {
+    /** Carry out the situation's action, if the rules still allow it. {@code plannedNanos} is monotonic. */
+    record Repair(Situation situation, long plannedNanos) implements Job {}
+
+    /** Bring the history in the group's status up to date: at first, and after a resume. */
+    record UpdateHistory(GroupSpec group) implements Job {}
+
+    /** Undo what was done to a node for the group {@code namespace/name}. A drained node keeps its cordon. */
+    record Release(String group, NodeFact node, ReleaseRule rule, boolean drained) implements Job {}
+
+    /** Ask whether the operator has a right that the chart's {@code value} gives. No namespace means its own. */
+    record Ask(String verb, String resource, String namespace, String value) implements Job {}
+}

@@ -1,0 +1,122 @@
+package dev.fusebox.operator.repair;
+
+import dev.fusebox.operator.health.RemediationView.Stall;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
+import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.proto.v1.Fate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tracks the rights that the operator lacks. A missing right to watch is reported on the groups in its scope. A missing right to
+ * repair is reported only on the groups in mode Enforce that need it, before any member fails. Not thread-safe; time is
+ * an argument.
+ */
+final class MissingRights {
+    private static final long SOON_NANOS = 60_000_000_000L;
+    private static final long RARELY_NANOS = 600_000_000_000L;
+
+    private Map<String, String> watches = Map.of();
+    private final Map<Job.Ask, CachedReview> known = new HashMap<>();
+
+    private record CachedReview(boolean missing, long untilNanos) {}
+
+    /** Replaces the rights that the watches lack. */
+    void watches(Map<String, String> missing) {
+        watches = new TreeMap<>(missing);
+    }
+
+    /** Returns the next needed right that is due for an access review. */
+    Optional<Job.Ask> due(Stream<Job.Ask> needs, long nowNanos) {
+        Set<Job.Ask> wanted = needs.collect(Collectors.toSet());
+        known.keySet().retainAll(wanted);
+        return wanted.stream()
+                .filter(ask ->
+                        !known.containsKey(ask) || nowNanos - known.get(ask).untilNanos() >= 0)
+                .findFirst();
+    }
+
+    /** Records the result of a job. A forbidden action makes all cached reviews due again. */
+    void ended(Job job, Result end, long nowNanos) {
+        boolean refused = end.equals(Result.blocked(Reason.RIGHTS_MISSING));
+        if (job instanceof Job.Ask ask) {
+            known.put(ask, new CachedReview(refused, nowNanos + (end.equals(Result.DONE) ? RARELY_NANOS : SOON_NANOS)));
+        } else if (refused) {
+            known.replaceAll((ask, was) -> new CachedReview(was.missing(), nowNanos));
+        }
+    }
+
+    /** Returns the stall to report on a group that needs these rights; empty if no right is missing. */
+    Optional<Stall> stall(String namespace, Stream<Job.Ask> needs) {
+        List<String> ofWatches = watches.entrySet().stream()
+                .filter(right -> right.getValue().isEmpty() || right.getValue().equals(namespace))
+                .map(Map.Entry::getKey)
+                .toList();
+        List<Job.Ask> missing = needs.filter(this::isMissing).toList();
+        if (ofWatches.isEmpty() && missing.isEmpty()) {
+            return Optional.empty();
+        }
+        String message = ofWatches.isEmpty()
+                ? "the operator may not " + list(missing, ", ", ask -> ask.verb() + " " + ask.resource())
+                        + ": upgrade its chart with --set " + list(missing, ",", Job.Ask::value)
+                : "the operator's service account may not " + String.join(", ", ofWatches)
+                        + ": grant it, as the chart's roles do";
+        return Optional.of(new Stall(Stall.Kind.RIGHTS_MISSING, message));
+    }
+
+    boolean isMissing(Job.Ask right) {
+        return known.containsKey(right) && known.get(right).missing();
+    }
+
+    private static String list(List<Job.Ask> asks, String between, Function<Job.Ask, String> text) {
+        return asks.stream().map(text).distinct().collect(Collectors.joining(between));
+    }
+
+    /** Returns the chart's optional rights without which the group is stalled. */
+    static Stream<Job.Ask> needs(GroupSpec spec) {
+        return rights(spec, false);
+    }
+
+    /** Returns those, and the right to evict a pod that cannot be restarted in place. */
+    static Stream<Job.Ask> wanted(GroupSpec spec) {
+        return rights(spec, true);
+    }
+
+    private static Stream<Job.Ask> rights(GroupSpec spec, boolean withFallback) {
+        if (spec.remediation().mode() != Mode.ENFORCE) {
+            return Stream.empty();
+        }
+        PodAction ofPod = spec.remediation().podAction();
+        NodeAction ofNode = spec.remediation().nodeAction();
+        boolean evicts = ofPod == PodAction.EVICT
+                || ofPod == PodAction.RESTART && withFallback
+                || spec.fate() == Fate.RESTART_PODS;
+        Stream.Builder<Job.Ask> needs = Stream.builder();
+        if (evicts) {
+            needs.add(new Job.Ask("create", "pods/eviction", spec.namespace(), "podActions.enabled=true"));
+        }
+        if (ofPod == PodAction.DELETE) {
+            needs.add(new Job.Ask("delete", "pods", spec.namespace(), "podActions.enabled=true"));
+        }
+        if (ofNode != NodeAction.NONE) {
+            needs.add(new Job.Ask("patch", "nodes", "", "nodeActions.enabled=true"));
+        }
+        String[] template = spec.remediation().template().split("/");
+        if (template.length == 4) {
+            String resource = template[2].toLowerCase(Locale.ROOT) + "s." + template[0];
+            needs.add(new Job.Ask("get", resource, "", "nodeActions.templates={" + resource + "}"));
+        }
+        return needs.build();
+    }
+}

@@ -1,0 +1,67 @@
+package dev.fusebox.operator.repair;
+
+import dev.fusebox.operator.health.Fuse;
+import dev.fusebox.operator.health.RemediationView.Stall;
+import dev.fusebox.operator.health.RemediationView.Stall.Kind;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.Decision;
+import dev.fusebox.operator.rules.Lease;
+import dev.fusebox.operator.rules.Reason;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the first reason why a group needs a person. Pure. */
+final class Stalls {
+    /** Owners that create no pod while the old one terminates; a Job only if it has a podFailurePolicy. */
+    private static final Set<String> WAIT_FOR_TERMINATION = Set.of("StatefulSet", "Job");
+
+    private Stalls() {}
+
+    static Optional<Stall> of(RepairPlanner.Group group, List<Decision> decisions, ClusterView cluster) {
+        GroupSpec spec = group.spec();
+        RemediationPolicy policy = spec.remediation();
+        if (group.state().fuse() == Fuse.BURNT && !spec.reformsAutomatically()) {
+            return stall(
+                    Kind.REFORM_MANUAL,
+                    "reform is Manual; find the cause, then set the annotation " + GroupSpec.RESUME
+                            + " to a new value");
+        }
+        if (group.planner()
+                .history()
+                .filter(stored -> stored.current(spec, cluster.now().wall()).exhausted())
+                .isPresent()) {
+            return stall(Kind.BUDGET_EXHAUSTED, Reason.BUDGET_EXHAUSTED.message());
+        }
+        for (Decision decision : decisions) {
+            if (decision.blockedBy().equals(Optional.of(Reason.PDB_BLOCKED))) {
+                return stall(
+                        Kind.PDB_BLOCKED,
+                        "a PodDisruptionBudget refuses the eviction of " + decision.podName()
+                                + ", so Fusebox keeps asking;"
+                                + " check that it has unhealthyPodEvictionPolicy AlwaysAllow, and is the pod's only one");
+            }
+        }
+        if (policy.mode() == RemediationPolicy.Mode.ENFORCE
+                && policy.nodeAction() != RemediationPolicy.NodeAction.NONE
+                && !cluster.figures().allowsNodeActions(spec.namespace())) {
+            return stall(Kind.RIGHTS_MISSING, Reason.NODE_ACTIONS_NOT_ALLOWED.message());
+        }
+        return group.pods().get().stream()
+                .filter(pod -> pod.ending() && !pod.finished() && spec.selects(pod))
+                .filter(pod -> WAIT_FOR_TERMINATION.contains(pod.owner().kind()))
+                .filter(pod -> cluster.lease(pod.node()) == Lease.EXPIRED)
+                .findFirst()
+                .flatMap(pod -> stall(
+                        Kind.REPLACEMENTS_CANNOT_START,
+                        "pod " + pod.name() + " is ending on node " + pod.node() + ", which does not answer: "
+                                + pod.owner().kind() + " " + pod.owner().name()
+                                + " may make no other until it is gone; fence the node, then delete the pod by force"
+                                + " or taint the node node.kubernetes.io/out-of-service"));
+    }
+
+    private static Optional<Stall> stall(Kind kind, String message) {
+        return Optional.of(new Stall(kind, message));
+    }
+}

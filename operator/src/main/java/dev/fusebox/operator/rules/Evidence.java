@@ -1,0 +1,40 @@
+package dev.fusebox.operator.rules;
+
+import java.util.OptionalLong;
+
+/**
+ * What is known about a member now, apart from its Pod and Node.
+ *
+ * @param detachedSeconds since the agent lost its stream to the operator; empty while it has one
+ * @param liveNeighbour whether any member on the node, this one included, answers its peers or the operator
+ * @param failedSeconds since the failure, or since the application's last start if that is later
+ */
+public record Evidence(
+        SelfReport selfReport,
+        Probes probes,
+        OptionalLong detachedSeconds,
+        Lease lease,
+        boolean liveNeighbour,
+        long failedSeconds) {
+    /** What the member's own agent reports. */
+    public enum SelfReport {
+        NOTHING,
+        FAILED,
+        RECOVERED,
+        /** It survived a burn under fate RestartPods. */
+        BURNT
+    }
+
+    /**
+     * The latest probes of the member, each from another node.
+     *
+     * @param steady how many of the failing ones have failed for 30 s
+     * @param oneZoneOnly whether the group spans zones, and all failing probes come from one
+     */
+    public record Probes(int asked, int failing, int steady, boolean oneZoneOnly, boolean reached) {}
+
+    /** Returns whether the member counts against maxUnhealthy. */
+    public boolean isUnhealthy() {
+        return selfReport == SelfReport.FAILED || (selfReport == SelfReport.NOTHING && !probes.reached());
+    }
+}

@@ -1,0 +1,80 @@
+package dev.fusebox.operator.rules;
+
+import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Evidence.Probes;
+import dev.fusebox.operator.rules.Evidence.SelfReport;
+import dev.fusebox.proto.v1.Fate;
+import java.util.List;
+
+/** The member fails now: by its own report, or by a quorum of nodes and a channel that is independent of them. */
+public final class EvidenceRule {
+    /** How long a failure must last if only peers confirm it. */
+    public static final int STEADY_SECONDS = 30;
+
+    private EvidenceRule() {}
+
+    static List<Reason> against(Situation now) {
+        Obstacles found = new Obstacles();
+        SelfReport own = now.evidence().selfReport();
+        found.add(Reason.FATE_OVER, now.isFate() && now.spec().fate() != Fate.RESTART_PODS);
+        found.add(Reason.RECOVERED_SINCE, own == SelfReport.RECOVERED);
+        if (own == SelfReport.NOTHING) {
+            Probes probes = now.evidence().probes();
+            found.add(Reason.ANSWERED_SINCE, probes.reached());
+            found.add(Reason.NO_QUORUM, probes.asked() < 2);
+            found.add(Reason.NO_FRESH_PROBES, 3 * probes.failing() < 2 * probes.asked());
+            found.add(Reason.ONE_ZONE_ONLY, probes.oneZoneOnly());
+        }
+        if (now.onNode()) {
+            checkNode(now, found);
+        } else if (own == SelfReport.NOTHING && !isSeenByKubernetes(now)) {
+            checkPeersOnly(now, found);
+        }
+        return found.all();
+    }
+
+    private static boolean isSeenByKubernetes(Situation now) {
+        PodFact pod = now.pod();
+        return now.isNodeBroken()
+                || pod.ready() == ConditionStatus.FALSE
+                || pod.containers().terminated();
+    }
+
+    private static void checkNode(Situation now, Obstacles found) {
+        Limits.Cluster cluster = now.limits().cluster();
+        Lease lease = now.evidence().lease();
+        if (now.hasNodeFault() && !lease.isStale()) {
+            // A tenant could name a condition that every healthy node has.
+            found.add(
+                    Reason.NODE_ACTIONS_NOT_ALLOWED,
+                    !cluster.nodeActionNamespaces().contains(now.spec().namespace()));
+            boolean held = !now.node().orElseThrow().marker().isEmpty();
+            found.add(Reason.NODE_PACING, !held && cluster.heldAlive() >= cluster.tenth());
+            return;
+        }
+        // A cordon is easily undone, so half a Lease is enough. Fencing needs the whole.
+        boolean fences = now.action().kind() == Action.Kind.REMEDIATION_TEMPLATE;
+        found.add(Reason.ONLY_ITS_OWN_POD, now.evidence().selfReport() != SelfReport.NOTHING);
+        found.add(Reason.CHANNEL_UNKNOWN, lease == Lease.UNKNOWN);
+        found.add(Reason.LEASE_FRESH, lease == Lease.FRESH);
+        found.add(Reason.LEASE_NOT_EXPIRED, lease == Lease.HALF_EXPIRED && fences);
+        found.add(Reason.NODE_HAS_LIVE_MEMBERS, now.evidence().liveNeighbour());
+        found.add(Reason.OTHER_NODES_NOT_FINE, cluster.stale() - 1 > cluster.tenth());
+    }
+
+    private static void checkPeersOnly(Situation now, Obstacles found) {
+        Evidence evidence = now.evidence();
+        Probes probes = evidence.probes();
+        boolean unknown =
+                now.nodeReady() == ConditionStatus.UNKNOWN || now.pod().ready() == ConditionStatus.UNKNOWN;
+        boolean justDetached = evidence.detachedSeconds().orElse(0) < STEADY_SECONDS;
+        found.add(Reason.CHANNEL_UNKNOWN, unknown || evidence.lease() == Lease.UNKNOWN);
+        found.add(Reason.LEASE_NOT_EXPIRED, evidence.lease() == Lease.HALF_EXPIRED);
+        found.add(Reason.PARTITION_SUSPECTED, evidence.detachedSeconds().isEmpty());
+        found.add(Reason.PEERS_ONLY, !now.policy().actOnPeersOnly());
+        found.add(Reason.PEERS_ONLY_NEVER_DELETE, now.action().kind() == Action.Kind.DELETE);
+        found.add(Reason.PEERS_TOO_FEW, 4 * probes.failing() < 3 * probes.asked());
+        found.add(Reason.PEERS_NOT_STABLE, justDetached || 4 * probes.steady() < 3 * probes.asked());
+    }
+}

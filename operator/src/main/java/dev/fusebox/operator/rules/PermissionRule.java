@@ -1,0 +1,38 @@
+package dev.fusebox.operator.rules;
+
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import java.util.List;
+
+/** The owners of the group, the pod and the node allow the action, and no other tool or person works there. */
+final class PermissionRule {
+    private PermissionRule() {}
+
+    static List<Reason> against(Situation now) {
+        Obstacles found = new Obstacles();
+        PodFact pod = now.pod();
+        Action.Kind kind = now.action().kind();
+        Limits.Cluster cluster = now.limits().cluster();
+        boolean removesPod = kind == Action.Kind.EVICT || kind == Action.Kind.DELETE;
+        found.add(Reason.MODE_OBSERVE, now.policy().mode() == RemediationPolicy.Mode.OBSERVE);
+        found.add(Reason.PAUSED, !now.policy().pauseRequests().isEmpty());
+        found.add(
+                Reason.NO_ACTION_CONFIGURED,
+                kind == Action.Kind.NONE || !now.spec().selects(pod));
+        found.add(Reason.NODE_ACTIONS_NOT_ALLOWED, now.onNode() && !cluster.allowsNodeActions(pod.namespace()));
+        found.add(Reason.POD_EXCLUDED, pod.excluded());
+        found.add(Reason.POD_ENDING, !now.onNode() && !pod.live());
+        found.add(Reason.OWNER_RESTARTS_GROUP, pod.owner().restartsItsOwnGroup());
+        found.add(Reason.NOBODY_REPLACES_IT, removesPod && pod.owner().uid().isEmpty());
+        found.add(Reason.NODE_UNKNOWN, now.node().isEmpty());
+        now.node().ifPresent(node -> {
+            found.add(Reason.NODE_EXCLUDED, node.excluded());
+            found.add(Reason.CONTROL_PLANE_NODE, node.controlPlane() && (now.onNode() || cluster.hasWorkers()));
+            found.add(Reason.NODE_MAINTENANCE, node.maintenance());
+            // A node with Fusebox's own mark may still lack its remediation object.
+            boolean taken = node.marker().isEmpty() ? node.unschedulable() : kind != Action.Kind.REMEDIATION_TEMPLATE;
+            found.add(Reason.ALREADY_CORDONED, now.onNode() && taken);
+        });
+        return found.all();
+    }
+}

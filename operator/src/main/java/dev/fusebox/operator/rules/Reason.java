@@ -1,0 +1,83 @@
+package dev.fusebox.operator.rules;
+
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Why a repair is not made, in the order of the checks. The names are public; docs/reference/judgement.md lists them. */
+public enum Reason {
+    MODE_OBSERVE("the mode is Observe, so pods and nodes are left alone; set Enforce to repair them"),
+    PAUSED("the group is paused; remove its pauseRequests to go on"),
+    NO_ACTION_CONFIGURED("the spec allows no action; set podAction or nodeAction to repair it"),
+    NODE_ACTIONS_NOT_ALLOWED("this namespace may not act on nodes; add it to the chart's nodeActions.namespaces"),
+    POD_EXCLUDED("the pod has opted out; remove its fusebox.dev/exclude-from-remediation to repair it"),
+    POD_ENDING("the pod is already terminating or has finished, so it needs no repair"),
+    OWNER_RESTARTS_GROUP("its LeaderWorkerSet or JobSet restarts the group; check that owner's restart policy"),
+    NOBODY_REPLACES_IT("no controller would replace the pod, so it stays; replace it by hand"),
+    NODE_UNKNOWN("its node is deleted or unknown, so Fusebox waits; check the chart's nodeFacts.enabled"),
+    NODE_EXCLUDED("the node has opted out; remove its fusebox.dev/exclude-from-remediation to repair it"),
+    CONTROL_PLANE_NODE("the node runs the control plane, so Fusebox leaves it alone; repair it by hand"),
+    NODE_MAINTENANCE("the node is marked for maintenance, so Fusebox waits until that ends"),
+    ALREADY_CORDONED("the node is already cordoned or being remediated, so Fusebox leaves it as it is"),
+    BREAKER_OPEN("too many members (maxUnhealthy) or nodes fail, so Fusebox waits; look for a shared cause"),
+    STORM_ACTIVE("many members have just failed at once, so Fusebox waits for stormCooldownSeconds"),
+    TOO_FEW_AGENTS("under 60 % of the agents reach the operator, so Fusebox waits; check the network policies"),
+    FATE_OVER("the pod no longer shares the fate of a burnt epoch, so it stays"),
+    RECOVERED_SINCE("the pod's agent no longer reports a failure, so the pod stays"),
+    ANSWERED_SINCE("another member reaches the pod, so it stays"),
+    ONLY_ITS_OWN_POD("only the application has failed, so its node is left alone"),
+    NO_QUORUM("fewer than two other nodes can confirm the failure; spread the group over three nodes"),
+    NO_FRESH_PROBES("too few members have confirmed the failure yet, so Fusebox waits for their probes"),
+    ONE_ZONE_ONLY("only one zone confirms the failure, so Fusebox waits; check the links between zones"),
+    CHANNEL_UNKNOWN("the state of the pod or its node is unknown, so Fusebox waits; check the API server"),
+    PARTITION_SUSPECTED("only its peers cannot reach the pod, so it stays; check the network between pods"),
+    LEASE_FRESH("the node still renews its Lease, so it is left alone"),
+    LEASE_NOT_EXPIRED("the node's Lease is late, and Fusebox waits until it has expired"),
+    PEERS_ONLY("Kubernetes sees no fault in the pod, so it stays; set actOnPeersOnly to evict such pods"),
+    PEERS_ONLY_NEVER_DELETE("Kubernetes sees no fault in the pod, so it is not deleted; set podAction to Evict"),
+    PEERS_TOO_FEW("under three quarters of the probing members confirm the failure, so Fusebox waits"),
+    PEERS_NOT_STABLE("only peers confirm the failure, so Fusebox waits until it has lasted 30 s"),
+    NODE_HAS_LIVE_MEMBERS("a member on the node still answers, so the node is left alone; check its kubelet"),
+    OTHER_NODES_NOT_FINE("over a tenth of the nodes are silent, so none is touched; check the cluster's network"),
+    NODE_PACING("Fusebox already holds a tenth of the nodes that still run; repair one of them to go on"),
+    LEDGER_UNKNOWN("past repairs cannot be read or recorded, so none is made; see the operator's log"),
+    BUDGET_EXHAUSTED("maxActions are spent; find the cause, then give the annotation fusebox.dev/resume a new value"),
+    TOO_SOON("the group has just had a repair, so Fusebox waits for minIntervalSeconds"),
+    WARMING_UP("the leader is new, so Fusebox waits a minute for the requests of the previous one to end"),
+    LOOP_LATE("the operator is overloaded, so Fusebox waits; give it more CPU"),
+    KUBELET_RESTARTS("the kubelet restarts the pod's container, so Fusebox waits for up to three restarts"),
+    WITHIN_PATIENCE("the pod may still recover, so Fusebox waits for patienceSeconds"),
+    NOT_LEADING("another replica of the operator leads now, and decides anew"),
+    READ_NOT_FRESH("a request failed or its object changed meanwhile, so Fusebox tries again"),
+    NODE_LEASE_HELD_BY_OTHER("another operator repairs the node, so Fusebox waits until it has finished"),
+    NODE_LEASE_UNKNOWN("the node's lock in medik8s-leases is unavailable; set the chart's nodeActions.sharedLeases"),
+    PDB_BLOCKED("a PodDisruptionBudget refuses the eviction, so Fusebox keeps asking; check that budget"),
+    RIGHTS_MISSING("the operator lacks the right; set the chart's podActions.enabled or nodeActions.enabled"),
+    TEMPLATE_MISSING("the remediationTemplate does not exist; create it in the operator's namespace"),
+    RESTART_REFUSED("the pod's agent refuses the restart; see its log, or set podAction to Evict");
+
+    private final String message;
+
+    Reason(String message) {
+        this.message = message;
+    }
+
+    /** Returns the sentence for users. It has no figures, so it stays true without another status write. */
+    public String message() {
+        return message;
+    }
+
+    /** Returns the name that conditions, events and metrics show. */
+    public String text() {
+        return camelCase(name());
+    }
+
+    /** Converts the name of a constant. */
+    public static String camelCase(String constant) {
+        return Stream.of(constant.split("_"))
+                .map(word -> word.equals("PDB")
+                        ? word
+                        : word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,45 @@
+package dev.fusebox.operator.rules;
+
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import java.time.Instant;
+import java.util.List;
+
+/** The group's budget allows the action, the operator sees well, and the kubelet has had its time. */
+public final class TimingRule {
+    /** By this time after a burn it is known how the failed member ended. One that has finished causes no restart. */
+    public static final int FATE_SECONDS = 5;
+
+    /** After this many restarts, the kubelet's back-off counts against the patience. */
+    private static final int KUBELET_RESTARTS = 3;
+
+    private TimingRule() {}
+
+    static List<Reason> against(Situation now) {
+        Obstacles found = new Obstacles();
+        RemediationPolicy policy = now.policy();
+        Instant time = now.now();
+        found.add(Reason.LEDGER_UNKNOWN, now.history().isEmpty());
+        now.history()
+                .map(stored -> stored.current(now.spec(), time))
+                .filter(history -> !history.contains(now.id(), time))
+                .ifPresent(history -> {
+                    found.add(Reason.BUDGET_EXHAUSTED, history.isSpent(policy, time));
+                    found.add(
+                            Reason.TOO_SOON,
+                            history.within(policy.minIntervalSeconds(), time)
+                                    .findAny()
+                                    .isPresent());
+                });
+        found.add(Reason.WARMING_UP, now.limits().cluster().leadingSeconds() < Limits.WARM_UP_SECONDS);
+        found.add(Reason.LOOP_LATE, now.limits().cluster().loopLate());
+        if (!now.onNode()) {
+            PodFact.Containers containers = now.pod().containers();
+            boolean restarts = containers.comingBack() && containers.restarts() < KUBELET_RESTARTS;
+            int patienceSeconds = now.isFate() ? FATE_SECONDS : policy.patienceSeconds();
+            found.add(Reason.KUBELET_RESTARTS, restarts && !now.isFate() && !now.isNodeBroken());
+            found.add(Reason.WITHIN_PATIENCE, now.evidence().failedSeconds() < patienceSeconds);
+        }
+        return found.all();
+    }
+}

@@ -1,0 +1,228 @@
+package dev.fusebox.operator.worker;
+
+import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.kubernetes.Answer;
+import dev.fusebox.operator.kubernetes.KubernetesApi;
+import dev.fusebox.operator.kubernetes.KubernetesApi.GroupNow;
+import dev.fusebox.operator.kubernetes.NodeRepairLock;
+import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.repair.Job;
+import dev.fusebox.operator.repair.Orders;
+import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.operator.rules.RepairHistory;
+import dev.fusebox.operator.rules.Situation;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does the planner's jobs, and keeps nothing between them. An action cannot happen twice: pods, nodes and the history
+ * are changed only in the version that was read, and an agent obeys each id once.
+ *
+ * @param term of this leader, which orders carry
+ */
+public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, Supplier<Moment> clock) {
+    /** The evidence of an older plan is out of date, so its request is not sent. */
+    public static final int PLAN_SECONDS = 10;
+
+    private static final Logger LOG = LoggerFactory.getLogger(RepairWorker.class);
+
+    /** Ends a job early. */
+    private static final class Blocked extends Exception {
+        private static final long serialVersionUID = 1L;
+        private final Reason reason;
+
+        Blocked(Reason reason) {
+            this.reason = reason;
+        }
+    }
+
+    /** Does a job, blocking for its requests. */
+    public Result run(Job job) {
+        try {
+            return switch (job) {
+                case Job.Repair repair -> lockAndRepair(repair);
+                case Job.UpdateHistory update -> updateHistory(update.group());
+                case Job.Release release -> release(release);
+                case Job.Ask ask ->
+                    found(api.may(ask.verb(), ask.resource(), ask.namespace()))
+                            ? Result.DONE
+                            : Result.blocked(Reason.RIGHTS_MISSING);
+            };
+        } catch (Blocked blocked) {
+            return Result.blocked(blocked.reason);
+        }
+    }
+
+    private Result lockAndRepair(Job.Repair job) throws Blocked {
+        String node = job.situation().pod().node();
+        NodeRepairLock.State lock = isDryRun(job.situation())
+                ? NodeRepairLock.State.NOT_USED
+                : api.nodeLock().acquire(node);
+        require(lock != NodeRepairLock.State.UNKNOWN, Reason.NODE_LEASE_UNKNOWN);
+        require(lock != NodeRepairLock.State.HELD_BY_OTHER, Reason.NODE_LEASE_HELD_BY_OTHER);
+        try {
+            return repair(job.situation(), job.plannedNanos());
+        } finally {
+            if (lock == NodeRepairLock.State.HELD) {
+                api.nodeLock().release(node);
+            }
+        }
+    }
+
+    private Result repair(Situation plan, long plannedNanos) throws Blocked {
+        Action action = plan.action();
+        Read<PodFact> pod = api.pod(plan.pod().namespace(), plan.pod().name());
+        Read<NodeFact> node = api.node(action.node());
+        require(found(api.leading()), Reason.NOT_LEADING);
+        rehearse(plan, found(node));
+        // The group is read last, so that only the record comes between the owner's wish and the effect.
+        Read<GroupNow> group = api.group(plan.spec().key());
+        Situation now = new Situation(
+                plan.onNode(),
+                plan.epoch(),
+                plan.evidence(),
+                plan.limits(),
+                spec(group),
+                found(group).history(),
+                found(pod),
+                node.found(),
+                clock.get().wall());
+        Optional<Reason> obstacle = now.blockedBy();
+        if (obstacle.isPresent()) {
+            throw new Blocked(obstacle.get());
+        }
+        // Another UID, a restart or a recovery outdates the plan's evidence.
+        require(
+                now.id().equals(plan.id())
+                        && now.pod().uid().equals(plan.pod().uid())
+                        && now.policy().equals(plan.policy())
+                        && found(node).ready() == plan.node().orElseThrow().ready(),
+                Reason.READ_NOT_FRESH);
+        if (isDryRun(now)) {
+            return Result.DRY_RUN;
+        }
+        RepairHistory history = now.history().orElseThrow().current(now.spec(), now.now());
+        if (!history.contains(now.id(), now.now())) {
+            RepairHistory.Entry entry = new RepairHistory.Entry(now.id(), action.name(), action.uid(), now.now());
+            save(now.spec(), history.with(entry, now.policy()), group.version());
+        }
+        require(clock.get().secondsSince(plannedNanos) < PLAN_SECONDS, Reason.READ_NOT_FRESH);
+        LOG.info("group={} id={} {} of {}: {}", now.spec().key(), now.id(), action.name(), action.object(), now.why());
+        return action.kind() == Action.Kind.RESTART
+                ? order(now, found(group).leaderEpoch())
+                : send(now, now.onNode() ? node.version() : pod.version());
+    }
+
+    /** Finds what would refuse the action, before it counts against the budget. */
+    private void rehearse(Situation plan, NodeFact node) throws Blocked {
+        if (plan.action().kind() == Action.Kind.EVICT) {
+            result(api.tryEviction(
+                    plan.pod().namespace(), plan.pod().name(), plan.pod().uid()));
+        } else if (plan.action().kind() == Action.Kind.REMEDIATION_TEMPLATE) {
+            String template = plan.policy().template();
+            require(result(api.findTemplate(template)).equals(Result.DONE), Reason.TEMPLATE_MISSING);
+            // Another group may have used another template.
+            String used = node.marker().contains(" ") ? node.marker().replaceFirst(".* ", "") : template;
+            Read<String> existing = api.remediation(used, node.name());
+            require(existing.found().isEmpty(), Reason.ALREADY_CORDONED);
+            require(existing instanceof Read.Absent<String>, Reason.READ_NOT_FRESH);
+        }
+    }
+
+    private Result order(Situation now, long firstReleasesTerm) {
+        return switch (orders.restart(
+                now.pod().uid(), now.id(), Math.max(term.getAsLong(), firstReleasesTerm), "Restart")) {
+            case OBEYED, REPEATED -> Result.DONE;
+            case REFUSED -> Result.DISOBEYED;
+            case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> Result.blocked(Reason.READ_NOT_FRESH);
+        };
+    }
+
+    private Result send(Situation now, String version) throws Blocked {
+        PodFact pod = now.pod();
+        String marker = now.spec().key() + "/" + now.id();
+        Answer answer =
+                switch (now.action().kind()) {
+                    case EVICT -> api.evict(pod.namespace(), pod.name(), pod.uid(), version);
+                    case DELETE -> api.delete(pod.namespace(), pod.name(), pod.uid(), version);
+                    default -> api.act(now.action(), now.policy().template(), version, marker);
+                };
+        // Without a reply, the object itself shows whether the request arrived.
+        boolean arrived = answer == Answer.UNCERTAIN
+                && switch (now.action().kind()) {
+                    case EVICT, DELETE ->
+                        found(api.pod(pod.namespace(), pod.name())).ending();
+                    case REMEDIATION_TEMPLATE ->
+                        found(api.remediation(now.policy().template(), pod.node()))
+                                .equals(now.id());
+                    default -> found(api.node(pod.node())).marker().equals(marker);
+                };
+        return arrived ? Result.DONE : result(answer);
+    }
+
+    private Result updateHistory(GroupSpec planned) throws Blocked {
+        Read<GroupNow> group = api.group(planned.key());
+        GroupSpec spec = spec(group);
+        Instant now = clock.get().wall();
+        Optional<RepairHistory> history = found(group).history().or(() -> api.formerHistory(spec));
+        require(history.isPresent(), Reason.LEDGER_UNKNOWN);
+        save(spec, history.get().current(spec, now), group.version());
+        return Result.DONE;
+    }
+
+    private void save(GroupSpec spec, RepairHistory history, String version) throws Blocked {
+        require(result(api.saveHistory(spec.key(), history, version)).equals(Result.DONE), Reason.LEDGER_UNKNOWN);
+    }
+
+    private Result release(Job.Release job) throws Blocked {
+        require(found(api.leading()), Reason.NOT_LEADING);
+        Read<NodeFact> read = api.node(job.node().name());
+        NodeFact node = found(read);
+        Read<GroupNow> group = api.group(job.group());
+        RemediationPolicy policy = group instanceof Read.Absent<GroupNow>
+                ? RemediationPolicy.DEFAULT
+                : spec(group).remediation();
+        require(node.equals(job.node()) && (job.drained() || job.rule().allows(node, policy)), Reason.READ_NOT_FRESH);
+        Result result = result(api.release(node.name(), node.uid(), read.version(), job.drained()));
+        LOG.info("the mark {} is off node {}, drained={}", node.marker(), node.name(), job.drained());
+        return result;
+    }
+
+    private static boolean isDryRun(Situation situation) {
+        return situation.policy().mode() == RemediationPolicy.Mode.DRY_RUN;
+    }
+
+    private static Result result(Answer answer) throws Blocked {
+        return switch (answer) {
+            case DONE -> Result.DONE;
+            case ABSENT -> Result.TARGET_GONE;
+            case REFUSED -> throw new Blocked(Reason.PDB_BLOCKED);
+            case FORBIDDEN -> throw new Blocked(Reason.RIGHTS_MISSING);
+            case CONFLICT, THROTTLED, UNCERTAIN -> throw new Blocked(Reason.READ_NOT_FRESH);
+        };
+    }
+
+    private static GroupSpec spec(Read<GroupNow> group) throws Blocked {
+        return found(group).spec().orElseThrow(() -> new Blocked(Reason.NO_ACTION_CONFIGURED));
+    }
+
+    private static <T> T found(Read<T> read) throws Blocked {
+        return read.found().orElseThrow(() -> new Blocked(Reason.READ_NOT_FRESH));
+    }
+
+    private static void require(boolean condition, Reason otherwise) throws Blocked {
+        if (!condition) {
+            throw new Blocked(otherwise);
+        }
+    }
+}

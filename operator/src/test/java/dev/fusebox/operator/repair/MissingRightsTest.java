@@ -1,0 +1,118 @@
+package dev.fusebox.operator.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.health.RemediationView.Stall;
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
+import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.roster.TestingPolicy;
+import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.proto.v1.Fate;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MissingRightsTest {
+    private static final String EVICT = "create pods/eviction";
+    private static final long MINUTE = 60_000_000_000L;
+
+    private final MissingRights rights = new MissingRights();
+    private final Set<String> given = new HashSet<>();
+    private long nowNanos;
+
+    private static GroupSpec group(Mode mode, PodAction ofPod, NodeAction ofNode, Fate fate) {
+        return new TestingSpec()
+                .fate(fate)
+                .policy(new TestingPolicy(mode).pod(ofPod).node(ofNode).policy())
+                .spec();
+    }
+
+    /** Asks all that is due, as the hub does, of an API server that allows what is given. */
+    private Optional<String> told(GroupSpec spec) {
+        Optional<Job.Ask> due = rights.due(MissingRights.needs(spec), nowNanos);
+        while (due.isPresent()) {
+            Job.Ask ask = due.get();
+            boolean may = given.contains(ask.verb() + " " + ask.resource());
+            rights.ended(ask, may ? Result.DONE : Result.blocked(Reason.RIGHTS_MISSING), nowNanos);
+            due = rights.due(MissingRights.needs(spec), nowNanos);
+        }
+        return rights.stall("b", MissingRights.needs(spec)).map(Stall::message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ENFORCE, EVICT,   NONE,   NOTIFY,             podActions.enabled=true",
+        "ENFORCE, DELETE,  NONE,   NOTIFY,             podActions.enabled=true",
+        "ENFORCE, RESTART, NONE,   NOTIFY,             ",
+        "ENFORCE, NONE,    NONE,   RESTART_PODS,       podActions.enabled=true",
+        "ENFORCE, RESTART, CORDON, NOTIFY,             nodeActions.enabled=true",
+        "ENFORCE, EVICT,   CORDON, RESTART_PODS,       'podActions.enabled=true,nodeActions.enabled=true'",
+        "ENFORCE, RESTART, TAINT,  NOTIFY,             nodeActions.enabled=true",
+        "ENFORCE, RESTART, NONE,   RESTART_CONTAINERS, ",
+        "DRY_RUN, EVICT,   CORDON, RESTART_PODS,       ",
+        "OBSERVE, EVICT,   CORDON, RESTART_PODS,       ",
+    })
+    void aGroupIsToldWhatToSetForWhatItWantsDone(
+            Mode mode, PodAction ofPod, NodeAction ofNode, Fate fate, String value) {
+        Optional<String> told = told(group(mode, ofPod, ofNode, fate));
+        assertThat(told.map(message -> message.replaceAll(".*--set ", ""))).isEqualTo(Optional.ofNullable(value));
+        assertThat(rights.stall("b", MissingRights.needs(group(Mode.OBSERVE, ofPod, ofNode, fate))))
+                .isEmpty();
+    }
+
+    @Test
+    void aTemplateIsNamedAsItsDefinitionIs() {
+        given.add("patch nodes");
+        assertThat(told(new TestingSpec()
+                        .policy(new TestingPolicy(Mode.ENFORCE)
+                                .node(NodeAction.REMEDIATION_TEMPLATE)
+                                .template("fence.example/v1/FenceTemplate/fence")
+                                .policy())
+                        .spec()))
+                .contains("the operator may not get fencetemplates.fence.example: upgrade its chart with --set"
+                        + " nodeActions.templates={fencetemplates.fence.example}");
+    }
+
+    @Test
+    void itIsSaidInOneLineAndGoesOnceTheRightIsGiven() {
+        GroupSpec spec = group(Mode.ENFORCE, PodAction.EVICT, NodeAction.NONE, Fate.NOTIFY);
+        assertThat(told(spec))
+                .contains("the operator may not " + EVICT + ": upgrade its chart with --set podActions.enabled=true");
+        given.add(EVICT);
+        nowNanos += MINUTE;
+        assertThat(told(spec)).isEmpty();
+    }
+
+    @Test
+    void whoIsRefusedAsksAtOnce() {
+        GroupSpec spec = group(Mode.ENFORCE, PodAction.EVICT, NodeAction.NONE, Fate.NOTIFY);
+        given.add(EVICT);
+        assertThat(told(spec)).isEmpty();
+        given.clear();
+        assertThat(told(spec)).isEmpty();
+        rights.ended(new Job.UpdateHistory(new TestingSpec().spec()), Result.blocked(Reason.RIGHTS_MISSING), nowNanos);
+        assertThat(told(spec)).isPresent();
+    }
+
+    @Test
+    void whatMayNotBeSeenEveryGroupIsToldOnceAndInAFixedOrder() {
+        rights.watches(Map.of("watch pods in namespace b", "b"));
+        assertThat(rights.stall("a", Stream.empty())).isEmpty();
+        rights.watches(Map.of("watch pods in namespace b", "b", "list nodes", ""));
+        assertThat(rights.stall("b", Stream.empty()))
+                .contains(new Stall(
+                        Stall.Kind.RIGHTS_MISSING,
+                        "the operator's service account may not list nodes, watch pods in namespace b: grant it, as the"
+                                + " chart's roles do"));
+        rights.watches(Map.of());
+        assertThat(rights.stall("b", Stream.empty())).isEmpty();
+    }
+}

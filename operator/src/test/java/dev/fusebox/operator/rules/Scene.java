@@ -1,0 +1,169 @@
+package dev.fusebox.operator.rules;
+
+import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RemediationPolicy.Mode;
+import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
+import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.roster.TestingPolicy;
+import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.rules.Evidence.Probes;
+import dev.fusebox.operator.rules.Evidence.SelfReport;
+import dev.fusebox.proto.v1.Fate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** A pod of a group of eight on a dead node, in a cluster of twenty. Every rule just allows its eviction. */
+final class Scene {
+    static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
+    final TestingPolicy policy = new TestingPolicy(Mode.ENFORCE)
+            .pod(PodAction.EVICT)
+            .node(NodeAction.CORDON)
+            .nodeCondition("GpuXidError=True");
+    final TestingSpec spec = new TestingSpec();
+    final TestingPod pod = new TestingPod("a").labels(Map.of("app", "cart"));
+    boolean onNode;
+    SelfReport selfReport = SelfReport.NOTHING;
+    Probes probes = new Probes(5, 5, 5, false, false);
+    long detachedSeconds = 30;
+    Lease lease = Lease.EXPIRED;
+    boolean liveNeighbour;
+    long failedSeconds = 30;
+    int unhealthy = 1;
+    long calmSeconds = 60;
+    int attached = 10;
+    int nodes = 20;
+    int stale = 1;
+    int staleWithMembers = 1;
+    int heldAlive;
+    boolean hasWorkers = true;
+    Set<String> namespaces = Set.of();
+    long leadingSeconds = 60;
+    boolean loopLate;
+    boolean nodeKnown = true;
+    ConditionStatus nodeReady = ConditionStatus.TRUE;
+    boolean controlPlane;
+    boolean nodeExcluded;
+    boolean maintenance;
+    boolean unschedulable;
+    String marker = "";
+    String condition = "GpuXidError=False";
+    long epoch = 2;
+    Optional<RepairHistory> history = Optional.of(new RepairHistory("0", List.of(), false));
+
+    /** Asks about the node. */
+    Scene node() {
+        onNode = true;
+        return this;
+    }
+
+    /** Asks about a remediation of the node. */
+    Scene fence() {
+        node().policy.node(NodeAction.REMEDIATION_TEMPLATE).template("fence.example/v1/FenceTemplate/fence");
+        return this;
+    }
+
+    /** Only peers and the lost stream speak against the pod, and the owner accepts that. */
+    Scene frozen() {
+        lease = Lease.FRESH;
+        policy.actOnPeersOnly(true);
+        return this;
+    }
+
+    /** Only peers speak against the pod. */
+    Scene partitioned() {
+        lease = Lease.FRESH;
+        detachedSeconds = -1;
+        return this;
+    }
+
+    /** The application has failed on a healthy node. */
+    Scene failed() {
+        partitioned().selfReport = SelfReport.FAILED;
+        probes = new Probes(0, 0, 0, false, true);
+        return this;
+    }
+
+    /** The pod survived a burn under fate RestartPods. */
+    Scene burnt() {
+        failed().selfReport = SelfReport.BURNT;
+        spec.fate(Fate.RESTART_PODS);
+        return this;
+    }
+
+    /** The node has the named condition. */
+    Scene faulty() {
+        condition = "GpuXidError=True";
+        namespaces = Set.of("shop");
+        return this;
+    }
+
+    /** The node has Fusebox's cordon. */
+    Scene held() {
+        marker = "shop/cart/1";
+        unschedulable = true;
+        return this;
+    }
+
+    /** The container waits for its next start. */
+    Scene backingOff(int restarts) {
+        pod.containers(new PodFact.Containers(true, true, restarts, "", false));
+        return this;
+    }
+
+    /** Sets the results of the probes. */
+    Scene probed(int asked, int failing, int steady) {
+        probes = new Probes(asked, failing, steady, false, false);
+        return this;
+    }
+
+    /** Adds an earlier action. */
+    Scene acted(String id, int secondsAgo) {
+        history = history.map(
+                h -> h.with(new RepairHistory.Entry(id, "Evict", "b", NOW.minusSeconds(secondsAgo)), policy.policy()));
+        return this;
+    }
+
+    NodeFact nodeFact() {
+        return new NodeFact(
+                "n1",
+                "uid-of-n1",
+                "",
+                nodeReady,
+                controlPlane,
+                nodeExcluded,
+                maintenance,
+                unschedulable,
+                marker,
+                Set.of(condition));
+    }
+
+    Situation situation() {
+        Evidence evidence = new Evidence(
+                selfReport,
+                probes,
+                detachedSeconds < 0 ? OptionalLong.empty() : OptionalLong.of(detachedSeconds),
+                lease,
+                liveNeighbour,
+                failedSeconds);
+        Limits.Cluster cluster = new Limits.Cluster(
+                nodes, stale, staleWithMembers, heldAlive, hasWorkers, namespaces, leadingSeconds, loopLate);
+        return new Situation(
+                onNode,
+                epoch,
+                evidence,
+                new Limits(8, unhealthy, calmSeconds, 10, attached, cluster),
+                spec.policy(policy.policy()).spec(),
+                history,
+                pod.fact(),
+                Optional.of(nodeFact()).filter(any -> nodeKnown),
+                NOW);
+    }
+}

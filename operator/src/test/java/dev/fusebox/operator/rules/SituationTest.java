@@ -1,0 +1,78 @@
+package dev.fusebox.operator.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
+import dev.fusebox.operator.rules.Evidence.SelfReport;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SituationTest {
+    private static String restart(Scene scene) {
+        scene.policy.pod(PodAction.RESTART);
+        return scene.situation().action().name();
+    }
+
+    @Test
+    void restartMeansEvictUnlessTheAgentCanRestartOnASoundNode() {
+        assertThat(restart(new Scene().failed())).isEqualTo("Restart");
+        Scene withoutRule = new Scene().failed();
+        withoutRule.pod.restartsInPlace(false);
+        assertThat(List.of(new Scene(), withoutRule, new Scene().failed().faulty(), new Scene().burnt()))
+                .map(SituationTest::restart)
+                .containsOnly("Evict");
+    }
+
+    @Test
+    void anActionNamesItsObjectByUid() {
+        assertThat(new Scene().situation().action())
+                .isEqualTo(new Action(Action.Kind.EVICT, "cart-a", "a", "n1"))
+                .returns(false, Action::isOnNode);
+        assertThat(new Scene().node().situation().action())
+                .isEqualTo(new Action(Action.Kind.CORDON, "n1", "uid-of-n1", "n1"))
+                .returns(true, Action::isOnNode);
+    }
+
+    @Test
+    void onlyAnotherFailureHasAnotherId() {
+        Scene later = new Scene();
+        later.epoch++;
+        assertThat(List.of(new Scene(), later, new Scene().backingOff(1), new Scene().node(), new Scene().burnt()))
+                .map(scene -> scene.situation().id())
+                .doesNotHaveDuplicates();
+        assertThat(new Scene().node().backingOff(1).situation().id())
+                .isEqualTo(new Scene().node().situation().id());
+        assertThat(new Scene().burnt().backingOff(1).situation().id())
+                .isEqualTo(new Scene().burnt().situation().id());
+    }
+
+    @Test
+    void theEvidenceIsOneSentence() {
+        Scene late = new Scene().probed(5, 4, 0);
+        late.lease = Lease.HALF_EXPIRED;
+        assertThat(late.situation().why())
+                .isEqualTo("4 of 5 other nodes cannot reach cart-a, and its node does not renew its Lease");
+        assertThat(new Scene().situation().why()).endsWith("its Lease");
+        assertThat(new Scene().failed().faulty().situation().why())
+                .startsWith("the agent of cart-a")
+                .endsWith("nodeConditions");
+        assertThat(new Scene().burnt().situation().why()).endsWith("RestartPods");
+    }
+
+    @Test
+    void survivorsAndMembersThatAnswerAreNotUnhealthy() {
+        Scene reached = new Scene().failed();
+        reached.selfReport = SelfReport.NOTHING;
+        assertThat(List.of(
+                        new Scene(), new Scene().failed(), new Scene().burnt().probed(0, 0, 0), reached))
+                .map(scene -> scene.situation().evidence().isUnhealthy())
+                .containsExactly(true, true, false, false);
+    }
+
+    @Test
+    void aStormBeginsWithTheFailures() {
+        Scene scene = new Scene();
+        scene.unhealthy = 3;
+        assertThat(scene.situation().limits().against(scene.policy.policy())).contains(Reason.STORM_ACTIVE);
+    }
+}
