@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  * may continue during an outage of the API server. Not thread-safe; time is an argument.
  */
 public final class GroupController {
-    /** Pods join the first revision if they become ready within this time of each other. */
-    private static final long SETTLE_NANOS = 2_000_000_000L;
-
     /** Delay between a burn and the next epoch, so that reports of simultaneous failures arrive first. */
     private static final long REFORM_DELAY_NANOS = 1_000_000_000L;
 
@@ -412,9 +409,7 @@ public final class GroupController {
             fuse = Fuse.NONE;
         }
         List<PodFact> ready = ready(candidates, nowNanos);
-        boolean settled = ready.size() == selected.size()
-                || (nowNanos - lastChangeNanos >= SETTLE_NANOS
-                        && selected.stream().noneMatch(readiness(nowNanos)::comesBack));
+        boolean settled = readiness(nowNanos).isSettled(selected, uids(ready), lastChangeNanos);
         List<PodFact> first = ready.stream().limit(GroupSpec.MAX_MEMBERS).toList();
         boolean tooFewOut = members.leavesTooFewOut(uids(candidates), uids(first), spec.minMembers());
         boolean mayBegin = isConfirmed() || (persisted.isAway(nowNanos) && tooFewOut);

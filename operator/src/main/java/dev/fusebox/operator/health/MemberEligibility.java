@@ -4,6 +4,7 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.FuseState;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides from the agents' reports which pods may be members now. Pure; keeps nothing between evaluations.
@@ -22,6 +23,9 @@ record MemberEligibility(
         List<Case> cases,
         AgentStates agentStates,
         long nowNanos) {
+    /** Pods join the first revision if they become ready within this time of each other. */
+    private static final long SETTLE_NANOS = 2_000_000_000L;
+
     /** Maximum age of a probe result. Agents repeat the probes of open cases every 5 s. */
     private static final long FRESH_PROBE_NANOS = 12_000_000_000L;
 
@@ -66,10 +70,27 @@ record MemberEligibility(
     }
 
     /**
+     * Returns whether an epoch need not wait for the pods that are not ready. A pod that its peers have found
+     * unreachable is not waited for, unless it was killed.
+     *
+     * @param changedNanos when the set of ready pods last changed
+     */
+    boolean isSettled(List<PodFact> selected, Set<String> ready, long changedNanos) {
+        List<PodFact> absent =
+                selected.stream().filter(pod -> !ready.contains(pod.uid())).toList();
+        return absent.stream().noneMatch(this::comesBack)
+                && (nowNanos - changedNanos >= SETTLE_NANOS || absent.stream().allMatch(this::isUnreachable));
+    }
+
+    private boolean isUnreachable(PodFact pod) {
+        return cases.stream().anyMatch(c -> c.uid().equals(pod.uid()) && c.verdict().equals("Unreachable"));
+    }
+
+    /**
      * Returns whether the agent's stream has just closed, which suggests that its processes were killed and the kubelet
      * is restarting them. The stream of a frozen or cut-off agent stays open for longer than the group waits.
      */
-    boolean comesBack(PodFact pod) {
+    private boolean comesBack(PodFact pod) {
         return agentStates
                 .connection(pod.uid())
                 .filter(connection -> !connection.attached() && nowNanos - connection.sinceNanos() < RETURN_NANOS)

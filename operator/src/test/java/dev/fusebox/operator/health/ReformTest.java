@@ -39,6 +39,28 @@ class ReformTest {
     }
 
     @Test
+    void aMemberThatIsUnreachableDoesNotDelayTheNextEpoch() {
+        assertThat(epochOneSecondAfterTheBurn(true)).isEqualTo(2);
+    }
+
+    @Test
+    void aSilentMemberWithoutAVerdictIsWaitedFor() {
+        assertThat(epochOneSecondAfterTheBurn(false)).isEqualTo(1);
+    }
+
+    private static long epochOneSecondAfterTheBurn(boolean verdict) {
+        VirtualCluster cluster = VirtualCluster.intact(4);
+        for (int observer : List.of(0, 2, 3)) {
+            if (verdict) {
+                cluster.accuse(observer, 1, 1);
+            }
+            cluster.report(observer, 1, FuseState.BURNT);
+        }
+        cluster.run(0);
+        return cluster.run(1_000).epoch();
+    }
+
+    @Test
     void whoseProcessesWereKilledIsWaitedForAMoment() {
         VirtualCluster cluster = returned();
 
