@@ -60,30 +60,20 @@ func run() int {
 	host := process.NewHost()
 	host.KeptErrorLines = o.ErrorLines
 	group.Client.OnHang = (&diagnose.Reporter{Client: client, Host: host, OnHang: o.OnHang, Log: log}).Report
+	toRun := &command{Host: host, file: file, words: o.Command, environment: os.Environ(), dialects: o.Dialects, grace: o.Grace}
+	if o.Warm {
+		defer toRun.keepWarm()()
+	}
 	return (&supervise.Supervisor{
-		Group:    group,
-		Command:  command{host, file, o.Command, o.Dialects, o.Grace},
-		Signals:  process.PassedOn(),
-		Lifeline: client.Hold(),
-		Restarts: o.Restarts,
-		Log:      log,
+		Group:       group,
+		Command:     toRun,
+		Signals:     process.PassedOn(),
+		Lifeline:    client.Hold(),
+		Restarts:    o.Restarts,
+		GiveUpAfter: o.GiveUpAfter,
+		Log:         log,
 	}).Run()
 }
-
-// command is the user's command line, which can be started in any epoch.
-type command struct {
-	*process.Host
-	file     string
-	words    []string
-	dialects ranks.Dialects
-	grace    time.Duration
-}
-
-func (c command) Start(world ranks.World) (<-chan int, error) {
-	return c.Host.Start(c.file, c.words, world.Environment(os.Environ(), c.dialects))
-}
-
-func (c command) End() error { return c.Host.End(c.grace) }
 
 func failed(err error) int {
 	log(err.Error())

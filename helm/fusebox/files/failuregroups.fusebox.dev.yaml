@@ -715,6 +715,41 @@ spec:
                       maximum: 9.007199254740991E15
                       minimum: 1.0
                       type: "integer"
+                    firstError:
+                      description: "If a command under fusebox-run failed: the error\
+                        \ of the pod that failed first."
+                      properties:
+                        errorLines:
+                          description: "The last lines of the command's standard error."
+                          maxLength: 1024
+                          type: "string"
+                        exitCode:
+                          description: "The command's exit code; absent if the fuse\
+                            \ burnt before the command had ended."
+                          maximum: 255.0
+                          minimum: 1.0
+                          type: "integer"
+                        givenUp:
+                          description: "True if that is as many as fusebox-run's --give-up-after\
+                            \ allows."
+                          type: "boolean"
+                        pod:
+                          description: "Name of the pod."
+                          maxLength: 253
+                          type: "string"
+                        repeats:
+                          description: "How many first errors in a row had this exit\
+                            \ code and step."
+                          maximum: 2.147483647E9
+                          minimum: 1.0
+                          type: "integer"
+                        step:
+                          description: "The last step that the application reported,\
+                            \ if any."
+                          maximum: 9.007199254740991E15
+                          minimum: 0.0
+                          type: "integer"
+                      type: "object"
                     id:
                       description: "Epoch and number of the incident."
                       maxLength: 63

@@ -152,6 +152,17 @@ func (g *Group) Watch(ctx context.Context, epoch int64) agent.EpochEnd {
 	return g.Client.Watch(ctx, g.Name, epoch, g.Log)
 }
 
+// Report tells the operator how the command failed. A report that is lost costs only the first error, so it is not repeated.
+func (g *Group) Report(failure agent.Failure) {
+	g.Client.ReportFailure(context.Background(), g.Name, failure)
+}
+
+// FirstError returns the error that ended the previous epoch, if it is known. Agents of earlier releases know none.
+func (g *Group) FirstError() agent.FirstError {
+	first, _ := g.Client.FirstError(context.Background(), g.Name)
+	return first
+}
+
 // Leave says that this pod's work is done.
 func (g *Group) Leave(ctx context.Context) error { return g.Client.Leave(ctx) }
 

@@ -19,8 +19,10 @@ type Options struct {
 	Wait          time.Duration
 	Grace         time.Duration
 	Restarts      int
+	GiveUpAfter   int
 	TakesJoiners  bool
 	AgentOptional bool
+	Warm          bool
 	OnHang        string
 	ErrorLines    int
 	// PreStop is whether to tell the agent that the pod terminates, and to run no command.
@@ -28,6 +30,8 @@ type Options struct {
 	Dialects ranks.Dialects
 	Command  []string
 }
+
+const maxGiveUpAfter = 1000
 
 const usage = `usage: fusebox-run [OPTION]... [--] COMMAND [ARGUMENT]...
        fusebox-run --prestop
@@ -39,11 +43,13 @@ Starts the command when its group is whole, ends it when the group's fuse burns,
   --master-port N    the MASTER_PORT (29500)
   --openmpi          set OMPI_COMM_WORLD_RANK, _SIZE and so on too
   --restarts N       how many failures of the command itself are followed by another try (5)
+  --give-up-after N  end the job with exit code 123 when it has failed N times in a row with one exit code at one step (never)
   --grace TIME       between SIGTERM and SIGKILL when the fuse burns (5s)
   --wait TIME        for the group to be whole, each time (10m)
+  --warm             keep a second Python process with the same libraries imported, which takes over after a burn
   --on-join WHAT     a member that joins later: burn, all begin again with it (default); continue, the others go on
   --on-hang COMMAND  run this shell command when the group waits for this pod; $FUSEBOX_PID is the process that hangs
-  --error-lines N    how many of the last lines of standard error go into the report of a hang; 0 for none (10, at most 1 KiB)
+  --error-lines N    how many of the last lines of standard error go into the report of a hang or failure; 0 for none (10, at most 1 KiB)
   --agent-optional   without an agent run the command alone
   --prestop          tell the agent that this pod terminates, and end: the preStop hook of the agent's container
 
@@ -64,10 +70,12 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	flags.IntVar(&o.Dialects.MasterPort, "master-port", 29500, "")
 	flags.BoolVar(&o.Dialects.OpenMPI, "openmpi", false, "")
 	flags.IntVar(&o.Restarts, "restarts", 5, "")
+	flags.IntVar(&o.GiveUpAfter, "give-up-after", 0, "")
 	flags.DurationVar(&o.Grace, "grace", 5*time.Second, "")
 	flags.DurationVar(&o.Wait, "wait", 10*time.Minute, "")
 	onJoin := flags.String("on-join", "burn", "")
 	flags.BoolVar(&o.AgentOptional, "agent-optional", false, "")
+	flags.BoolVar(&o.Warm, "warm", false, "")
 	flags.StringVar(&o.OnHang, "on-hang", "", "")
 	flags.IntVar(&o.ErrorLines, "error-lines", 10, "")
 	flags.BoolVar(&o.PreStop, "prestop", false, "")
@@ -91,6 +99,8 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 		return o, fmt.Errorf("--master-port must be from 1 to 65535, not %d", o.Dialects.MasterPort)
 	case o.Restarts < 0:
 		return o, fmt.Errorf("--restarts must be at least 0, not %d", o.Restarts)
+	case o.GiveUpAfter < 0 || o.GiveUpAfter > maxGiveUpAfter:
+		return o, fmt.Errorf("--give-up-after must be from 0 to %d, not %d", maxGiveUpAfter, o.GiveUpAfter)
 	case o.ErrorLines < 0:
 		return o, fmt.Errorf("--error-lines must be at least 0, not %d", o.ErrorLines)
 	case o.Grace < 0:

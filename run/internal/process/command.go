@@ -26,6 +26,8 @@ type Host struct {
 	KeptErrorLines int
 
 	mutex sync.Mutex
+	// onOrphanExit may be nil.
+	onOrphanExit func(pid int, status syscall.WaitStatus)
 	// pid is that of the command, until it is collected.
 	pid    int
 	ended  chan int
@@ -53,6 +55,13 @@ func NewHost() *Host {
 		}
 	}()
 	return h
+}
+
+// OnOrphanExit sets a function that is called for each collected process other than the command. It must not block.
+func (h *Host) OnOrphanExit(exited func(pid int, status syscall.WaitStatus)) {
+	h.mutex.Lock()
+	defer h.mutex.Unlock()
+	h.onOrphanExit = exited
 }
 
 // Start runs that file; its exit code comes on the channel, 128 + n after signal n. It ends if this process is killed. Call it from one
@@ -105,7 +114,7 @@ func (h *Host) Signal(received os.Signal) {
 // End ends whatever is left of the command: SIGTERM, and after the grace SIGKILL.
 func (h *Host) End(grace time.Duration) error {
 	if h.tail != nil {
-		defer h.tail.drain()
+		defer h.tail.drain(drainPatience)
 	}
 	h.signalAll(syscall.SIGTERM)
 	killing := time.After(grace)
@@ -156,6 +165,23 @@ func (h *Host) ErrorLines() string {
 	return h.tail.lines(h.KeptErrorLines)
 }
 
+// Traceback returns when the command began to print a Python traceback in the last seconds, and its last lines. at is zero if it did not.
+func (h *Host) Traceback() (at time.Time, lines string) {
+	h.mutex.Lock()
+	defer h.mutex.Unlock()
+	if h.tail == nil {
+		return time.Time{}, ""
+	}
+	return h.tail.traceback(h.KeptErrorLines, time.Now())
+}
+
+// AwaitOutput gives the last output of a command that has just ended a moment to be read.
+func (h *Host) AwaitOutput() {
+	if h.tail != nil {
+		h.tail.drain(outputPatience)
+	}
+}
+
 func (h *Host) isAnyLeft() bool {
 	return len(h.left()) > 0
 }
@@ -170,6 +196,10 @@ func (h *Host) left() []relative {
 func (h *Host) signalAll(which syscall.Signal) {
 	told := map[int]bool{}
 	for _, one := range h.left() {
+		if one.proxy && which == syscall.SIGTERM {
+			// Its successor would get the signal twice.
+			continue
+		}
 		if one.group == syscall.Getpgrp() {
 			syscall.Kill(one.pid, which)
 		} else if !told[one.group] {
@@ -196,6 +226,8 @@ func (h *Host) reap() {
 		if pid == h.pid {
 			h.pid = 0
 			h.ended <- exitCode(status)
+		} else if h.onOrphanExit != nil {
+			h.onOrphanExit(pid, status)
 		}
 	}
 	select {

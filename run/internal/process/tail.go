@@ -1,6 +1,7 @@
 package process
 
 import (
+	"bytes"
 	"errors"
 	"os"
 	"regexp"
@@ -14,7 +15,15 @@ const (
 	tailBytes = 1024
 	// drainPatience limits the wait for a reader of standard error, or for a process that still holds the pipe.
 	drainPatience = 5 * time.Second
+	// outputPatience is enough to read what an ended command has written, while its other processes hold the pipe.
+	outputPatience = 50 * time.Millisecond
+	// tracebackTime is the time within which a traceback is printed.
+	tracebackTime = 250 * time.Millisecond
+	// fatalTime is how long a process, or its launcher, may take to end after its traceback.
+	fatalTime = 10 * time.Second
 )
+
+var tracebackHeader = []byte("Traceback (most recent call last)")
 
 var colours = regexp.MustCompile("\x1b\\[[0-9;?]*[A-Za-z]")
 
@@ -23,6 +32,15 @@ type tail struct {
 	mutex   sync.Mutex
 	end     []byte
 	drained chan struct{}
+	// tracebacks are those of the last fatalTime, oldest first.
+	tracebacks []traceback
+}
+
+// traceback is a Python error in the output.
+type traceback struct {
+	at time.Time
+	// end is the end of the output when the traceback was complete.
+	end string
 }
 
 // startTail returns a tail, and the pipe that feeds it. The caller closes the pipe.
@@ -56,10 +74,7 @@ func (t *tail) copy(from, to *os.File) {
 		if err != nil {
 			return
 		}
-		t.mutex.Lock()
-		t.end = append(t.end, buffer[max(0, n-tailBytes):n]...)
-		t.end = t.end[:copy(t.end, t.end[max(0, len(t.end)-tailBytes):])]
-		t.mutex.Unlock()
+		t.add(buffer[:n], time.Now())
 		// Closing the pipe passes a broken pipe on to the command. A full disk must not end it.
 		if _, err := to.Write(buffer[:n]); errors.Is(err, syscall.EPIPE) {
 			return
@@ -68,17 +83,50 @@ func (t *tail) copy(from, to *os.File) {
 }
 
 // drain returns once all output of an ended command is passed on.
-func (t *tail) drain() {
+func (t *tail) drain(patience time.Duration) {
 	select {
 	case <-t.drained:
-	case <-time.After(drainPatience):
+	case <-time.After(patience):
 	}
+}
+
+func (t *tail) add(output []byte, now time.Time) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	t.end = append(t.end, output[max(0, len(output)-tailBytes):]...)
+	t.end = t.end[:copy(t.end, t.end[max(0, len(t.end)-tailBytes):])]
+	t.forget(now)
+	if last := len(t.tracebacks) - 1; last >= 0 && now.Sub(t.tracebacks[last].at) < tracebackTime {
+		t.tracebacks[last].end = string(t.end)
+	} else if bytes.Contains(output, tracebackHeader) {
+		t.tracebacks = append(t.tracebacks, traceback{now, string(t.end)})
+	}
+}
+
+func (t *tail) forget(now time.Time) {
+	for len(t.tracebacks) > 0 && now.Sub(t.tracebacks[0].at) > fatalTime {
+		t.tracebacks = t.tracebacks[1:]
+	}
+}
+
+// traceback returns the first recent traceback, since a launcher adds one of its own. at is zero if there is none.
+func (t *tail) traceback(count int, now time.Time) (at time.Time, lines string) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	if t.forget(now); len(t.tracebacks) == 0 {
+		return time.Time{}, ""
+	}
+	return t.tracebacks[0].at, lastLines(t.tracebacks[0].end, count)
 }
 
 func (t *tail) lines(count int) string {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	lines := strings.FieldsFunc(colours.ReplaceAllString(string(t.end), ""), func(r rune) bool { return r == '\n' || r == '\r' })
+	return lastLines(string(t.end), count)
+}
+
+func lastLines(text string, count int) string {
+	lines := strings.FieldsFunc(colours.ReplaceAllString(text, ""), func(r rune) bool { return r == '\n' || r == '\r' })
 	return strings.Join(lines[max(0, len(lines)-count):], "\n")
 }
 

@@ -6,9 +6,18 @@ import (
 	"strings"
 )
 
+// The names that package warm gives to its processes.
+const (
+	// successorName is a successor that waits. It is no part of the command.
+	successorName = "fusebox-warm"
+	// proxyName stands in for a successor that has taken over, and forwards signals to it.
+	proxyName = "fusebox-proxy"
+)
+
 // relative is a living process below another.
 type relative struct {
 	pid, group int
+	proxy      bool
 	ended      bool
 }
 
@@ -53,12 +62,14 @@ func below(of int, spared map[int]bool) (living []relative, whole bool) {
 			continue
 		}
 		// "pid (name) state parent group ...": the name may hold anything.
-		fields := strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))
+		nameEnd := strings.LastIndexByte(string(stat), ')')
+		fields := strings.Fields(string(stat[nameEnd+1:]))
 		if len(fields) < 18 {
 			continue
 		}
 		seen[pid] = true
-		if spared[pid] {
+		_, program, _ := strings.Cut(string(stat[:nameEnd]), "(")
+		if spared[pid] || program == successorName {
 			continue
 		}
 		parent, _ := strconv.Atoi(fields[1])
@@ -66,7 +77,7 @@ func below(of int, spared map[int]bool) (living []relative, whole bool) {
 		// A process whose first thread has ended looks like a zombie while the others go on.
 		threads, _ := strconv.Atoi(fields[17])
 		ended := (fields[0] == "Z" || fields[0] == "X") && threads <= 1
-		children[parent] = append(children[parent], relative{pid, group, ended})
+		children[parent] = append(children[parent], relative{pid, group, program == proxyName, ended})
 	}
 	whole = true
 	for parent := range children {

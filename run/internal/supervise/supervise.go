@@ -18,6 +18,8 @@ import (
 const (
 	// ExitOwn is for failures of this program, as with env and timeout; all other codes are the command's.
 	ExitOwn = 125
+	// ExitGivenUp ends a job that has failed the same way GiveUpAfter times.
+	ExitGivenUp = 123
 	// steady is how long a command runs until its earlier failures are forgotten.
 	steady = 10 * time.Minute
 	// leavePatience keeps an agent that is away from holding up the end.
@@ -33,6 +35,8 @@ type Group interface {
 	Meet(ctx context.Context, epoch int64) (ranks.World, error)
 	Watch(ctx context.Context, epoch int64) agent.EpochEnd
 	Burn(ctx context.Context, epoch int64, reason string) (first bool, err error)
+	Report(agent.Failure)
+	FirstError() agent.FirstError
 	Leave(ctx context.Context) error
 	AwaitPlan(ctx context.Context)
 }
@@ -49,6 +53,9 @@ type Command interface {
 	Start(world ranks.World) (exitCode <-chan int, err error)
 	Signal(os.Signal)
 	Running() int
+	AwaitOutput()
+	ErrorLines() string
+	Traceback() (at time.Time, lines string)
 	End() error
 }
 
@@ -61,7 +68,9 @@ type Supervisor struct {
 	Signals <-chan os.Signal
 	// Restarts is how many failures of the command itself are followed by another try.
 	Restarts int
-	Log      func(string)
+	// GiveUpAfter is how often the job may fail with one exit code at one step; 0 for any number.
+	GiveUpAfter int
+	Log         func(string)
 
 	// terminated is whether SIGTERM came, as from a kubelet.
 	terminated bool
@@ -77,6 +86,9 @@ func (s *Supervisor) Run() int {
 		world, err := unlessTold(s, func(ctx context.Context) (ranks.World, error) { return s.Group.Meet(ctx, epoch) })
 		if err != nil {
 			return s.cannot(err, code)
+		}
+		if s.logFirstError(world) {
+			return s.giveUp()
 		}
 		s.Log(fmt.Sprintf("rank %d of %d in %s, epoch %d", world.Rank, len(world.Hosts), world.Group, world.Epoch))
 		life := s.live(world)
@@ -130,7 +142,7 @@ func (s *Supervisor) live(world ranks.World) life {
 			told = s.forward(received) || told
 		case code := <-exited:
 			s.forgive(begun)
-			return s.ended(code, told)
+			return s.ended(world, code, told)
 		case end := <-over:
 			if end.Removed && s.terminated {
 				// A terminating pod keeps its grace period.
@@ -139,7 +151,7 @@ func (s *Supervisor) live(world ranks.World) life {
 			s.forgive(begun)
 			select {
 			case code := <-exited:
-				return s.ended(code, told)
+				return s.ended(world, code, told)
 			default:
 			}
 			return s.stop(world, end, exited, told)
@@ -161,6 +173,7 @@ func (s *Supervisor) stop(world ranks.World, end agent.EpochEnd, exited <-chan i
 			world.Group, end.Reason))
 	} else {
 		s.Log(fmt.Sprintf("epoch %d is over (%s): ending the command", world.Epoch, end.Reason))
+		s.reportIfFailing(world)
 	}
 	s.Lifeline.Restarting()
 	if err := s.Command.End(); err != nil {
@@ -191,7 +204,7 @@ func (s *Supervisor) forgive(begun time.Time) {
 }
 
 // ended handles a command that exited by itself, or after a forwarded signal.
-func (s *Supervisor) ended(code int, told bool) life {
+func (s *Supervisor) ended(world ranks.World, code int, told bool) life {
 	switch {
 	case told, code == 128+int(syscall.SIGINT) && s.awaitInterrupt():
 		if s.terminated {
@@ -200,18 +213,17 @@ func (s *Supervisor) ended(code int, told bool) life {
 			s.Group.AwaitPlan(ctx)
 		}
 	case code == 0:
-		ctx, cancel := context.WithTimeout(context.Background(), leavePatience)
-		defer cancel()
-		if err := s.Group.Leave(ctx); err != nil {
-			s.Log(fmt.Sprintf("the work is done, but the agent was not told, and will call it a failure: %v", err))
-		}
+		s.leave()
 		if running := s.Command.Running(); running > 0 {
 			s.Log(fmt.Sprintf("the command is done, but %d of its processes still run: ending them; for a service, keep the command in the foreground", running))
 		}
 	case s.failures < s.Restarts:
 		return life{code: code, failed: true}
-	case s.Restarts > 0:
-		s.Log(fmt.Sprintf("the command ended with exit code %d, after %d restarts: giving up", code, s.Restarts))
+	default:
+		if s.Restarts > 0 {
+			s.Log(fmt.Sprintf("the command ended with exit code %d, after %d restarts: giving up", code, s.Restarts))
+		}
+		s.reportExit(world, code, time.Now(), true)
 	}
 	// Close first, so that a failure is notified before the remaining processes have ended.
 	s.Lifeline.Close()
@@ -221,14 +233,24 @@ func (s *Supervisor) ended(code int, told bool) life {
 	return life{code: code, final: true}
 }
 
+func (s *Supervisor) leave() {
+	ctx, cancel := context.WithTimeout(context.Background(), leavePatience)
+	defer cancel()
+	if err := s.Group.Leave(ctx); err != nil {
+		s.Log(fmt.Sprintf("the work is done, but the agent was not told, and will call it a failure: %v", err))
+	}
+}
+
 // fail burns the fuse and ends the command's remaining processes. own is false if another member had failed first.
 func (s *Supervisor) fail(world ranks.World, code int) (own bool, err error) {
+	exited := time.Now()
 	own, err = unlessTold(s, func(ctx context.Context) (bool, error) {
 		return s.Group.Burn(ctx, world.Epoch, fmt.Sprintf("rank %d ended with exit code %d", world.Rank, code))
 	})
 	if err != nil {
 		return false, err
 	}
+	s.reportExit(world, code, exited, own)
 	if own {
 		s.failures++
 		s.Log(fmt.Sprintf("the command ended with exit code %d: restart %d of %d, with the group", code, s.failures, s.Restarts))

@@ -34,6 +34,12 @@ type world struct {
 	second     bool
 	startError error
 	exited     chan int
+	// traceback is when the command prints one, counted from the start; 0 for never.
+	traceback   time.Duration
+	first       agent.FirstError
+	giveUpAfter int
+	reports     []agent.Failure
+	log         []string
 }
 
 type lifetime struct {
@@ -52,6 +58,21 @@ func (w *world) Restarted() { w.say("restarted") }
 func (w *world) Close() { w.say("release") }
 
 func (w *world) Running() int { return 0 }
+
+func (w *world) AwaitOutput() {}
+
+func (w *world) ErrorLines() string { return "last lines" }
+
+func (w *world) Traceback() (time.Time, string) {
+	if w.traceback == 0 {
+		return time.Time{}, ""
+	}
+	return w.begun.Add(w.traceback), "traceback"
+}
+
+func (w *world) Report(failure agent.Failure) { w.reports = append(w.reports, failure) }
+
+func (w *world) FirstError() agent.FirstError { return w.first }
 
 func (w *world) Meet(ctx context.Context, epoch int64) (ranks.World, error) {
 	if w.never {
@@ -138,7 +159,8 @@ func (w *world) play(t *testing.T, restarts int) (code int) {
 			signals <- syscall.SIGUSR1
 			signals <- syscall.SIGTERM
 		})
-		supervisor := Supervisor{Group: w, Lifeline: w, Command: w, Signals: signals, Restarts: restarts, Log: func(string) {}}
+		supervisor := Supervisor{Group: w, Lifeline: w, Command: w, Signals: signals, Restarts: restarts, GiveUpAfter: w.giveUpAfter,
+			Log: func(line string) { w.log = append(w.log, line) }}
 		code = supervisor.Run()
 	})
 	return code

@@ -129,6 +129,7 @@ final class Agent {
                 loop::rosters,
                 loop::accept,
                 pod.application(),
+                pod.failures(),
                 pod.scheduler(),
                 counts);
         PeerTransport peers = new PeerTransport(

@@ -3,6 +3,7 @@ package dev.fusebox.agent;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.check.ApplicationChecks;
 import dev.fusebox.agent.check.CheckAttempt;
+import dev.fusebox.agent.local.CommandFailures;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.PeerLinks;
 import dev.fusebox.agent.loop.ProtocolLoop;
@@ -19,6 +20,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;
+import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.OrderResult;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +46,8 @@ public final class PodLifecycle
     private final CaseProbeRunner cases;
     private Optional<PeerLinks> peers = Optional.empty();
     private Optional<OperatorLink> operator = Optional.empty();
+    private final CommandFailures failures =
+            new CommandFailures(failure -> operator.ifPresent(link -> link.report(failure)));
 
     /**
      * What the process gets from its machine.
@@ -84,6 +88,10 @@ public final class PodLifecycle
                 : ApplicationState.APPLICATION_UNKNOWN;
     }
 
+    CommandFailures failures() {
+        return failures;
+    }
+
     ApplicationChecks checks() {
         return checks;
     }
@@ -112,6 +120,12 @@ public final class PodLifecycle
     public void removed(String group) {
         restarts.removed(group);
         checks.removed(group);
+        failures.remove(group);
+    }
+
+    @Override
+    public void firstError(String group, FirstError error) {
+        failures.put(group, error);
     }
 
     @Override

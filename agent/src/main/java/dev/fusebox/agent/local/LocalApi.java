@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -40,12 +41,14 @@ public final class LocalApi implements RequestHandler, NoticeListener {
     private final Consumer<Input> inputs;
     private final ServerSentEventStreams events;
     private final ApplicationHealth application;
+    private final CommandFailures failures;
     private final LifelineConnections lifelines;
     private final GroupBarrier rendezvous;
 
     /** The latest removal from each group that this member has not rejoined, for clients that missed the event. */
     private final SequencedMap<String, Notice.RemovedFromGroup> removals = new LinkedHashMap<>();
 
+    private OptionalLong lastStep = OptionalLong.empty();
     private boolean badStepLogged;
 
     /**
@@ -75,6 +78,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             Supplier<List<Roster>> rosters,
             Consumer<Input> inputs,
             ApplicationHealth application,
+            CommandFailures failures,
             DelayScheduler scheduler,
             AgentCounters counts) {
         this.self = self;
@@ -84,6 +88,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         this.inputs = inputs;
         this.events = new ServerSentEventStreams(new EventRing(startMillis), counts);
         this.application = application;
+        this.failures = failures;
         this.lifelines = new LifelineConnections(application);
         this.rendezvous = new GroupBarrier(name -> GroupLookup.of(name, views.get()), self, scheduler);
     }
@@ -149,7 +154,13 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             post(request, responder, () -> progress(request));
         } else if (request.hasPath("v1", "diagnosis")) {
             post(request, responder, () -> diagnosis(request));
-        } else if (request.hasPath("v1", "groups", "*", "await")) {
+        } else {
+            answerAboutGroup(request, responder);
+        }
+    }
+
+    private void answerAboutGroup(Request request, HttpResponder responder) {
+        if (request.hasPath("v1", "groups", "*", "await")) {
             allow("GET", request, responder, () -> {
                 application.awaitsGroup();
                 rendezvous.await(request.path().get(2), request, responder);
@@ -160,6 +171,17 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         } else if (request.hasPath("v1", "groups", "*", "signal")) {
             allow("POST", request, responder, () -> group(request, responder)
                     .ifPresent(view -> signal(view, request, responder)));
+        } else if (request.hasPath("v1", "groups", "*", "failure")) {
+            allow("POST", request, responder, () -> group(request, responder)
+                    .ifPresent(view -> failures.report(
+                            view.groupEpoch().group(),
+                            Json.plainFields(request.body()).orElse(Map.of()),
+                            lastStep,
+                            responder)));
+        } else if (request.hasPath("v1", "groups", "*", "first-error")) {
+            allow("GET", request, responder, () -> group(request, responder)
+                    .ifPresent(view -> failures.serve(
+                            view.groupEpoch().group(), view.groupEpoch().epoch(), responder)));
         } else {
             responder.error(
                     404,
@@ -192,6 +214,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         Long step = Longs.tryParse(text);
         if (step != null && step >= 0 && step <= HangCodec.MAX_STEP) {
             application.progressed(step);
+            lastStep = OptionalLong.of(step);
             return;
         }
         application.progressed();

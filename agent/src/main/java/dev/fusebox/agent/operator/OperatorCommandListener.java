@@ -3,12 +3,16 @@ package dev.fusebox.agent.operator;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
+import dev.fusebox.proto.v1.FirstError;
 import java.util.List;
 
 /** Receives the operator's commands that are meant for the pod rather than the member. On the loop's thread. */
 public interface OperatorCommandListener {
     /** Applies the pod rules of a group's newest roster. */
     void rules(PodRules rules);
+
+    /** Takes the error that ended the group's previous epoch. */
+    default void firstError(String group, FirstError error) {}
 
     /** Handles the removal of a group. */
     void removed(String group);

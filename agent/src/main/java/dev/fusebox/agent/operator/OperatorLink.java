@@ -16,7 +16,8 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;
-import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
@@ -164,6 +165,13 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         put(new ReportQueue.Topic.OfLink(evidence), ReportBuilder.message(evidence));
     }
 
+    /** Reports that the command has failed. Without an open stream the report is lost. */
+    public void report(CommandFailure failure) {
+        put(
+                new ReportQueue.Topic.Failure(),
+                AgentMessage.newBuilder().setIdle(summary().setFailure(failure)).build());
+    }
+
     @Override
     public void attached(OperatorStream stream) {
         reconnect.attached();
@@ -211,10 +219,9 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             return;
         }
         switch (command.get()) {
-            case OperatorCodec.RosterPushed pushed ->
-                apply(pushed.roster(), pushed.rules(), message.getRoster().getDetection());
+            case OperatorCodec.RosterPushed pushed -> apply(pushed.roster(), pushed.rules(), message.getRoster());
             case OperatorCodec.RosterChanged changed ->
-                apply(stream, changed, message.getRosterDiff().getChanged().getDetection());
+                apply(stream, changed, message.getRosterDiff().getChanged());
             case OperatorCodec.MemberInput forMember -> {
                 inputs.accept(forMember.input());
                 if (forMember.input() instanceof Input.GroupRemoved removed) {
@@ -231,18 +238,18 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         }
     }
 
-    private void apply(OperatorStream stream, OperatorCodec.RosterChanged changed, Detection detection) {
+    private void apply(OperatorStream stream, OperatorCodec.RosterChanged changed, dev.fusebox.proto.v1.Roster wire) {
         String group = changed.diff().changed().groupEpoch().group();
         Optional<Roster> roster = rosters.complete(changed.diff());
         if (roster.isPresent()) {
-            apply(roster.get(), changed.rules(), detection);
+            apply(roster.get(), changed.rules(), wire);
         } else if (!rosters.isRefused(group)) {
             counts.count(DropReason.OPERATOR_MALFORMED);
             stream.cancel("a change does not fit the roster of " + group + "; a new stream brings the whole roster");
         }
     }
 
-    private void apply(Roster roster, PodRules rules, Detection detection) {
+    private void apply(Roster roster, PodRules rules, dev.fusebox.proto.v1.Roster wire) {
         Optional<String> excess = AgentLimits.exceededBy(roster, agent.rosters());
         if (excess.isPresent()) {
             refuse(roster.groupEpoch().group(), excess.get());
@@ -251,7 +258,10 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         if (rosters.accept(roster)) {
             idle();
         }
-        reports.remember(roster.groupEpoch(), detection);
+        reports.remember(roster.groupEpoch(), wire.getDetection());
+        if (wire.hasFirstError()) {
+            pod.firstError(roster.groupEpoch().group(), wire.getFirstError());
+        }
         // Apply the pod rules first: the roster itself may burn the previous epoch.
         pod.rules(rules);
         inputs.accept(new Input.RosterReceived(roster));
@@ -325,13 +335,14 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     }
 
     private void idle() {
-        reportedApplication = agent.application();
         put(
                 new ReportQueue.Topic.Idle(),
-                AgentMessage.newBuilder()
-                        .setIdle(progress.addTo(agent.idle(), agent.progress()).toBuilder()
-                                .addAllRefusedGroups(rosters.refused()))
-                        .build());
+                AgentMessage.newBuilder().setIdle(summary()).build());
+    }
+
+    private IdleSummary.Builder summary() {
+        reportedApplication = agent.application();
+        return progress.addTo(agent.idle(), agent.progress()).toBuilder().addAllRefusedGroups(rosters.refused());
     }
 
     private void put(GroupEpoch in, MemberReport report) {

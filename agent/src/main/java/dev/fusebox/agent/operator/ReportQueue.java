@@ -38,6 +38,8 @@ final class ReportQueue {
         record OfOrder(String id) implements Topic {}
 
         record Idle() implements Topic {}
+
+        record Failure() implements Topic {}
     }
 
     ReportQueue(Runnable dropped) {

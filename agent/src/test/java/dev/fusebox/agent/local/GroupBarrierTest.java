@@ -55,6 +55,7 @@ class GroupBarrierTest {
             List::of,
             input -> {},
             new ApplicationHealth(new TestingEnvironment(input -> {})),
+            new CommandFailures(failure -> {}),
             this::schedule,
             new AgentCounters());
     private final int port = HttpEndpoint.listen(

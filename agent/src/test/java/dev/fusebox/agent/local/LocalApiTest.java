@@ -25,6 +25,9 @@ import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
+import dev.fusebox.proto.v1.CommandError;
+import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.FirstError;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -63,6 +66,8 @@ class LocalApiTest {
     private final List<GroupView> views = new ArrayList<>(List.of(view(G, FuseState.INTACT)));
     private final AtomicInteger viewsTaken = new AtomicInteger();
     private final ApplicationHealth application = new ApplicationHealth(new TestingEnvironment(inputs::add));
+    private final BlockingQueue<CommandFailure> reported = new LinkedBlockingQueue<>();
+    private final CommandFailures failures = new CommandFailures(reported::add);
     private final LocalApi api = api(false);
     private final int port = listen(api);
     private final HttpClient client = HttpClient.newHttpClient();
@@ -78,6 +83,7 @@ class LocalApiTest {
                 this::rosters,
                 this::onInput,
                 application,
+                failures,
                 (nanos, action) -> () -> {},
                 counts);
     }
@@ -413,6 +419,49 @@ class LocalApiTest {
 
         assertThat(application.takeStep().map(Sample.Step::number)).hasValue(41_230L);
         assertThat(application.takeStep()).isEmpty();
+    }
+
+    @Test
+    void aFailureGoesToTheOperatorWithTheLastStep() throws Exception {
+        post("/v1/progress", "{\"step\":7}");
+        for (String bad :
+                List.of("{}", "[]", "{\"epoch\":4,\"exitCode\":256}", "{\"epoch\":4,\"ageMilliseconds\":-1}")) {
+            assertThat(post("/v1/groups/trainer/failure", bad).statusCode()).isEqualTo(400);
+        }
+        post(
+                "/v1/groups/trainer/failure",
+                "{\"epoch\":4,\"exitCode\":1,\"errorLines\":\"a\\tb\\nc\",\"burntFuse\":true}");
+
+        assertThat(reported).singleElement().satisfies(failure -> {
+            assertThat(failure.getGroupEpoch().getGroup()).isEqualTo("team/trainer");
+            assertThat(failure.getBurntFuse()).isTrue();
+            assertThat(failure.getError())
+                    .isEqualTo(CommandError.newBuilder()
+                            .setExitCode(1)
+                            .addLines("a b")
+                            .addLines("c")
+                            .setStep(7)
+                            .build());
+        });
+    }
+
+    @Test
+    void onlyTheFirstErrorOfThePreviousEpochIsServed() throws Exception {
+        FirstError.Builder first = FirstError.newBuilder()
+                .setPodName("trainer-2")
+                .setError(CommandError.newBuilder().setExitCode(1).addLines("a").addLines("b"))
+                .setRepeats(1);
+        loop.eventLoop()
+                .submit(() -> failures.put(G.group(), first.setEpoch(2).build()))
+                .sync();
+        assertThat(get("/v1/groups/trainer/first-error").statusCode()).isEqualTo(404);
+
+        loop.eventLoop()
+                .submit(() -> failures.put(G.group(), first.setEpoch(3).build()))
+                .sync();
+        assertThat(get("/v1/groups/trainer/first-error").body().replace('"', '\''))
+                .contains(
+                        "{'epoch':3,'pod':'trainer-2','exitCode':1,'errorLines':'a\\nb','repeats':1,'givenUp':false}");
     }
 
     @Test

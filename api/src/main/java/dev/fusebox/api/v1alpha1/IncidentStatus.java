@@ -29,6 +29,9 @@ public final class IncidentStatus {
             "The whole of it in a sentence: why it burnt, how many members were told and how fast, and what was done or which rule forbade it.")
     public String message;
 
+    @JsonPropertyDescription("If a command under fusebox-run failed: the error of the pod that failed first.")
+    public FirstErrorStatus firstError;
+
     @Size(max = 253)
     @JsonPropertyDescription("Of statuses stored by version 0.1.0: the member that burnt it first.")
     public String origin;

@@ -5,6 +5,7 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.TimingRule;
 import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.OperatorMessage;
@@ -41,6 +42,7 @@ final class EpochMembers {
     private Detection detection;
     private GroupSpec wanted;
     private Set<String> withoutRestart = Set.of();
+    private Optional<FirstError> firstError = Optional.empty();
     private boolean spared;
     private long revision;
 
@@ -133,6 +135,11 @@ final class EpochMembers {
         joining.forEach(this::put);
     }
 
+    /** Sets the error that ended the previous epoch, before the first roster is sent. */
+    void announce(Optional<FirstError> error) {
+        firstError = error;
+    }
+
     Set<String> uids() {
         return pods.keySet();
     }
@@ -223,6 +230,7 @@ final class EpochMembers {
                 .setBurnOnLeave(wanted.burnOnLeave())
                 .setRestartRule(restartRule(wanted.remediation(), receiverExcluded));
         spec.application().ifPresent(roster::setApplication);
+        firstError.ifPresent(roster::setFirstError);
         roster.addAllMembers(entries.values());
         return OperatorMessage.newBuilder().setRoster(roster).build();
     }

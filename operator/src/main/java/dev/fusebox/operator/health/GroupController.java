@@ -3,6 +3,7 @@ package dev.fusebox.operator.health;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.Cause;
+import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.OperatorMessage;
@@ -120,6 +121,11 @@ public final class GroupController {
         return epoch;
     }
 
+    /** Records that a member's command has failed in the current epoch. */
+    public void commandFailed(PodFact pod, CommandFailure failure, long nowNanos) {
+        incidents.errors().record(pod, failure, nowNanos);
+    }
+
     /** Records that the agent has a new stream. */
     public void reattached(String uid) {
         members.reattached(uid);
@@ -167,6 +173,7 @@ public final class GroupController {
             // The next epoch may begin below, and the verdicts of this one end with it.
             updateCases(suspicions(candidates), byUid, nowNanos, wall);
         }
+        incidents.updateFirstError(epoch, cases.open());
         replace(candidates, byUid, nowNanos, wall);
         if (phase().hasEpoch()) {
             revise(candidates, byUid, nowNanos);
@@ -423,6 +430,7 @@ public final class GroupController {
             fuse = Fuse.FORMING;
             reported.epochBegins();
             members = EpochMembers.first(epoch, spec, first);
+            members.announce(incidents.of(epoch - 1).flatMap(Incident::firstError));
             waiting.forms(nowNanos);
         }
     }
@@ -472,7 +480,7 @@ public final class GroupController {
                 // Excludes members that have failed since.
                 replacements.due().stream().filter(c -> !cases.isOpen(c.uid())).toList(),
                 fuse == Fuse.INTACT ? "" : waiting.what(),
-                remediation.under(spec.remediation(), waiting.stall()),
+                remediation.under(spec.remediation(), incidents.givenUp(epoch).or(waiting::stall)),
                 pods.stream().filter(p -> p.failedToStart() && spec.selects(p)).toList(),
                 ProgressReport.getDefaultInstance());
     }

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.proto.v1.FirstError;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param detectionMilliseconds median time from a member's first suspicion to its notification
  * @param at wall-clock time at which the operator learnt of the burn
  * @param replacingPods whether its survivors are being replaced
+ * @param firstError present if the failure of a command ended the epoch
  */
 public record Incident(
         long epoch,
@@ -22,12 +24,29 @@ public record Incident(
         int notifiedMembers,
         Optional<Integer> detectionMilliseconds,
         Instant at,
-        boolean replacingPods) {
+        boolean replacingPods,
+        Optional<FirstError> firstError) {
+    /** Creates an incident without a first error. */
+    public Incident(
+            long epoch,
+            String cause,
+            List<String> subjects,
+            int notifiedMembers,
+            Optional<Integer> detectionMilliseconds,
+            Instant at,
+            boolean replacingPods) {
+        this(epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, replacingPods, Optional.empty());
+    }
+
     Incident with(int notified, Optional<Integer> detection) {
-        return new Incident(epoch, cause, subjects, notified, detection, at, replacingPods);
+        return new Incident(epoch, cause, subjects, notified, detection, at, replacingPods, firstError);
+    }
+
+    Incident with(Optional<FirstError> first) {
+        return new Incident(epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, replacingPods, first);
     }
 
     Incident replacing(boolean now) {
-        return new Incident(epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, now);
+        return new Incident(epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, now, firstError);
     }
 }

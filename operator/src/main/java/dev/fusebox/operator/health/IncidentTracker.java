@@ -12,12 +12,36 @@ import java.util.stream.Collectors;
 /** Tracks the newest incident of one group; earlier ones are kept only in its status. Not thread-safe. */
 final class IncidentTracker {
     private final long storedEpoch;
+    private final FirstErrorTracker errors;
     private Optional<Incident> newest;
 
     /** Restores the newest incident from a stored status. */
     IncidentTracker(long storedEpoch, List<Incident> stored) {
         this.storedEpoch = storedEpoch;
         this.newest = stored.stream().findFirst();
+        this.errors = new FirstErrorTracker(newest.flatMap(Incident::firstError));
+    }
+
+    FirstErrorTracker errors() {
+        return errors;
+    }
+
+    /** Adds the first error to the incident of the current epoch, if that has burnt. */
+    void updateFirstError(long epoch, List<Case> cases) {
+        newest = newest.map(
+                incident -> incident.epoch() == epoch ? incident.with(errors.update(epoch, cases)) : incident);
+    }
+
+    /** Returns a stall if the job was given up, until the epoch after that has ended. */
+    Optional<RemediationView.Stall> givenUp(long epoch) {
+        return newest.flatMap(Incident::firstError)
+                .filter(first -> first.getGivenUp() && epoch <= first.getEpoch() + 1)
+                .map(first -> new RemediationView.Stall(
+                        RemediationView.Stall.Kind.REPEATED_FAILURE,
+                        "the command has failed " + first.getRepeats() + " times at step "
+                                + first.getError().getStep()
+                                + ", last in " + first.getPodName() + ", so fusebox-run ends the job;"
+                                + " see kubectl fusebox why, fix the cause, and start the job again"));
     }
 
     List<Incident> all(boolean replacingPods) {
@@ -41,7 +65,8 @@ final class IncidentTracker {
             Collection<PodFact> pods,
             Instant wall) {
         long last = epoch - 1;
-        if (last >= Math.max(1, storedEpoch) && of(last).isEmpty()) {
+        if (last >= Math.max(1, storedEpoch)
+                && newest.filter(known -> known.epoch() >= last).isEmpty()) {
             List<GroupReport> burns = BurnReports.of(group, last, reporters, agentStates);
             if (!burns.isEmpty()) {
                 add(last, burns, pods, wall);

@@ -83,7 +83,8 @@ record MemberEligibility(
     }
 
     private boolean isUnreachable(PodFact pod) {
-        return cases.stream().anyMatch(c -> c.uid().equals(pod.uid()) && c.verdict().equals("Unreachable"));
+        return cases.stream()
+                .anyMatch(c -> c.uid().equals(pod.uid()) && c.verdict().equals("Unreachable"));
     }
 
     /**

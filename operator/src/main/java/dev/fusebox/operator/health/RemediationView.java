@@ -64,6 +64,8 @@ public record RemediationView(
             MEMBERS_CANNOT_START,
             /** The pods that should take the place of failed ones do not come up. */
             REPLACEMENTS_CANNOT_START,
+            /** The command failed the same way as often as {@code --give-up-after} allows. */
+            REPEATED_FAILURE,
             /** The selector matches more pods than a group can have. */
             TOO_MANY_MEMBERS,
             /** The operator refuses agents of the group, because it has as many as it can serve. */

@@ -4,6 +4,7 @@ import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.GroupEpoch;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -33,6 +34,9 @@ record AgentReports(AgentStates agentStates, ClusterFacts facts, ManagedGroups g
                                 report.getGroupEpoch().getGroup())
                         .filter(group -> group.onProgress(uid, report, nowNanos))
                         .ifPresent(groups::markDirty));
+                if (message.getIdle().hasFailure()) {
+                    commandFailed(uid, message.getIdle().getFailure(), nowNanos);
+                }
                 if (agentStates.application(uid, message.getIdle().getApplication())) {
                     groups.agentChanged(uid);
                 }
@@ -51,6 +55,16 @@ record AgentReports(AgentStates agentStates, ClusterFacts facts, ManagedGroups g
             case ORDER_RESULT -> effects.accept(new HubEffect.OrderAnswered(uid, message.getOrderResult()));
             case HELLO, BODY_NOT_SET -> {}
         }
+    }
+
+    private void commandFailed(String uid, CommandFailure failure, long nowNanos) {
+        groups.get(failure.getGroupEpoch().getGroup())
+                .filter(group ->
+                        group.controller().epoch() == failure.getGroupEpoch().getEpoch())
+                .ifPresent(group -> facts.pod(uid).filter(group.spec()::selects).ifPresent(pod -> {
+                    group.controller().commandFailed(pod, failure, nowNanos);
+                    groups.reported(group);
+                }));
     }
 
     /**

@@ -3,6 +3,8 @@ package dev.fusebox.operator.ingest;
 import com.google.protobuf.Message;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.CommandError;
+import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.Evidence;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
@@ -27,6 +29,8 @@ public final class MessageCheck {
     private static final int MAX_LEVEL_MILLI = 300_000;
     private static final long MAX_JSON_INTEGER = (1L << 53) - 1;
     private static final int MAX_HUNG_MEMBERS = 8;
+    private static final int MAX_EXIT_CODE = 255;
+    private static final int MAX_ERROR_LINES = 1_024;
     private static final int MAX_PROGRESS_BYTES = 16 * 1024;
 
     /** Control characters, those that change the direction of text, and ends of lines. */
@@ -95,7 +99,10 @@ public final class MessageCheck {
                 message.getIdle().getProgressList().stream()
                         .flatMap(report -> progress(report).stream())
                         .findFirst()
-                        .or(() -> refusedGroups(message.getIdle().getRefusedGroupsList()));
+                        .or(() -> refusedGroups(message.getIdle().getRefusedGroupsList()))
+                        .or(() -> message.getIdle().hasFailure()
+                                ? failure(message.getIdle().getFailure())
+                                : Optional.empty());
             case PROBED -> id(message.getProbed().getSubject(), "probed.subject");
             case ORDER_RESULT -> id(message.getOrderResult().getId(), "order_result.id");
             case BODY_NOT_SET -> Optional.of("empty message");
@@ -153,6 +160,15 @@ public final class MessageCheck {
                 && report.getHungMembersCount() <= MAX_HUNG_MEMBERS
                 && report.getSerializedSize() <= MAX_PROGRESS_BYTES;
         return inRange ? epoch(report.getGroupEpoch()) : Optional.of("progress out of range");
+    }
+
+    private static Optional<String> failure(CommandFailure failure) {
+        CommandError error = failure.getError();
+        boolean inRange = failure.getAgeMilliseconds() >= 0
+                && within(error.getExitCode(), 0, MAX_EXIT_CODE)
+                && within(error.getStep(), 0, MAX_JSON_INTEGER)
+                && String.join("\n", error.getLinesList()).length() <= MAX_ERROR_LINES;
+        return inRange ? epoch(failure.getGroupEpoch()) : Optional.of("failure out of range");
     }
 
     private static Optional<String> evidence(Evidence evidence) {

@@ -46,6 +46,9 @@ public final class RosterDiffEncoder {
                 .setBaseRevision(base.getRevision())
                 .setSize(roster.getMembersCount());
         Roster.Builder changed = roster.toBuilder().clearMembers();
+        if (base.getFirstError().equals(roster.getFirstError())) {
+            changed.clearFirstError();
+        }
         List<RosterMember> before = base.getMembersList();
         int next = 0;
         for (RosterMember member : roster.getMembersList()) {

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.api.v1alpha1.FirstErrorStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.Fuse;
@@ -8,6 +9,8 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.health.Vote;
+import dev.fusebox.proto.v1.CommandError;
+import dev.fusebox.proto.v1.FirstError;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -81,8 +84,23 @@ final class StatusReader {
                         number(i.notifiedMembers),
                         Optional.ofNullable(i.detectionMilliseconds),
                         instant(text(i.at)),
-                        Boolean.TRUE.equals(i.replacingPods)))
+                        Boolean.TRUE.equals(i.replacingPods),
+                        Optional.ofNullable(i.firstError).map(first -> firstError(i.epoch, first))))
                 .toList();
+    }
+
+    private static FirstError firstError(long epoch, FirstErrorStatus stored) {
+        CommandError.Builder error = CommandError.newBuilder()
+                .setExitCode(number(stored.exitCode))
+                .addAllLines(text(stored.errorLines).lines().toList());
+        Optional.ofNullable(stored.step).ifPresent(error::setStep);
+        return FirstError.newBuilder()
+                .setEpoch(epoch)
+                .setPodName(text(stored.pod))
+                .setError(error)
+                .setRepeats(number(stored.repeats))
+                .setGivenUp(Boolean.TRUE.equals(stored.givenUp))
+                .build();
     }
 
     private static String text(@Nullable String value) {

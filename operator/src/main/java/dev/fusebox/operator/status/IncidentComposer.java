@@ -1,12 +1,15 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.api.v1alpha1.FirstErrorStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.rules.Reason;
+import dev.fusebox.proto.v1.CommandError;
+import dev.fusebox.proto.v1.FirstError;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +49,8 @@ final class IncidentComposer {
         incident.epoch = burn.epoch();
         incident.at = burn.at().truncatedTo(ChronoUnit.MILLIS).toString();
         incident.cause = burn.cause();
+        incident.firstError =
+                burn.firstError().map(IncidentComposer::firstError).orElse(null);
         incident.podUIDs = burn.subjects().stream().limit(MAX_PODS).toList();
         incident.notifiedMembers = burn.notifiedMembers();
         incident.replacingPods = burn.replacingPods() ? true : null;
@@ -66,12 +71,25 @@ final class IncidentComposer {
         return incident;
     }
 
+    private static FirstErrorStatus firstError(FirstError first) {
+        CommandError error = first.getError();
+        FirstErrorStatus status = new FirstErrorStatus();
+        status.pod = first.getPodName();
+        status.exitCode = error.getExitCode() == 0 ? null : error.getExitCode();
+        status.step = error.hasStep() ? error.getStep() : null;
+        status.errorLines = error.getLinesCount() == 0 ? null : String.join("\n", error.getLinesList());
+        status.repeats = first.getRepeats();
+        status.givenUp = first.getGivenUp() ? true : null;
+        return status;
+    }
+
     private static IncidentStatus earlier(IncidentStatus burn) {
         IncidentStatus incident = new IncidentStatus();
         incident.id = burn.id;
         incident.epoch = burn.epoch;
         incident.at = burn.at;
         incident.cause = burn.cause;
+        incident.firstError = burn.firstError;
         incident.podUIDs = null;
         incident.message = burn.message == null ? sentence(burn) : burn.message;
         return incident;

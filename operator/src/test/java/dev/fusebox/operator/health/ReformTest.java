@@ -61,6 +61,17 @@ class ReformTest {
     }
 
     @Test
+    void theSecondBurnStaysTheNewestIncident() {
+        VirtualCluster cluster = VirtualCluster.intact(3);
+        List.of(0, 1, 2).forEach(member -> cluster.report(member, 1, FuseState.BURNT));
+        List.of(0, 1_000, 0).forEach(cluster::run);
+        List.of(0, 1, 2).forEach(member -> cluster.report(member, 2, FuseState.BURNT));
+        cluster.run(0);
+
+        assertThat(cluster.run(100).incidents()).extracting(Incident::epoch).containsExactly(2L);
+    }
+
+    @Test
     void whoseProcessesWereKilledIsWaitedForAMoment() {
         VirtualCluster cluster = returned();
 

@@ -1,0 +1,95 @@
+package dev.fusebox.agent.local;
+
+import com.google.common.primitives.Longs;
+import dev.fusebox.agent.http.HttpResponder;
+import dev.fusebox.agent.http.Json;
+import dev.fusebox.agent.wire.HangCodec;
+import dev.fusebox.proto.v1.CommandError;
+import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.FirstError;
+import dev.fusebox.proto.v1.GroupEpoch;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Passes the failures of this pod's command to the operator, which finds the group's first error, and serves that to
+ * the application. On the loop's thread.
+ */
+public final class CommandFailures {
+    private static final int MAX_EXIT_CODE = 255;
+
+    private final Consumer<CommandFailure> operator;
+    private final Map<String, FirstError> byGroup = new HashMap<>();
+
+    public CommandFailures(Consumer<CommandFailure> operator) {
+        this.operator = operator;
+    }
+
+    /** Stores the first error that came with a group's roster. */
+    public void put(String group, FirstError error) {
+        byGroup.put(group, error);
+    }
+
+    /** Forgets a group that this member is no longer in. */
+    public void remove(String group) {
+        byGroup.remove(group);
+    }
+
+    /** Answers {@code POST /v1/groups/NAME/failure}. */
+    void report(String group, Map<String, String> fields, OptionalLong step, HttpResponder responder) {
+        CommandFailure.Builder failure = CommandFailure.newBuilder();
+        try {
+            CommandError.Builder error = failure.setGroupEpoch(GroupEpoch.newBuilder()
+                            .setGroup(group)
+                            .setEpoch(number(fields, "epoch", 1, HangCodec.MAX_STEP)))
+                    .setAgeMilliseconds((int) number(fields, "ageMilliseconds", 0, Integer.MAX_VALUE))
+                    .setGiveUpAfter((int) number(fields, "giveUpAfter", 0, Integer.MAX_VALUE))
+                    .setBurntFuse(Boolean.parseBoolean(fields.get("burntFuse")))
+                    .getErrorBuilder()
+                    .setExitCode((int) number(fields, "exitCode", 0, MAX_EXIT_CODE))
+                    .addAllLines(HangCodec.diagnosis(
+                                    "", fields.getOrDefault("errorLines", "").lines(), Stream.empty())
+                            .errorLines());
+            step.ifPresent(error::setStep);
+        } catch (IllegalArgumentException outOfRange) {
+            responder.error(400, String.valueOf(outOfRange.getMessage()));
+            return;
+        }
+        operator.accept(failure.build());
+        responder.answer(204, "text/plain", "");
+    }
+
+    /** Answers {@code GET /v1/groups/NAME/first-error}. */
+    void serve(String group, long currentEpoch, HttpResponder responder) {
+        FirstError first = byGroup.get(group);
+        if (first == null || first.getEpoch() != currentEpoch - 1) {
+            responder.error(404, "no command's failure is known to have ended the previous epoch");
+            return;
+        }
+        responder.json(200, Json.object(json -> {
+            json.writeNumberField("epoch", first.getEpoch());
+            json.writeStringField("pod", first.getPodName());
+            if (first.getError().getExitCode() != 0) {
+                json.writeNumberField("exitCode", first.getError().getExitCode());
+            }
+            if (first.getError().hasStep()) {
+                json.writeNumberField("step", first.getError().getStep());
+            }
+            json.writeStringField(
+                    "errorLines", String.join("\n", first.getError().getLinesList()));
+            json.writeNumberField("repeats", first.getRepeats());
+            json.writeBooleanField("givenUp", first.getGivenUp());
+        }));
+    }
+
+    private static long number(Map<String, String> fields, String name, long min, long max) {
+        Long value = Longs.tryParse(fields.getOrDefault(name, "0"));
+        if (value == null || value < min || value > max) {
+            throw new IllegalArgumentException(name + " must be a whole number from " + min + " to " + max);
+        }
+        return value;
+    }
+}

@@ -1,0 +1,37 @@
+package dev.fusebox.api.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Size;
+
+/** How the command failed in the pod that failed first. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public final class FirstErrorStatus {
+    @Size(max = 253)
+    @JsonPropertyDescription("Name of the pod.")
+    public String pod;
+
+    @Min(1)
+    @Max(255)
+    @JsonPropertyDescription("The command's exit code; absent if the fuse burnt before the command had ended.")
+    public Integer exitCode;
+
+    @Min(0)
+    @Max(9_007_199_254_740_991L)
+    @JsonPropertyDescription("The last step that the application reported, if any.")
+    public Long step;
+
+    @Size(max = 1024)
+    @JsonPropertyDescription("The last lines of the command's standard error.")
+    public String errorLines;
+
+    @Min(1)
+    @Max(2_147_483_647)
+    @JsonPropertyDescription("How many first errors in a row had this exit code and step.")
+    public Integer repeats;
+
+    @JsonPropertyDescription("True if that is as many as fusebox-run's --give-up-after allows.")
+    public Boolean givenUp;
+}

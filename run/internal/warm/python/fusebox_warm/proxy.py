@@ -1,0 +1,93 @@
+"""A new process's side of a handover. It stands in for the successor, so that its parent can signal it and wait for it."""
+
+from __future__ import annotations
+
+import _socket
+import marshal
+import os
+import resource
+import signal
+import struct
+
+# When fusebox-run ends the command, a process of this name gets no SIGTERM: its successor does.
+_PROXY_NAME = "fusebox-proxy"
+# A successor answers when its current import has ended.
+_ANSWER_SECONDS = 120
+_NOT_FORWARDED = {signal.SIGKILL, signal.SIGSTOP, signal.SIGCHLD, signal.SIGSEGV, signal.SIGBUS, signal.SIGFPE, signal.SIGILL}
+
+
+def rename(name: str) -> str:
+    """Sets the process's name, and returns the previous one."""
+    with open("/proc/self/comm", "rb") as file:
+        previous = os.fsdecode(file.read().rstrip(b"\n"))
+    with open("/proc/self/comm", "wb") as file:
+        file.write(os.fsencode(name))
+    return previous
+
+
+def claim(address: str) -> _socket.socket | None:
+    """Connects to the successor at that address, if there is one, and frees the address for the next."""
+    claimed = f"{address}.{os.getpid()}"
+    try:
+        os.rename(address, claimed)
+    except FileNotFoundError:
+        return None
+    connection = _socket.socket(_socket.AF_UNIX, _socket.SOCK_SEQPACKET)
+    try:
+        connection.settimeout(_ANSWER_SECONDS)
+        connection.connect(claimed)
+        return connection
+    except OSError:
+        connection.close()
+        return None
+    finally:
+        os.unlink(claimed)
+
+
+def hand_over(successor: _socket.socket, folder: str, journal_path: str, streams: list[int]) -> None:
+    """Lets the successor run the program, and ends as it does. Returns only if the successor does not take over."""
+    # The successor is killed when this pipe closes.
+    lifeline, held = os.pipe()
+    blocked = signal.pthread_sigmask(signal.SIG_BLOCK, [])
+    try:
+        files = struct.pack(f"{len(streams) + 1}i", *streams, lifeline)
+        successor.sendmsg([marshal.dumps((dict(os.environ), journal_path))], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, files)])
+        pid = int(successor.recv(16))
+        os.mkfifo(f"{folder}/{pid}.exit")
+        status = os.open(f"{folder}/{pid}.exit", os.O_RDWR)
+        # Signals wait until they can be forwarded.
+        signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())
+        successor.send(b"go")
+    except (OSError, ValueError):
+        signal.pthread_sigmask(signal.SIG_SETMASK, blocked)
+        os.close(held)
+        return
+    finally:
+        os.close(lifeline)
+        successor.close()
+    try:
+        rename(_PROXY_NAME)
+        _stand_in(pid, status)
+    finally:
+        # The program must not run a second time in this process.
+        os._exit(125)
+
+
+def _stand_in(pid: int, status: int) -> None:
+    def forward(number: int, _: object) -> None:
+        try:  # noqa: SIM105 contextlib would slow down every start
+            os.kill(pid, number)
+        except ProcessLookupError:
+            pass
+
+    for number in signal.valid_signals() - _NOT_FORWARDED:
+        signal.signal(number, forward)
+    signal.pthread_sigmask(signal.SIG_SETMASK, [])
+    # The successor is an orphan, so fusebox-run collects it and passes on its wait status.
+    code = os.waitstatus_to_exitcode(int(os.read(status, 16)))
+    if code < 0:
+        resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+        if -code not in _NOT_FORWARDED:
+            signal.signal(-code, signal.SIG_DFL)
+        os.kill(os.getpid(), -code)
+    os._exit(code if code >= 0 else 128 - code)

@@ -1,0 +1,160 @@
+"""The process that waits: it follows the running program's imports, and takes over when the program is started again."""
+
+from __future__ import annotations
+
+import _socket
+import fcntl
+import marshal
+import os
+import select
+import signal
+import struct
+import sys
+import time
+
+from . import journal, proxy, resources
+from .preload import Preloader
+
+# fusebox-run spares processes of this name when it ends the command.
+_WAITING_NAME = "fusebox-warm"
+# Imports begin when the program has imported nothing for this long, so that they do not slow down its start.
+_QUIET_SECONDS = 2
+# An unprivileged process cannot get its priority back. Instead, the successor rests this many times as long as it works.
+_REST_FACTOR = 3
+_SLICE_SECONDS = 0.05
+# A program that has not been started again after this time is not expected back.
+_ORPHAN_SECONDS = 600
+_MAX_REQUEST_BYTES = 1 << 20
+
+
+def log(folder: str, line: str) -> None:
+    """Writes a line to the log of fusebox-run."""
+    try:
+        with open(os.open(f"{folder}/log", os.O_WRONLY | os.O_NONBLOCK), "wb") as pipe:
+            pipe.write(" ".join(line.split())[:500].encode(errors="replace") + b"\n")
+    except OSError:
+        pass
+
+
+def fork(folder: str, address: str, journal_path: str, streams: list[int], foreign: _socket.socket | None) -> str | None:
+    """Starts a successor, and returns None. In the successor it returns after a takeover, with the path of its next journal."""
+    listener = _socket.socket(_socket.AF_UNIX, _socket.SOCK_SEQPACKET)
+    program = os.getpid()
+    try:
+        listener.bind(address)
+        listener.listen(1)
+        child = os.fork()
+    except OSError:
+        listener.close()
+        raise
+    if child:
+        listener.close()
+        os.waitpid(child, 0)
+        return None
+    try:
+        os.setsid()
+        name = proxy.rename(_WAITING_NAME)
+        if os.fork():
+            os._exit(0)
+        if foreign is not None:
+            foreign.close()
+        return _Successor(folder, listener, journal_path, streams).run(program, name)
+    except BaseException as error:
+        log(folder, f"the successor of {sys.argv[0]} has failed, so the program starts as without --warm: {error!r}")
+        os._exit(0)
+
+
+class _Successor:
+    def __init__(self, folder: str, listener: _socket.socket, journal_path: str, streams: list[int]) -> None:
+        nothing = os.open(os.devnull, os.O_RDWR)
+        for stream in streams:
+            os.dup2(nothing, stream)
+        os.close(nothing)
+        self._folder, self._listener, self._journal_path, self._streams = folder, listener, journal_path, streams
+        self._program = " ".join(sys.argv)
+        self._libraries = Preloader(self._after_module, self._step_aside)
+        self._rested = time.process_time()
+        # The pipe reports an error when fusebox-run has ended.
+        self._supervisor = os.open(f"{folder}/log", os.O_WRONLY | os.O_NONBLOCK)
+        self._poll = select.poll()
+        self._poll.register(self._supervisor, 0)
+        self._poll.register(listener.fileno(), select.POLLIN)
+
+    def run(self, program: int, name: str) -> str:
+        size, last_import, last_alive, announced = 0, time.monotonic(), time.monotonic(), False
+        while not self._is_called(0.5 if not announced else 2):
+            now = time.monotonic()
+            if os.path.exists(f"/proc/{program}"):
+                last_alive = now
+            elif now - last_alive > (_ORPHAN_SECONDS if announced else 0):
+                self._end()
+            if size != (size := os.path.getsize(self._journal_path)):
+                last_import = now
+            elif now - last_import >= _QUIET_SECONDS and self._follow() and not announced:
+                announced = True
+                log(self._folder, f"a successor of {self._program} is ready, with {len(sys.modules)} modules")
+        return self._take_over(name)
+
+    def _follow(self) -> bool:
+        """Imports what is new in the journal. Returns false if a takeover cuts that short."""
+        for entry in journal.read(self._journal_path)[len(self._libraries.entries) :]:
+            if self._is_called(0):
+                return False
+            self._libraries.load(entry)
+        return True
+
+    def _is_called(self, seconds: float) -> bool:
+        ready = dict(self._poll.poll(1000 * seconds))
+        if self._supervisor in ready:
+            self._end()
+        if not ready and resources.is_memory_short():
+            self._step_aside("memory is short; raise the container's limit")
+        return bool(ready)
+
+    def _after_module(self, name: str) -> None:
+        if opened := resources.forbidden(self._listener.fileno()):
+            self._step_aside(f"importing {name} opens {opened}")
+        worked = time.process_time() - self._rested
+        if worked >= _SLICE_SECONDS:
+            self._is_called(_REST_FACTOR * worked)
+            self._rested = time.process_time()
+
+    def _take_over(self, name: str) -> str:
+        connection = _socket.socket(fileno=self._listener._accept()[0])  # type: ignore[attr-defined]
+        files = struct.Struct(f"{len(self._streams) + 1}i")
+        request, attached, _, _ = connection.recvmsg(_MAX_REQUEST_BYTES, _socket.CMSG_SPACE(files.size), _socket.MSG_CMSG_CLOEXEC)
+        if not request:
+            self._end()
+        environment, next_journal = marshal.loads(request)
+        *streams, lifeline = files.unpack(attached[0][2])
+        self._libraries.adopt(environment)
+        fcntl.fcntl(lifeline, fcntl.F_SETOWN, os.getpid())
+        fcntl.fcntl(lifeline, fcntl.F_SETSIG, signal.SIGKILL)
+        fcntl.fcntl(lifeline, fcntl.F_SETFL, os.O_ASYNC)
+        os.unlink(self._journal_path)
+        proxy.rename(name)
+        connection.send(b"%d" % os.getpid())
+        if not connection.recv(16):
+            os._exit(0)
+        # What the libraries printed is dropped, as the first process has shown it.
+        sys.stdout.flush()
+        sys.stderr.flush()
+        for number, stream in zip(self._streams, streams):
+            os.dup2(stream, number)
+            os.close(stream)
+        connection.close()
+        self._listener.close()
+        os.close(self._supervisor)
+        journal.append(next_journal, self._libraries.entries)
+        log(self._folder, f"{self._program} starts in its successor")
+        return str(next_journal)
+
+    def _step_aside(self, reason: str) -> None:
+        log(self._folder, f"the successor of {self._program} steps aside, so the program starts as without --warm: {reason}")
+        self._end()
+
+    def _end(self) -> None:
+        try:
+            os.unlink(self._journal_path)
+        finally:
+            os._exit(0)

@@ -1,0 +1,263 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+
+	"fusebox.dev/run/internal/agenttest"
+)
+
+// job reports its epoch, whether its library was loaded before it began, and its pid. What it does then depends on the epoch.
+const job = `import os, signal, sys, time
+warm = "library" in sys.modules
+%BEFORE%
+import library
+print("job", os.environ["FUSEBOX_EPOCH"], "warm" if warm else "cold", os.getpid(), file=sys.stderr, flush=True)
+if os.environ["FUSEBOX_EPOCH"] != "4":
+    %LATER%
+time.sleep(1000)
+`
+
+// warmJob is fusebox-run --warm with a Python program that imports one library.
+type warmJob struct {
+	*running
+	t           *testing.T
+	beside      *agenttest.Agent
+	folder, log string
+}
+
+// warmScene holds the parts of the program and its library that differ between tests.
+type warmScene struct {
+	library, before, later string
+	// words are the command; the default runs job.py.
+	words []string
+	// files are further files, by their paths below the working directory.
+	files map[string]string
+}
+
+func startWarm(t *testing.T, scene warmScene) *warmJob {
+	t.Parallel()
+	// The name of t.TempDir is too long for a socket.
+	folder, err := os.MkdirTemp("", "job")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { os.RemoveAll(folder) })
+	j := &warmJob{t: t, beside: agenttest.Start(t, agenttest.Trio(4)), folder: folder}
+	j.beside.Reform(t)
+	write := func(name, text string) {
+		os.MkdirAll(filepath.Dir(filepath.Join(j.folder, name)), 0o755)
+		if err := os.WriteFile(filepath.Join(j.folder, name), []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write("site-packages/library.py", scene.library)
+	write("job.py", strings.NewReplacer("%BEFORE%", scene.before, "%LATER%", scene.later+"\n    pass").Replace(job))
+	for name, text := range scene.files {
+		write(name, text)
+	}
+	if scene.words == nil {
+		scene.words = []string{"python3", "job.py"}
+	}
+	j.running = prepare(t, j.beside.Endpoint, append([]string{"--warm", "--restarts", "0", "--"}, scene.words...)...)
+	j.Dir, j.log = j.folder, filepath.Join(j.folder, "log")
+	j.Env = append(j.Env, "PYTHONPATH="+filepath.Join(j.folder, "site-packages"), "TMPDIR="+j.folder)
+	log, err := os.Create(j.log)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close()
+	j.Stderr = log
+	t.Cleanup(func() {
+		j.Wait()
+		if t.Failed() {
+			t.Log(j.said())
+		}
+	})
+	j.start(t)
+	return j
+}
+
+func (j *warmJob) said() string {
+	text, _ := os.ReadFile(j.log)
+	return string(text)
+}
+
+// until waits for that many matches in the log, and returns the groups of the last.
+func (j *warmJob) until(times int, pattern string) []string {
+	j.t.Helper()
+	var found [][]string
+	eventually(j.t, pattern, func() bool {
+		found = regexp.MustCompile(pattern).FindAllStringSubmatch(j.said(), -1)
+		return len(found) >= times
+	})
+	return found[times-1]
+}
+
+// restart burns the fuse once a successor is ready, and returns the pid of the program in the next epoch.
+func (j *warmJob) restart(expected string) int {
+	j.t.Helper()
+	j.until(1, "successor of job.py is ready")
+	j.beside.Burn("Unreachable")
+	return j.started(5, expected)
+}
+
+func (j *warmJob) started(epoch int, expected string) int {
+	j.t.Helper()
+	line := j.until(1, "job "+strconv.Itoa(epoch)+` (\w+) (\d+)`)
+	if line[1] != expected {
+		j.t.Fatalf("epoch %d started %s", epoch, line[1])
+	}
+	pid, _ := strconv.Atoi(line[2])
+	return pid
+}
+
+// processes returns how many processes have the job's working directory.
+func (j *warmJob) processes() (count int) {
+	links, _ := filepath.Glob("/proc/[0-9]*/cwd")
+	for _, link := range links {
+		if target, _ := os.Readlink(link); target == j.folder {
+			count++
+		}
+	}
+	return count
+}
+
+func TestASuccessorRunsTheProgramInEachLaterEpoch(t *testing.T) {
+	j := startWarm(t, warmScene{
+		library: "import os; os.environ['FROM_LIBRARY'] = 'kept'; print('imported')",
+		later:   "print(__name__, sys.argv, os.environ['FROM_LIBRARY'], flush=True); os.environ['FUSEBOX_EPOCH'] == '6' and sys.exit(7)",
+	})
+	j.restart("warm")
+	j.until(2, "successor of job.py is ready")
+	j.beside.Burn("Unreachable")
+	j.started(6, "warm")
+
+	if code := j.code(t); code != 7 || strings.Count(j.out.String(), "__main__ ['job.py'] kept\n") != 2 || strings.Count(j.out.String(), "imported") > 1 {
+		t.Errorf("%d, %q", code, j.out.String())
+	}
+	eventually(t, "all successors have ended", func() bool { return j.processes() == 0 })
+	if left, _ := filepath.Glob(filepath.Join(j.folder, "fusebox-warm*")); len(left) > 0 {
+		t.Error(left)
+	}
+}
+
+func TestASuccessorsDeathByASignalIsTheCommands(t *testing.T) {
+	j := startWarm(t, warmScene{})
+	syscall.Kill(j.restart("warm"), syscall.SIGKILL)
+	if code := j.code(t); code != 137 {
+		t.Error(code)
+	}
+}
+
+func TestSignalsReachASuccessorThatHasTakenOver(t *testing.T) {
+	j := startWarm(t, warmScene{before: "signal.signal(signal.SIGUSR1, lambda *_: sys.exit(9))"})
+	j.restart("warm")
+	j.until(1, "starts in its successor")
+	j.Process.Signal(syscall.SIGUSR1)
+	if code := j.code(t); code != 9 {
+		t.Error(code)
+	}
+}
+
+func TestNoProcessSurvivesAKilledSupervisor(t *testing.T) {
+	j := startWarm(t, warmScene{})
+	j.restart("warm")
+	j.Process.Kill()
+	eventually(t, "program, proxy and successor have ended", func() bool { return j.processes() == 0 })
+}
+
+func TestEachProcessOfALauncherHasASuccessor(t *testing.T) {
+	j := startWarm(t, warmScene{
+		words: []string{"python3", "-m", "launcher"},
+		later: "sys.exit(10 + int(os.environ['LOCAL_RANK']))",
+		files: map[string]string{"launcher.py": `import os, subprocess, sys
+workers = [subprocess.Popen([sys.executable, "job.py"], env=os.environ | {"LOCAL_RANK": rank}) for rank in "01"]
+print([worker.wait() for worker in workers])`},
+	})
+	j.until(2, "successor of job.py is ready")
+	j.beside.Burn("Unreachable")
+	j.until(2, "job 5 warm")
+	if code := j.code(t); code != 0 || !strings.HasSuffix(j.out.String(), "[10, 11]\n") {
+		t.Errorf("%d, %q", code, j.out.String())
+	}
+}
+
+func TestTheProgramsOwnModulesAreNotImportedTwice(t *testing.T) {
+	j := startWarm(t, warmScene{before: "import own", files: map[string]string{"own.py": "import library; open('count', 'a').write('x')"}})
+	j.restart("warm")
+	if count, _ := os.ReadFile(filepath.Join(j.folder, "count")); string(count) != "xx" {
+		t.Errorf("%q", count)
+	}
+}
+
+func TestAVariableThatTheProgramSetsBeforeAnImportIsSetInTheSuccessorToo(t *testing.T) {
+	j := startWarm(t, warmScene{
+		before: "os.environ['THREADS'] = '3'", library: "import os; threads = os.environ['THREADS']", later: "sys.exit(int(library.threads))",
+	})
+	j.restart("warm")
+	if code := j.code(t); code != 3 {
+		t.Error(code)
+	}
+}
+
+func TestASuccessorStepsAsideIfALibraryHasReadAVariableThatChanges(t *testing.T) {
+	j := startWarm(t, warmScene{library: "import os; epoch = os.getenv('FUSEBOX_EPOCH')", later: "sys.exit(int(library.epoch))"})
+	j.restart("cold")
+	j.until(1, "steps aside.*FUSEBOX_EPOCH has changed")
+	if code := j.code(t); code != 5 {
+		t.Error(code)
+	}
+}
+
+func TestASuccessorStepsAsideIfItCannotImportAsTheProgramDid(t *testing.T) {
+	for reason, scene := range map[string]warmScene{
+		"importing library opens a socket":        {library: "import socket; held = socket.socket()"},
+		"importing library raised FileExists":     {library: "open('lock', 'x')"},
+		"imports own, which is the program's own": {library: "import own", files: map[string]string{"own.py": ""}},
+		"takes library from a folder that it adds": {
+			before: "sys.path.insert(0, 'other/site-packages')", files: map[string]string{"other/site-packages/library.py": ""},
+		},
+	} {
+		t.Run(reason, func(t *testing.T) {
+			j := startWarm(t, scene)
+			j.until(1, "steps aside.*"+reason)
+			os.Remove(filepath.Join(j.folder, "lock"))
+			j.beside.Burn("Unreachable")
+			j.started(5, "cold")
+		})
+	}
+}
+
+func TestTheInstallationsOwnSitecustomizeStillRuns(t *testing.T) {
+	j := startWarm(t, warmScene{
+		before: "import sitecustomize; sys.exit(sitecustomize.code)", files: map[string]string{"site-packages/sitecustomize.py": "code = 8"},
+	})
+	if code := j.code(t); code != 8 {
+		t.Error(code)
+	}
+}
+
+func TestACommandWithoutPythonRunsAsWithoutTheOption(t *testing.T) {
+	j := startWarm(t, warmScene{words: []string{"true"}})
+	if code := j.code(t); code != 0 || strings.Count(j.said(), "--warm has no effect") != 1 {
+		t.Error(code)
+	}
+}
+
+func TestMemoryIsShortNearTheContainersLimit(t *testing.T) {
+	j := startWarm(t, warmScene{words: []string{"python3", "-c", `from fusebox_warm.resources import is_memory_short
+print([is_memory_short(folder) for folder in ["full", "cached", "unlimited"]])`}, files: map[string]string{
+		"full/memory.max": "1000", "full/memory.current": "900", "full/memory.stat": "inactive_file 10",
+		"cached/memory.max": "1000", "cached/memory.current": "900", "cached/memory.stat": "inactive_file 300",
+		"unlimited/memory.max": "max", "unlimited/memory.current": "900", "unlimited/memory.stat": "inactive_file 10",
+	}})
+	if j.code(t); j.out.String() != "[True, False, False]\n" {
+		t.Errorf("%q", j.out.String())
+	}
+}
