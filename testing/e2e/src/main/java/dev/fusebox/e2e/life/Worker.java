@@ -14,6 +14,7 @@ import java.util.List;
 /** The application of these groups: a shell that holds its lifeline, and ends with the status that it is told. */
 final class Worker {
     private static final String FOLDER = "/tmp";
+    private static final long USER = 65_532;
 
     /** The file goes first: a container that is started again in the same pod finds its volumes as they were. */
     private static final String SCRIPT = """
@@ -43,6 +44,8 @@ final class Worker {
     private static void into(Container container) {
         container.setImage(Neighbours.IMAGE);
         container.setImagePullPolicy("Never");
+        // The sample leaves the user to its image, and this image names none.
+        container.getSecurityContext().setRunAsUser(USER);
         container.setCommand(List.of("/bin/sh", "-c", SCRIPT));
         container.setVolumeMounts(List.of(new VolumeMountBuilder()
                 .withName("scratch")
