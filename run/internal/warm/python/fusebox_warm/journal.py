@@ -10,6 +10,7 @@ import _thread
 import marshal
 import os
 import sys
+import time
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
     Entry = tuple[str, str | None, dict[str, str | None]]
 
 _STANDARD_LIBRARY = os.path.dirname(os.__file__) + "/"
+_LONGEST_MODULE_SECONDS = 30
 
 
 def create(folder: str) -> str:
@@ -99,11 +101,26 @@ def record_imports(path: str) -> None:
             return
         if not _is_library(file):
             append(path, [(name, None, {})])
-        elif not any(_is_library(file_of(outer)) for outer, _ in stack):
+        elif any(_is_library(file_of(outer)) for outer, _ in stack):
+            _postdate(path)
+        else:
             append(path, [(name, file, changes(known, environment))])
             known = dict(os.environ)
 
     intercept_imports(before, after)
+
+
+def quiet_seconds(path: str) -> float:
+    """Returns for how long the program has imported nothing; less than 0 while it imports a library."""
+    return time.time() - os.path.getmtime(path)
+
+
+def _postdate(path: str) -> None:
+    """Marks a library's import as unfinished. Its entry resets the time."""
+    try:
+        os.utime(path, (0, time.time() + _LONGEST_MODULE_SECONDS))
+    except OSError:
+        return
 
 
 def _is_library(file: str) -> bool:

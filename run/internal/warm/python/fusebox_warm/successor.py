@@ -71,7 +71,7 @@ class _Successor:
             os.dup2(nothing, stream)
         os.close(nothing)
         self._folder, self._listener, self._journal_path, self._streams = folder, listener, journal_path, streams
-        self._program = " ".join(sys.argv)
+        self._program = " ".join(getattr(sys, "orig_argv", ["", *sys.argv])[1:])[:100]
         self._libraries = Preloader(self._after_module, self._step_aside)
         self._rested = time.process_time()
         # The pipe reports an error when fusebox-run has ended.
@@ -81,16 +81,14 @@ class _Successor:
         self._poll.register(listener.fileno(), select.POLLIN)
 
     def run(self, program: int, name: str) -> str:
-        size, last_import, last_alive, announced = 0, time.monotonic(), time.monotonic(), False
+        last_alive, announced = time.monotonic(), False
         while not self._is_called(0.5 if not announced else 2):
             now = time.monotonic()
             if os.path.exists(f"/proc/{program}"):
                 last_alive = now
             elif now - last_alive > (_ORPHAN_SECONDS if announced else 0):
                 self._end()
-            if size != (size := os.path.getsize(self._journal_path)):
-                last_import = now
-            elif now - last_import >= _QUIET_SECONDS and self._follow() and not announced:
+            if journal.quiet_seconds(self._journal_path) >= _QUIET_SECONDS and self._follow() and not announced:
                 announced = True
                 log(self._folder, f"a successor of {self._program} is ready, with {len(sys.modules)} modules")
         return self._take_over(name)
