@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.status.StatusComposer;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
@@ -10,6 +11,7 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +28,7 @@ class FirstErrorTest {
 
         FirstError first = burnAndReform().orElseThrow();
 
-        assertThat(first.getPodName())
-                .isEqualTo(cluster.pods.get(VirtualCluster.uid(2)).name());
+        assertThat(first.getPodName()).isEqualTo(pod(2).name());
         assertThat(cluster.rosters(0).getLast().getFirstError()).isEqualTo(first);
         assertThat(StatusComposer.compose(cluster.state(), Optional.empty(), Instant.EPOCH)
                         .incidents
@@ -81,9 +82,13 @@ class FirstErrorTest {
         FirstErrorTracker tracker = new FirstErrorTracker(Optional.of(stored));
         assertThat(tracker.update(1, List.of())).contains(stored);
 
-        tracker.record(cluster.pods.get(VirtualCluster.uid(1)), atStep(1, 7).build(), 0);
+        tracker.record(pod(1), atStep(1, 7).build(), 0);
 
         assertThat(tracker.update(2, List.of()).orElseThrow().getRepeats()).isEqualTo(2);
+    }
+
+    private PodFact pod(int member) {
+        return Objects.requireNonNull(cluster.pods.get(VirtualCluster.uid(member)));
     }
 
     private FirstError failAt(int exitCode, long step) {
@@ -105,8 +110,7 @@ class FirstErrorTest {
     }
 
     private void fail(int member, CommandFailure.Builder failure) {
-        cluster.controller.commandFailed(
-                cluster.pods.get(VirtualCluster.uid(member)), failure.build(), cluster.nowNanos);
+        cluster.controller.commandFailed(pod(member), failure.build(), cluster.nowNanos);
     }
 
     private Optional<FirstError> burnAndReform() {
