@@ -74,6 +74,7 @@ public final class NodeReader {
                 Optional.ofNullable(node.getSpec())
                         .map(s -> Boolean.TRUE.equals(s.getUnschedulable()))
                         .orElse(false),
+                taints.stream().anyMatch(taint -> KubernetesApi.TAINT.equals(taint.getKey())),
                 Stream.of(NodeFact.MARKER, NodeFact.REMEDIATED)
                         .flatMap(key -> Stream.ofNullable(
                                 LabelsAndAnnotations.annotations(metadata).get(key)))

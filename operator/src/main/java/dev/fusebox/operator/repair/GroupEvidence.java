@@ -31,6 +31,9 @@ final class GroupEvidence {
     /** An agent sends a summary every 10 s. */
     private static final int FRESH_REPORT_SECONDS = 15;
 
+    /** An agent that restarts, or switches to TLS, attaches again within this time. */
+    private static final int REATTACH_SECONDS = 10;
+
     final List<PodFact> suspects;
 
     /** The running members whose agents are expected to be attached. */
@@ -79,12 +82,16 @@ final class GroupEvidence {
             return pod.live() && selfReport(pod) == SelfReport.FAILED;
         }
         // An agent that this leader has never seen may be blocked by its set-up, which no repair mends.
-        boolean credible = cluster.agents().connection(pod.uid()).isPresent()
-                || spec.remediation().actOnPeersOnly();
+        Optional<Connection> lost = cluster.agents().connection(pod.uid());
+        boolean missing =
+                state.missing().stream().anyMatch(member -> member.uid().equals(pod.uid()));
+        // No member observes a pod that the epoch began without.
+        boolean leftOut = cluster.agents().epochOf(pod.uid(), spec.key()) < state.epoch()
+                && lost.filter(c -> cluster.now().secondsSince(c.sinceNanos()) >= REATTACH_SECONDS)
+                        .isPresent();
         return cluster.stale().contains(pod.node())
-                || (credible
-                        && state.missing().stream()
-                                .anyMatch(member -> member.uid().equals(pod.uid())));
+                || leftOut
+                || (missing && (lost.isPresent() || spec.remediation().actOnPeersOnly()));
     }
 
     SelfReport selfReport(PodFact pod) {

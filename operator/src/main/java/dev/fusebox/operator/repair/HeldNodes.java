@@ -77,7 +77,8 @@ final class HeldNodes {
                     new ReleaseRule(held.wellNanos.map(now::secondsSince).orElse(-1L), held.relapses);
             // Kubernetes does not record who evicts. A drain differs from a descheduler in taking most pods at once.
             held.evictions.keySet().removeIf(ownEvictions::containsKey);
-            boolean drained = held.evictions.size() > held.spared && node.unschedulable() && marker.group(2) == null;
+            boolean ownCordon = node.unschedulable() && !node.tainted() && marker.group(2) == null;
+            boolean drained = ownCordon && held.evictions.size() > held.spared;
             if ((drained || rule.allows(node, policy)) && held.retry.isDue(now.nanos())) {
                 due.add(new Job.Release(marker.group(1), node, rule, drained));
             }

@@ -11,6 +11,7 @@ import java.util.Set;
  * @param excluded whether it opted out of remediation
  * @param maintenance whether it is being deleted, or a taint, annotation or condition indicates maintenance
  * @param unschedulable whether it is cordoned, by Fusebox or otherwise
+ * @param tainted whether it has Fusebox's taint
  * @param marker the value of {@link #MARKER}, else of {@link #REMEDIATED}; empty if it has neither
  * @param conditions each as {@code Type=Status}
  */
@@ -23,6 +24,7 @@ public record NodeFact(
         boolean excluded,
         boolean maintenance,
         boolean unschedulable,
+        boolean tainted,
         String marker,
         Set<String> conditions) {
     /** Label or annotation with which a pod or node opts out. */

@@ -50,7 +50,11 @@ public record Situation(
                     pod.node());
         }
         Action.Kind kind = Action.Kind.valueOf(policy().podAction().name());
-        boolean inPlace = pod.restartsInPlace() && evidence.detachedSeconds().isEmpty() && !hasNodeFault();
+        // The agent only ends the containers. A silent kubelet would not start them again.
+        boolean inPlace = pod.restartsInPlace()
+                && evidence.detachedSeconds().isEmpty()
+                && !evidence.lease().isStale()
+                && !hasNodeFault();
         boolean evicts = isFate() || (kind == Action.Kind.RESTART && !inPlace);
         return new Action(evicts ? Action.Kind.EVICT : kind, pod.name(), pod.uid(), pod.node());
     }

@@ -17,7 +17,8 @@ class ClusterFactsTest {
     }
 
     private static NodeFact node(String name, String zone) {
-        return new NodeFact(name, "uid-" + name, zone, ConditionStatus.TRUE, false, false, false, false, "", Set.of());
+        return new NodeFact(
+                name, "uid-" + name, zone, ConditionStatus.TRUE, false, false, false, false, false, "", Set.of());
     }
 
     @Test

@@ -26,7 +26,17 @@ class NodeReaderTest {
     void aNodeThatIsWellIsReadyAndNothingElse() {
         assertThat(node(", labels: {topology.kubernetes.io/zone: z1}", "", "{type: Ready, status: 'True'}"))
                 .isEqualTo(new NodeFact(
-                        "n1", "u", "z1", ConditionStatus.TRUE, false, false, false, false, "", Set.of("Ready=True")));
+                        "n1",
+                        "u",
+                        "z1",
+                        ConditionStatus.TRUE,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        "",
+                        Set.of("Ready=True")));
     }
 
     @Test

@@ -141,6 +141,7 @@ final class Scene {
                 nodeExcluded,
                 maintenance,
                 unschedulable,
+                false,
                 marker,
                 Set.of(condition));
     }

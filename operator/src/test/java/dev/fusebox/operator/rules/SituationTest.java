@@ -18,7 +18,14 @@ class SituationTest {
         assertThat(restart(new Scene().failed())).isEqualTo("Restart");
         Scene withoutRule = new Scene().failed();
         withoutRule.pod.restartsInPlace(false);
-        assertThat(List.of(new Scene(), withoutRule, new Scene().failed().faulty(), new Scene().burnt()))
+        Scene silentKubelet = new Scene().failed();
+        silentKubelet.lease = Lease.HALF_EXPIRED;
+        assertThat(List.of(
+                        new Scene(),
+                        withoutRule,
+                        silentKubelet,
+                        new Scene().failed().faulty(),
+                        new Scene().burnt()))
                 .map(SituationTest::restart)
                 .containsOnly("Evict");
     }

@@ -48,6 +48,14 @@ class NodeReleaseTest extends Scenario {
     }
 
     @Test
+    void aDrainLeavesTheTaintOnALostNode() {
+        new NodeDrained()
+                .inject(world, hold("'podAction':'None','nodeAction':'Taint'").pod(0), 60);
+        expectAfter(180, "held n0");
+        assertThat(node.isHeld()).isTrue();
+    }
+
+    @Test
     void aDrainOfTerminatingPodsKeepsTheCordon() {
         SimGroup group = hold(CORDON);
         SimPod pod = group.pod(0);

@@ -111,6 +111,22 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
+    void byEvictionIfNoKubeletWouldStartTheContainersAgain() {
+        SimGroup group = start(RESTART);
+        node.kubeletSilent = true;
+        group.pod(0).setUnhealthy(true);
+        expectAfter(120, "evicted m0");
+    }
+
+    @Test
+    void forAPodThatFrozeAsAnotherFailureBurntTheFuse() {
+        SimGroup group = start(EVICT + ",'actOnPeersOnly':true");
+        group.pod(0).setFrozen(true);
+        world.after(0.5, group.pod(1)::crash);
+        expectAfter(90, "evicted m0");
+    }
+
+    @Test
     void forAPodThatCrashesAgainAndAgain() {
         SimGroup group = start(EVICT);
         node.crashesApplications = true;
