@@ -52,7 +52,7 @@ final class GroupEvidence {
         this.state = state;
         this.cluster = cluster;
         state.toJudge().forEach(open -> cases.put(open.uid(), open));
-        suspects = pods.stream().filter(this::isSuspect).toList();
+        suspects = pods.stream().filter(pod -> isSuspect(pod) || isLeftOut(pod)).toList();
         others = state.selected().stream()
                 .filter(pod -> pod.injected() && pod.running())
                 .filter(pod -> !isSuspect(pod) || selfReport(pod) != SelfReport.NOTHING)
@@ -71,27 +71,44 @@ final class GroupEvidence {
         if (cases.containsKey(pod.uid())) {
             return true;
         }
-        if (spec.remediation().mode() == RemediationPolicy.Mode.OBSERVE
-                || !pod.injected()
-                || !pod.running()
-                || pod.finished()
-                || !spec.selects(pod)) {
+        if (!isWatched(pod)) {
             return false;
         }
         if (cluster.agents().isAttached(pod.uid())) {
             return pod.live() && selfReport(pod) == SelfReport.FAILED;
         }
         // An agent that this leader has never seen may be blocked by its set-up, which no repair mends.
-        Optional<Connection> lost = cluster.agents().connection(pod.uid());
-        boolean missing =
-                state.missing().stream().anyMatch(member -> member.uid().equals(pod.uid()));
-        // No member observes a pod that the epoch began without.
-        boolean leftOut = cluster.agents().epochOf(pod.uid(), spec.key()) < state.epoch()
-                && lost.filter(c -> cluster.now().secondsSince(c.sinceNanos()) >= REATTACH_SECONDS)
-                        .isPresent();
+        boolean credible = cluster.agents().connection(pod.uid()).isPresent()
+                || spec.remediation().actOnPeersOnly();
         return cluster.stale().contains(pod.node())
-                || leftOut
-                || (missing && (lost.isPresent() || spec.remediation().actOnPeersOnly()));
+                || (credible
+                        && state.missing().stream()
+                                .anyMatch(member -> member.uid().equals(pod.uid())));
+    }
+
+    /** No member observes a pod that the epoch began without, so only probes can show that it has failed. */
+    private boolean isLeftOut(PodFact pod) {
+        return isWatched(pod)
+                && cluster.agents().epochOf(pod.uid(), spec.key()) < state.epoch()
+                && cluster.agents()
+                        .connection(pod.uid())
+                        .filter(c -> !c.attached() && cluster.now().secondsSince(c.sinceNanos()) >= REATTACH_SECONDS)
+                        .isPresent();
+    }
+
+    private boolean isWatched(PodFact pod) {
+        return spec.remediation().mode() != RemediationPolicy.Mode.OBSERVE
+                && pod.injected()
+                && pod.running()
+                && !pod.finished()
+                && spec.selects(pod);
+    }
+
+    /** Returns whether the suspect counts against maxUnhealthy. A pod that is left out may only have lost the operator. */
+    boolean isUnhealthy(PodFact pod, Evidence evidence) {
+        return pod.live()
+                && evidence.isUnhealthy()
+                && (isSuspect(pod) || evidence.probes().failing() > 0);
     }
 
     SelfReport selfReport(PodFact pod) {

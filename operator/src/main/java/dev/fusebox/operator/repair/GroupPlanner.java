@@ -94,7 +94,7 @@ public final class GroupPlanner {
             }
         }
         failures.keySet().retainAll(found.suspects.stream().map(PodFact::uid).collect(Collectors.toSet()));
-        Limits limits = limits(group, suspects, found.others, cluster);
+        Limits limits = limits(group, suspects, found, cluster);
         against = limits.against(spec.remediation());
         for (boolean onNode : List.of(true, false)) {
             Map<String, Candidate> candidates = onNode ? onNodes : onPods;
@@ -131,10 +131,10 @@ public final class GroupPlanner {
     }
 
     private Limits limits(
-            RepairPlanner.Group group, Map<PodFact, Evidence> suspects, List<PodFact> others, ClusterView cluster) {
+            RepairPlanner.Group group, Map<PodFact, Evidence> suspects, GroupEvidence found, ClusterView cluster) {
         List<PodFact> members = group.state().selected();
         List<String> nodes = suspects.entrySet().stream()
-                .filter(suspect -> suspect.getKey().live() && suspect.getValue().isUnhealthy())
+                .filter(suspect -> found.isUnhealthy(suspect.getKey(), suspect.getValue()))
                 .map(suspect -> suspect.getKey().node())
                 .toList();
         Set<String> distinct = new HashSet<>(nodes);
@@ -145,11 +145,12 @@ public final class GroupPlanner {
             stormNanos = Optional.of(cluster.now().nanos());
         }
         long calmSeconds = stormNanos.map(cluster.now()::secondsSince).orElse(Long.MAX_VALUE);
-        long attached = others.stream()
+        long attached = found.others.stream()
                 .map(PodFact::uid)
                 .filter(cluster.agents()::isAttached)
                 .count();
-        return new Limits(members.size(), unhealthy, calmSeconds, others.size(), (int) attached, cluster.figures());
+        return new Limits(
+                members.size(), unhealthy, calmSeconds, found.others.size(), (int) attached, cluster.figures());
     }
 
     /** Returns at most one job. */
