@@ -5,7 +5,6 @@ from __future__ import annotations
 import _socket
 import marshal
 import os
-import resource
 import signal
 import struct
 
@@ -86,6 +85,9 @@ def _stand_in(pid: int, status: int) -> None:
     # The successor is an orphan, so fusebox-run collects it and passes on its wait status.
     code = os.waitstatus_to_exitcode(int(os.read(status, 16)))
     if code < 0:
+        # Imported this late, so that a program can have a module of that name.
+        import resource
+
         resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
         if -code not in _NOT_FORWARDED:
             signal.signal(-code, signal.SIG_DFL)
