@@ -20,6 +20,9 @@ final class ControllerManager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerManager.class);
     private static final long GROUP_PAGE_SIZE = 100;
 
+    /** More writes at once only take longer each, and their buffers then outlive the young generation. */
+    private static final int RECONCILE_THREADS = 10;
+
     private static final long FIRST_WAIT_MILLISECONDS = 250;
     private static final long LONGEST_WAIT_MILLISECONDS = 5_000;
 
@@ -35,6 +38,7 @@ final class ControllerManager implements AutoCloseable {
         this.client = client;
         this.operator = new Operator(o -> o.withKubernetesClient(client)
                 .withCloseClientOnStop(false)
+                .withConcurrentReconciliationThreads(RECONCILE_THREADS)
                 .withStopOnInformerErrorDuringStartup(false)
                 .withCacheSyncTimeout(FIRST_LIST_TIMEOUT)
                 .withUseSSAToPatchPrimaryResource(true));

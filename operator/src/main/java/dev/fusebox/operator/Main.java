@@ -151,8 +151,9 @@ public final class Main implements Callable<Integer> {
                         missing.stream().collect(Collectors.toMap(RbacPermission::text, RbacPermission::neededIn))))));
         Supplier<Moment> moments =
                 () -> new Moment(clock.getAsLong(), wall.instant(), leadership.isLeader(), leadership.sinceNanos());
-        Redirects redirects = new Redirects(leadership, new Random());
-        String namespace = ReplicaIdentity.of(System.getenv(), agentsPort).namespace();
+        ReplicaIdentity configured = ReplicaIdentity.of(System.getenv(), agentsPort);
+        Redirects redirects = new Redirects(leadership, configured.address(), new Random());
+        String namespace = configured.namespace();
         try (KubernetesClient client = ApiClient.create();
                 Candidacy candidacy = new Candidacy(noLeaderElection);
                 EventQueue events = new EventQueue(client, leadership::isLeader, instance, wall);

@@ -19,7 +19,7 @@ public final class OperatorChannels {
 
     /** Short, because the next attempt may reach another replica. */
     private static final int CONNECT_TIMEOUT_MILLISECONDS = 1_000;
-    /** Detects the loss of the operator's node at about the time when another replica becomes leader. */
+    /** The shortest that gRPC allows. After a burn, {@link AckDeadline} notices a lost operator sooner. */
     private static final int KEEP_ALIVE_SECONDS = 10;
 
     private static final int RESOLUTIONS_WAITING = 16;

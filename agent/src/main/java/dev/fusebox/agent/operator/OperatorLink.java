@@ -17,6 +17,7 @@ import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.OperatorMessage;
@@ -57,6 +58,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private final MemberReportFilter memberReports;
     private final ReportQueue queue;
     private StreamRosters rosters = new StreamRosters();
+    private AckDeadline acks;
     private final ProgressReporter progress = new ProgressReporter();
     private @Nullable OperatorStream current;
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
@@ -89,6 +91,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         this.pod = pod;
         this.clock = clock;
         this.counts = counts;
+        this.acks = new AckDeadline(scheduler);
         this.reconnect = new ReconnectBackoff(random);
         this.memberReports = new MemberReportFilter(agent);
         this.queue = new ReportQueue(() -> counts.count(dev.fusebox.core.member.MetricCounter.DROPPED_QUEUE_FULL));
@@ -204,6 +207,9 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             if (next.isEmpty()) {
                 return;
             }
+            if (next.get().getGroup().getFuse() == FuseState.BURNT) {
+                acks.burnReported(() -> stream.cancel("a burn was not acknowledged in " + AckDeadline.SECONDS + " s"));
+            }
             stream.send(next.get());
         }
     }
@@ -231,6 +237,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             }
             case OperatorCodec.RestartOrdered ordered -> pod.order(ordered.order());
             case OperatorCodec.WatchCases watching -> pod.watch(watching.subjects());
+            case OperatorCodec.Acknowledged acknowledged -> acks.acknowledged();
             case OperatorCodec.Refused refusal -> {
                 refused = Optional.of(refusal);
                 stream.cancel("refused");
@@ -274,6 +281,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         }
         current = null;
         rosters = new StreamRosters();
+        acks = new AckDeadline(scheduler);
         queue.clear();
         if (refused.isPresent()) {
             OperatorCodec.Refused refusal = refused.get();

@@ -59,8 +59,10 @@ final class ReportBuilder {
     }
 
     AgentHello hello(AgentInfo agent, long nowNanos) {
-        AgentHello.Builder hello =
-                agent.self().toBuilder().setApplication(agent.application()).setRosterDiffs(true);
+        AgentHello.Builder hello = agent.self().toBuilder()
+                .setApplication(agent.application())
+                .setRosterDiffs(true)
+                .setAcks(true);
         List<GroupReport> reports = new ArrayList<>();
         agent.views().forEach(view -> reports.add(group(view, nowNanos)));
         List<GroupEpoch> known =

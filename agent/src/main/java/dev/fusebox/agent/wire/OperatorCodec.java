@@ -53,6 +53,9 @@ public final class OperatorCodec {
      */
     public record Refused(String reason, String leaderAddress, int retryAfterMilliseconds) implements Command {}
 
+    /** The operator has received the hello, or the report of a burn. */
+    public record Acknowledged() implements Command {}
+
     /** Decodes a message; returns empty if it is malformed. */
     public static Optional<Command> decode(OperatorMessage wire) {
         try {
@@ -85,6 +88,7 @@ public final class OperatorCodec {
                                             MAX_RETRY_MILLISECONDS));
                         case RESTART -> new RestartOrdered(PodCodec.decode(wire.getRestart()));
                         case CASES -> watching(wire.getCases());
+                        case ACK -> new Acknowledged();
                         case BODY_NOT_SET -> throw FieldValidator.unknown("body");
                     });
         } catch (IllegalArgumentException malformed) {

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An epoch's number is persisted before any agent receives it, and a burn before the next epoch begins;
  * {@link #confirmed} records what is persisted. This keeps two leaders from each beginning an epoch with a part of the
  * group. If an epoch leaves out fewer than minMembers, another leader has too few for an epoch of its own, so the group
- * may continue during an outage of the API server. Not thread-safe; time is an argument.
+ * may continue during an outage of the API server. If the burn's write only waits behind those of other groups, one
+ * write stores the burn and the next epoch together. Not thread-safe; time is an argument.
  */
 public final class GroupController {
     /** Delay between a burn and the next epoch, so that reports of simultaneous failures arrive first. */
@@ -55,6 +56,7 @@ public final class GroupController {
     private Set<String> lastReady = Set.of();
     private long lastChangeNanos;
     private long burntNanos;
+    private long otherStoredNanos;
     private String resumeAtBurn = "";
     private final WaitReason waiting;
     /** The messages of one evaluation, without repeats. */
@@ -82,6 +84,7 @@ public final class GroupController {
         this.takeover = new Takeover(agentStates, nowNanos);
         this.lastChangeNanos = nowNanos;
         this.burntNanos = nowNanos - REFORM_DELAY_NANOS;
+        this.otherStoredNanos = burntNanos;
         this.waiting = new WaitReason(nowNanos);
         this.resumeAtBurn = spec.resume();
         if (incidents.of(epoch).filter(Incident::replacingPods).isPresent()) {
@@ -109,6 +112,11 @@ public final class GroupController {
     /** Records that this epoch and fuse are persisted on the API server. */
     public void confirmed(GroupState.EpochState life) {
         persisted.confirmed(life);
+    }
+
+    /** Records when the API server last stored a new epoch or fuse of any group. */
+    public void apiServerStored(long atNanos) {
+        otherStoredNanos = atNanos;
     }
 
     /** Returns whether the current epoch and fuse are persisted on the API server. */
@@ -419,7 +427,8 @@ public final class GroupController {
         boolean settled = readiness(nowNanos).isSettled(selected, uids(ready), lastChangeNanos);
         List<PodFact> first = ready.stream().limit(GroupSpec.MAX_MEMBERS).toList();
         boolean tooFewOut = members.leavesTooFewOut(uids(candidates), uids(first), spec.minMembers());
-        boolean mayBegin = isConfirmed() || (persisted.isAway(nowNanos) && tooFewOut);
+        boolean burnIsQueued = persisted.includes(epoch) && otherStoredNanos - burntNanos > 0;
+        boolean mayBegin = isConfirmed() || burnIsQueued || (persisted.isAway(nowNanos) && tooFewOut);
         if (ready.size() < spec.minMembers()) {
             waiting.onPods(selected, uids(ready), spec.minMembers());
         } else if (!mayBegin || !settled || nowNanos - burntNanos < REFORM_DELAY_NANOS) {

@@ -35,13 +35,13 @@ final class Takeover {
     boolean tryEnd(String group, GroupState.EpochState life, Set<String> candidates, long nowNanos) {
         Set<String> absent = new HashSet<>(candidates);
         absent.removeIf(agentStates::isAttached);
-        if (life.fuse() == Fuse.BURNT && !absent.isEmpty()) {
-            // Members with a verdict are not waited for.
-            GroupEpoch burnt = GroupEpoch.newBuilder()
+        if (life.epoch() > 0 && !absent.isEmpty()) {
+            // Members with a verdict are not waited for, even if the last leader was lost before it stored the burn.
+            GroupEpoch stored = GroupEpoch.newBuilder()
                     .setGroup(group)
                     .setEpoch(life.epoch())
                     .build();
-            absent.removeAll(new SuspicionAggregator(burnt, candidates, agentStates).failed());
+            absent.removeAll(new SuspicionAggregator(stored, candidates, agentStates).failed());
         }
         done = life.epoch() == 0 || (!candidates.isEmpty() && absent.isEmpty()) || nowNanos - startNanos >= WAIT_NANOS;
         if (done && (life.fuse() == Fuse.FORMING || life.fuse() == Fuse.INTACT)) {

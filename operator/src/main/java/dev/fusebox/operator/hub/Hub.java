@@ -59,6 +59,7 @@ public final class Hub {
     private final SizeLimits sizeLimits = new SizeLimits();
     private Moment now;
     private long termBeganNanos;
+    private long epochStoredNanos;
 
     /** Whether a group has a case, or has never been judged. */
     private boolean reviewWanted;
@@ -80,6 +81,7 @@ public final class Hub {
     public Hub(Set<String> nodeActionNamespaces, Moment start, Consumer<HubEffect> effects) {
         this.effects = effects;
         this.now = start;
+        this.epochStoredNanos = start.nanos();
         this.tickAtNanos = start.nanos() + TICK_NANOS;
         this.reports = new AgentReports(agentStates, facts, groups, effects);
         this.planner = new RepairPlanner(facts, agentStates, nodeActionNamespaces, this::emit);
@@ -215,7 +217,11 @@ public final class Hub {
                 });
             case HubInput.EpochStored stored ->
                 groups.get(stored.key(), stored.uid()).ifPresent(group -> {
+                    boolean waited = !group.controller().isConfirmed();
                     group.controller().confirmed(stored.life());
+                    if (waited && group.controller().isConfirmed()) {
+                        epochStoredNanos = now.nanos();
+                    }
                     groups.markDirty(group);
                 });
         }
@@ -296,6 +302,7 @@ public final class Hub {
 
     private void evaluate(ManagedGroup group) {
         GroupController controller = group.controller();
+        controller.apiServerStored(epochStoredNanos);
         send(controller.evaluate(group.pods(facts), facts.nodesGone(), now.nanos(), now.wall()));
         controller.drainEvents().forEach(event -> emit(group.spec(), event));
         GroupState state = controller.state().orElseThrow();

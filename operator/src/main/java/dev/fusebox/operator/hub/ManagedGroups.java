@@ -29,6 +29,8 @@ final class ManagedGroups {
     private static final int MAX_FLOORS = 10_000;
     /** In a larger group, input from agents waits for the next tick: n reports would cost n evaluations of n pods. */
     static final int SMALL_GROUP = 64;
+    /** If more groups are changing at once, their timers are checked once per second instead of on every tick. */
+    static final int FEW_GROUPS = 64;
 
     /** By {@code namespace/name}, as agents name them. */
     private final Map<String, ManagedGroup> groups = new ConcurrentHashMap<>();
@@ -155,8 +157,10 @@ final class ManagedGroups {
     void tick(TickSchedule schedule) {
         dirty.addAll(dirtyAtTick);
         dirtyAtTick.clear();
+        long busy = all().stream().filter(group -> group.periodTicks() == 1).count();
+        int shortest = busy > FEW_GROUPS ? TickSchedule.TICKS_PER_SECOND : 1;
         groups.forEach((key, group) -> {
-            if (schedule.isTurnOf(key, group.periodTicks())) {
+            if (schedule.isTurnOf(key, Math.max(shortest, group.periodTicks()))) {
                 dirty.add(group);
             }
         });

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.OperatorIngestGrpc;
 import dev.fusebox.proto.v1.OperatorMessage;
+import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,7 +42,9 @@ final class AgentGrpcMethods {
         @Override
         public Incoming parse(InputStream stream) {
             try {
-                byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
+                // Without the known length, each message of a few bytes would take a buffer of 16 KiB.
+                int length = stream instanceof KnownLength ? stream.available() : Integer.MAX_VALUE;
+                byte[] bytes = stream.readNBytes(Math.min(length, MAX_BYTES + 1));
                 return bytes.length > MAX_BYTES
                         ? new Incoming.Unreadable(DropReason.OVERSIZED)
                         : new Incoming.Read(AgentMessage.parseFrom(bytes));

@@ -88,6 +88,7 @@ final class AgentSendQueue {
             case REFUSAL -> "refusal";
             case RESTART -> "restart/" + message.getRestart().getId();
             case CASES -> "cases";
+            case ACK -> "ack";
             case ROSTER_DIFF -> throw new IllegalArgumentException("only whole rosters can be queued");
             case BODY_NOT_SET -> "";
         };

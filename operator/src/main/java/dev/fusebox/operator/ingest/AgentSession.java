@@ -3,6 +3,8 @@ package dev.fusebox.operator.ingest;
 import dev.fusebox.identity.SpiffeId;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.FuseState;
+import dev.fusebox.proto.v1.OperatorAck;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.Refusal;
 import io.grpc.Status;
@@ -20,6 +22,7 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
     private final RedundantReports redundant = new RedundantReports();
     private volatile Optional<String> uid = Optional.empty();
     private volatile boolean over;
+    private boolean wantsAcks;
 
     /** What a session needs of the gateway. */
     interface Sessions {
@@ -99,6 +102,9 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
             drop(DropReason.TOO_FAST);
             return;
         }
+        if (message.getGroup().getFuse() == FuseState.BURNT) {
+            acknowledge();
+        }
         Optional<String> sender = uid;
         if (sender.isEmpty()) {
             handleHello(message);
@@ -162,9 +168,19 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
             return;
         }
         uid = Optional.of(claimed);
+        wantsAcks = hello.getAcks();
+        acknowledge();
         if (!sessions.listener().attached(hello)) {
             drop(DropReason.NO_ROOM);
             dismissed(sessions.noRoom(), Status.RESOURCE_EXHAUSTED.withDescription("the operator is overloaded"));
+        }
+    }
+
+    private void acknowledge() {
+        if (wantsAcks) {
+            sendQueue.offer(OperatorMessage.newBuilder()
+                    .setAck(OperatorAck.getDefaultInstance())
+                    .build());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.ingest;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.AgentMessage;
@@ -12,6 +13,7 @@ import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -73,20 +75,34 @@ public final class MessageCheck {
 
     /** Checks all strings except free text for unprintable characters, recursively. */
     private static Optional<String> unprintable(Message message) {
-        return message.getAllFields().entrySet().stream()
-                .filter(field -> !field.getKey().getName().equals(TEXT))
-                .flatMap(field -> (field.getValue() instanceof List<?> values ? values : List.of(field.getValue()))
-                        .stream().flatMap(value -> unprintable(field.getKey().getName(), value).stream()))
-                .findFirst();
+        for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
+            Optional<String> fault = unprintable(field.getKey().getName(), field.getValue());
+            if (fault.isPresent()) {
+                return fault;
+            }
+        }
+        return Optional.empty();
     }
 
     private static Optional<String> unprintable(String field, Object value) {
         return switch (value) {
             case Message inner -> unprintable(inner);
+            case List<?> values ->
+                values.stream().flatMap(one -> unprintable(field, one).stream()).findFirst();
             case String id
-            when UNPRINTABLE.matcher(id).find() -> Optional.of(field + " must not contain control characters");
+            when !field.equals(TEXT) && !isPrintable(id) -> Optional.of(field + " must not contain control characters");
             default -> Optional.empty();
         };
+    }
+
+    /** Spares ASCII the pattern, which looks up the category of each character four times. */
+    private static boolean isPrintable(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+                return !UNPRINTABLE.matcher(text).find();
+            }
+        }
+        return true;
     }
 
     private static Optional<String> range(AgentMessage message) {

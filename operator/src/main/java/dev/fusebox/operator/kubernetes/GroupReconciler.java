@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes a FailureGroup to the hub, and returns the status that the hub has for it. Makes no decisions and keeps no
- * state per group: the object itself shows what is persisted.
+ * Passes a FailureGroup to the hub, and returns the status that the hub has for it. Makes no decisions: the object
+ * itself shows what is persisted.
  */
 @ControllerConfiguration(
         name = "failuregroup",
@@ -58,7 +58,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         this.loop = loop;
         this.groups = new GroupSync(loop.hub(), loop::submit);
         this.rights = rights;
-        this.trigger = new StatusTrigger(loop, leads, events);
+        this.trigger = new StatusTrigger(groups, leads, events);
         this.wall = wall;
     }
 
@@ -99,11 +99,17 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         if (!leads.getAsBoolean()) {
             return UpdateControl.noUpdate();
         }
-        Optional<FailureGroup> current = groups.isUpToDate(copy, wall.instant())
-                ? Optional.of(copy)
-                : Optional.ofNullable(context.getClient().resource(copy).get());
-        return current.flatMap(group -> next(group, context).map(status -> update(group, status)))
+        Optional<FailureGroup> current = groups.mustRead(copy)
+                ? Optional.ofNullable(context.getClient().resource(copy).get())
+                : Optional.of(copy);
+        current.ifPresent(group -> groups.compare(copy, group));
+        UpdateControl<FailureGroup> update = current.flatMap(
+                        group -> next(group, context).map(status -> update(group, status)))
                 .orElseGet(UpdateControl::noUpdate);
+        if (update.isPatchStatus()) {
+            groups.markOutdated(copy);
+        }
+        return update;
     }
 
     /** Passes the group to the hub and returns the desired status; empty if there is none to write. */
@@ -114,7 +120,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         }
         // The group was deleted, and the hub may have handled that before the call above added it again. A new
         // group of the same name may exist by now.
-        loop.submit(GroupSync.deleted(group));
+        groups.deleted(group);
         trigger.enqueue(GroupSync.key(group));
         return Optional.empty();
     }

@@ -10,34 +10,67 @@ import dev.fusebox.operator.status.StatusComposer;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
  * The steps of a reconciliation that need no client: passes a FailureGroup to the hub, and composes the status that the
- * hub has for it.
- *
- * @param inputs queues an input for the hub
+ * hub has for it. Thread-safe.
  */
-public record GroupSync(Hub hub, Consumer<HubInput> inputs) {
+public final class GroupSync {
+    private final Hub hub;
+    private final Consumer<HubInput> inputs;
+
+    /** By key: the resource version of a cached copy that is known to be older than the stored group. */
+    private final Map<String, String> outdated = new ConcurrentHashMap<>();
+
+    /** Creates the steps for a hub. {@code inputs} queues an input for it. */
+    public GroupSync(Hub hub, Consumer<HubInput> inputs) {
+        this.hub = hub;
+        this.inputs = inputs;
+    }
+
     /** Returns {@code namespace/name}, the hub's key for the group. */
     public static String key(FailureGroup group) {
         return group.getMetadata().getNamespace() + "/" + group.getMetadata().getName();
     }
 
-    /** Returns the input that reports the group's deletion. */
-    public static HubInput deleted(FailureGroup group) {
-        return new HubInput.GroupDeleted(key(group), group.getMetadata().getUid());
+    /** Reports the group's deletion to the hub. */
+    public void deleted(FailureGroup group) {
+        outdated.remove(key(group));
+        inputs.accept(new HubInput.GroupDeleted(key(group), group.getMetadata().getUid()));
     }
 
     /**
-     * Returns whether a cached copy has the hub's status. If not, the group must be read from the API server: the cache
-     * may lack a write of the previous leader, or a recent one of this leader.
+     * Returns whether the group must be read from the API server: the cached copy may lack a write of the previous
+     * leader, or lacks one of this leader.
      */
-    public boolean isUpToDate(FailureGroup copy, Instant wall) {
-        return published(copy)
-                .filter(state -> hasStatus(copy, compose(copy, state, wall)))
-                .isPresent();
+    public boolean mustRead(FailureGroup copy) {
+        return published(copy).isEmpty() || version(copy).equals(outdated.get(key(copy)));
+    }
+
+    /** Records the cached copy as outdated if the API server has returned another version. */
+    public void compare(FailureGroup copy, FailureGroup stored) {
+        if (!version(copy).equals(version(stored))) {
+            markOutdated(copy);
+        }
+    }
+
+    /** Records the cached copy as outdated, because the status is about to be written. */
+    public void markOutdated(FailureGroup copy) {
+        outdated.put(key(copy), version(copy));
+    }
+
+    /** Tells the hub if the group's status has the epoch and fuse that the hub has published. */
+    public void confirmEpoch(FailureGroup group) {
+        published(group)
+                .map(GroupState::life)
+                .filter(life(group)::equals)
+                .map(life ->
+                        new HubInput.EpochStored(key(group), group.getMetadata().getUid(), life))
+                .ifPresent(inputs);
     }
 
     /** Passes the group to the hub and returns the desired status; empty if the hub has published none. */
@@ -54,14 +87,8 @@ public record GroupSync(Hub hub, Consumer<HubInput> inputs) {
                     stored,
                     wall));
         }
-        Optional<GroupState> published = published(group);
-        published
-                .map(GroupState::life)
-                .filter(life(group)::equals)
-                .map(life ->
-                        new HubInput.EpochStored(key(group), group.getMetadata().getUid(), life))
-                .ifPresent(inputs);
-        return published.map(state -> compose(group, state, wall));
+        confirmEpoch(group);
+        return published(group).map(state -> StatusComposer.compose(state, stored, wall));
     }
 
     /** Returns whether writing that status would change nothing. */
@@ -82,7 +109,7 @@ public record GroupSync(Hub hub, Consumer<HubInput> inputs) {
         document.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(group.getMetadata().getNamespace())
                 .withName(group.getMetadata().getName())
-                .withResourceVersion(group.getMetadata().getResourceVersion())
+                .withResourceVersion(version(group))
                 .build());
         document.setStatus(StatusComposer.summary(status));
         return document;
@@ -97,7 +124,7 @@ public record GroupSync(Hub hub, Consumer<HubInput> inputs) {
         return hub.published(key(group), group.getMetadata().getUid());
     }
 
-    private static FailureGroupStatus compose(FailureGroup group, GroupState state, Instant wall) {
-        return StatusComposer.compose(state, Optional.ofNullable(group.getStatus()), wall);
+    private static String version(FailureGroup group) {
+        return group.getMetadata().getResourceVersion();
     }
 }

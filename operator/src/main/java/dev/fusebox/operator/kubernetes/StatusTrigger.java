@@ -2,7 +2,6 @@ package dev.fusebox.operator.kubernetes;
 
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
-import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.status.EventComposer;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -13,16 +12,16 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The event source by which the hub triggers the reconciliation of a group. It also handles changes of FailureGroups:
- * it reports deletions to the hub, and emits events for a status change once that is persisted.
+ * it reports deletions and stored epochs to the hub, and emits events for a status change once that is persisted.
  */
 final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> implements ResourceEventAware<FailureGroup> {
-    private final HubLoop loop;
+    private final GroupSync groups;
     private final BooleanSupplier leads;
     private final EventQueue events;
 
-    StatusTrigger(HubLoop loop, BooleanSupplier leads, EventQueue events) {
+    StatusTrigger(GroupSync groups, BooleanSupplier leads, EventQueue events) {
         super("hub");
-        this.loop = loop;
+        this.groups = groups;
         this.leads = leads;
         this.events = events;
     }
@@ -40,6 +39,8 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
                 || !metadata.getUid().equals(before.getMetadata().getUid())) {
             onResourceDeleted(before);
         } else if (leads.getAsBoolean()) {
+            // Members wait for this, and the reconciliation may be queued behind hundreds of other groups.
+            groups.confirmEpoch(now);
             RemovedPauses.between(before, now)
                     .ifPresent(event ->
                             events.offer(metadata.getNamespace(), metadata.getName(), metadata.getUid(), event));
@@ -55,6 +56,6 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
 
     @Override
     public void onResourceDeleted(FailureGroup group) {
-        loop.submit(GroupSync.deleted(group));
+        groups.deleted(group);
     }
 }

@@ -16,7 +16,6 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** The Lease {@value #NAME} in the operator's namespace. Its wall-clock timestamps are for display only. */
@@ -91,7 +90,7 @@ final class KubernetesLease implements LeaseStore {
                         .build())
                 .withNewSpec()
                 .withHolderIdentity(claim.holder())
-                .withLeaseDurationSeconds((int) TimeUnit.NANOSECONDS.toSeconds(LeaseElection.DURATION_NANOS))
+                .withLeaseDurationSeconds(claim.durationSeconds())
                 .withLeaseTransitions((int) claim.term())
                 .withRenewTime(now)
                 .endSpec()
@@ -106,6 +105,7 @@ final class KubernetesLease implements LeaseStore {
                         .map(a -> a.get(ADDRESS))
                         .orElse(""),
                 spec.map(LeaseSpec::getLeaseTransitions).orElse(0),
+                spec.map(LeaseSpec::getLeaseDurationSeconds).orElse(0),
                 lease.getMetadata().getResourceVersion());
     }
 }

@@ -9,13 +9,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes part in the leader election until closed: reads or renews the Lease every 2 s. Closing releases the Lease, so
+ * Takes part in the leader election until closed: reads or renews the Lease every second. Closing releases the Lease, so
  * that the next replica need not wait; close the candidate after everything that writes.
  */
 public final class LeaderCandidate implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderCandidate.class);
-    private static final long ROUND_MILLISECONDS = 2_000;
-    private static final long JITTER_MILLISECONDS = 200;
+    private static final long ROUND_MILLISECONDS = 1_000;
+    private static final long JITTER_MILLISECONDS = 100;
     private static final long CLOSE_MILLISECONDS = 6_000;
 
     private final LeaseStore store;

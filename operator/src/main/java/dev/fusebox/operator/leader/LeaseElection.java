@@ -1,6 +1,7 @@
 package dev.fusebox.operator.leader;
 
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Decides from the observed Lease whether to claim it, and how long this replica's claim is valid. Does no I/O. Time is
@@ -8,17 +9,21 @@ import java.util.Optional;
  * ignored.
  *
  * <p>A claim is valid for {@link #VALID_NANOS} from the start of the request that wrote it. A rival takes over no
- * earlier than {@link #DURATION_NANOS} after it saw that write. So there are never two leaders, as long as clock rates
- * differ by less than the ratio of the two. Not thread-safe.
+ * earlier than the Lease's duration after it saw that write. So there are never two leaders, as long as clock rates
+ * differ by less than the ratio of the two. Earlier releases write a duration of 15 s, and always wait that long. Not
+ * thread-safe.
  */
 final class LeaseElection {
     /** How long a rival must see the Lease unchanged before it takes over. */
-    static final long DURATION_NANOS = 15_000_000_000L;
+    static final int DURATION_SECONDS = 7;
+
+    /** The duration of earlier releases. It also holds for a Lease that states none, or a longer one. */
+    private static final int LONGEST_DURATION_SECONDS = 15;
 
     /** How long a claim is valid after its write began. */
-    static final long VALID_NANOS = 10_000_000_000L;
+    static final long VALID_NANOS = 5_000_000_000L;
 
-    /** Agents are not redirected to a holder that has not renewed for this long. A live one renews every 2 s. */
+    /** Agents are not redirected to a holder that has not renewed for this long. A live one renews every 1 to 2 s. */
     static final long ALIVE_NANOS = 5_000_000_000L;
 
     private final String self;
@@ -63,8 +68,15 @@ final class LeaseElection {
         boolean free = seen.isEmpty()
                 || seen.get().released()
                 || seen.get().holder().equals(self)
-                || nowNanos - changedNanos >= DURATION_NANOS;
-        return free ? Optional.of(new LeaseRecord(self, address, highestTerm + 1, "")) : Optional.empty();
+                || nowNanos - changedNanos >= durationNanos(seen.get());
+        return free
+                ? Optional.of(new LeaseRecord(self, address, highestTerm + 1, DURATION_SECONDS, ""))
+                : Optional.empty();
+    }
+
+    private static long durationNanos(LeaseRecord claim) {
+        int stated = claim.durationSeconds() > 0 ? claim.durationSeconds() : LONGEST_DURATION_SECONDS;
+        return TimeUnit.SECONDS.toNanos(Math.clamp(stated, DURATION_SECONDS, LONGEST_DURATION_SECONDS));
     }
 
     /** Returns whether the Lease was ever read. */
@@ -104,7 +116,7 @@ final class LeaseElection {
 
     /** Returns the record that releases the Lease. */
     LeaseRecord release(LeaseRecord mine) {
-        return new LeaseRecord("", "", mine.term(), "");
+        return new LeaseRecord("", "", mine.term(), DURATION_SECONDS, "");
     }
 
     /** Returns the address of another replica that holds the Lease and renewed it recently. */

@@ -6,9 +6,10 @@ package dev.fusebox.operator.leader;
  * @param holder the holder's identity; empty if the Lease was released
  * @param address host:port at which the holder accepts agents
  * @param term the holder's term: how often the Lease has been acquired
+ * @param durationSeconds how long the holder asks rivals to wait; 0 if the Lease does not say
  * @param version changes with each write
  */
-public record LeaseRecord(String holder, String address, long term, String version) {
+public record LeaseRecord(String holder, String address, long term, int durationSeconds, String version) {
     boolean released() {
         return holder.isEmpty();
     }

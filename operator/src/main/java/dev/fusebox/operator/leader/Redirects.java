@@ -4,8 +4,13 @@ import dev.fusebox.proto.v1.Refusal;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Builds the refusals that send agents to the leader. Thread-safe if the random generator is. */
-public record Redirects(Leadership leadership, RandomGenerator random) {
+/**
+ * Builds the refusals that send agents to the leader. Thread-safe if the random generator is.
+ *
+ * @param ownAddress host:port of this replica. Without a live leader, agents retry here: the Service would send half of
+ *     them to the lost replica.
+ */
+public record Redirects(Leadership leadership, String ownAddress, RandomGenerator random) {
     /** Minimum period over which reconnects are spread; enough for 200 agents. */
     private static final int SPREAD_MILLISECONDS = 200;
 
@@ -14,8 +19,8 @@ public record Redirects(Leadership leadership, RandomGenerator random) {
 
     private static final int UNDECIDED_MILLISECONDS = 500;
 
-    /** Retry delay without a live leader. A takeover takes up to 2 s after a clean shutdown, and 17 s after a crash. */
-    private static final int NO_LEADER_MILLISECONDS = 1_500;
+    /** Retry delay without a live leader. A takeover takes up to 1 s after a clean shutdown, and 9 s after a crash. */
+    private static final int NO_LEADER_MILLISECONDS = 1_000;
 
     /** Returns the refusal for one of that many agents when this replica shuts down. */
     public Refusal ending(int agents) {
@@ -36,7 +41,8 @@ public record Redirects(Leadership leadership, RandomGenerator random) {
         return leadership
                 .leaderAddress()
                 .map(address -> refusal("another replica leads", address, 0, agents))
-                .orElseGet(() -> refusal("another replica led and may be gone", "", NO_LEADER_MILLISECONDS, agents));
+                .orElseGet(() ->
+                        refusal("another replica led and may be gone", ownAddress, NO_LEADER_MILLISECONDS, agents));
     }
 
     /** Builds a refusal with a random retry delay. The spread grows with the number of agents refused at once. */

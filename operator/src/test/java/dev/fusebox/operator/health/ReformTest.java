@@ -181,4 +181,26 @@ class ReformTest {
         }
         assertThat(cluster.state().epoch()).isEqualTo(2);
     }
+
+    @Test
+    void aBurnThatWaitsBehindOtherWritesIsStoredWithTheNextEpoch() {
+        VirtualCluster cluster = VirtualCluster.intact(4);
+        cluster.apiServer = false;
+        cluster.report(0, 1, FuseState.BURNT);
+        cluster.report(2, 1, FuseState.BURNT);
+        cluster.run(100);
+        cluster.run(100);
+        assertThat(cluster.run(3_000).epoch()).as("in an outage").isEqualTo(1);
+
+        cluster.controller.apiServerStored(cluster.nowNanos);
+        assertThat(cluster.run(100).epoch()).isEqualTo(2);
+        assertThat(cluster.run(10_000).incidents()).hasSize(1);
+        assertThat(cluster.rosters(0).getLast().getGroupEpoch().getEpoch())
+                .as("before the write")
+                .isEqualTo(1);
+
+        cluster.controller.confirmed(cluster.state().life());
+        cluster.run(100);
+        assertThat(cluster.rosters(0).getLast().getGroupEpoch().getEpoch()).isEqualTo(2);
+    }
 }

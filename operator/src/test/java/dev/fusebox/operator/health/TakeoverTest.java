@@ -61,6 +61,20 @@ class TakeoverTest {
     }
 
     @Test
+    void aMemberThatWasLostWithTheLastLeaderIsNotWaitedFor() {
+        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(4);
+        for (int survivor : new int[] {0, 2, 3}) {
+            assertThat(cluster.run(1_000).epoch())
+                    .as("before %d attaches", survivor)
+                    .isEqualTo(7);
+            cluster.attach(survivor, groupReport(7, 4, FuseState.BURNT));
+            cluster.accuse(survivor, 1, 7);
+        }
+        assertThat(cluster.run(100).roster()).containsExactly(uid(0), uid(2), uid(3));
+        assertThat(cluster.state().epoch()).isEqualTo(8);
+    }
+
+    @Test
     void anEpochNearTheBoundOfTheStatusIsNotAdopted() {
         VirtualCluster group = VirtualCluster.intact(3);
         group.attach(0, VirtualCluster.groupReport((1L << 53) - 1, 1, FuseState.BURNT));

@@ -108,6 +108,31 @@ class AgentGatewayTest {
     }
 
     @Test
+    void onlyAnAgentThatAsksForThemGetsAcksOfItsHelloAndBurn() throws InterruptedException {
+        for (boolean asks : List.of(true, false)) {
+            try (FakeAgent agent = agent()) {
+                AgentMessage.Builder hello = FakeAgent.hello("a").toBuilder();
+                hello.getHelloBuilder().setAcks(asks);
+                agent.send(hello.build());
+                assertThat(listener.next()).isEqualTo("attached a");
+                if (asks) {
+                    assertThat(agent.hears().hasAck()).isTrue();
+                }
+                for (FuseState fuse : List.of(FuseState.INTACT, FuseState.BURNT)) {
+                    agent.send(FakeAgent.report(GROUP, 1, fuse));
+                    listener.next();
+                }
+                gateway.push("a", AgentSendQueueTest.lettered(1, "abc"));
+                if (asks) {
+                    assertThat(agent.hears().hasAck()).isTrue();
+                }
+                assertThat(agent.hears().hasRoster()).isTrue();
+            }
+            assertThat(listener.next()).isEqualTo("detached a");
+        }
+    }
+
+    @Test
     void whereAnAgentListensIsBelievedIfItComesFromThere() throws InterruptedException {
         for (String address : List.of("127.0.0.1", "127.0.0.9")) {
             try (FakeAgent agent = agent()) {

@@ -7,9 +7,14 @@ import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.IntentStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
+import dev.fusebox.operator.health.Moment;
+import dev.fusebox.operator.hub.Hub;
+import dev.fusebox.operator.hub.HubInput;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What is applied, seen as the API server sees it. */
@@ -53,5 +58,37 @@ class GroupSyncTest {
                         .getMetadata()
                         .getResourceVersion())
                 .isEqualTo("7");
+    }
+
+    @Test
+    void aCachedCopyIsUsedUnlessItMayLackAWrite() {
+        Moment now = new Moment(0, Instant.EPOCH, true, 0);
+        Hub hub = new Hub(Set.of(), now, effect -> {});
+        GroupSync sync = new GroupSync(hub, input -> hub.receive(input, now));
+        hub.receive(new HubInput.RoleChanged(true), now);
+        assertThat(sync.mustRead(version("7"))).as("first in this term").isTrue();
+
+        sync.sync(version("7"), 0, Instant.EPOCH);
+        for (long tick = 1; tick <= 10; tick++) {
+            hub.advance(new Moment(tick * 200_000_000L, Instant.EPOCH, true, 0));
+        }
+        sync.compare(version("7"), version("7"));
+        assertThat(sync.mustRead(version("7"))).isFalse();
+
+        sync.markOutdated(version("7"));
+        assertThat(sync.mustRead(version("7"))).as("after a write").isTrue();
+        assertThat(sync.mustRead(version("8"))).as("once the watch has it").isFalse();
+
+        sync.compare(version("8"), version("9"));
+        assertThat(sync.mustRead(version("8"))).as("behind the API server").isTrue();
+    }
+
+    private static FailureGroup version(String version) {
+        return Serialization.unmarshal("""
+                apiVersion: fusebox.dev/v1alpha1
+                kind: FailureGroup
+                metadata: {namespace: shop, name: g, uid: u, generation: 1, resourceVersion: "%s"}
+                spec: {selector: {matchLabels: {app: cart}}}
+                """.formatted(version), FailureGroup.class);
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two replicas, a and b, over one Lease; their clocks began at different times and never agree. */
 class LeaderCandidateTest {
@@ -70,14 +72,29 @@ class LeaderCandidateTest {
                 assertThat(b.leadership.leaderAddress()).as("not worth trying").isEmpty();
             }
         }
-        assertThat(seconds).isEqualTo(15);
+        assertThat(seconds).isEqualTo(7);
         assertThat(b.told).containsExactly("following", "leading 2");
+    }
+
+    /** A replica of 6e9e8f1 writes 15 and leads for 10 s after each renewal. */
+    @ParameterizedTest
+    @CsvSource({"15, 15", "0, 15", "3600, 15", "1, 7"})
+    void aRivalWaitsForTheDurationThatTheHolderWrote(int written, int waited) {
+        lease.stored = Optional.of(new LeaseRecord("old", "old:7443", 1, written, "v0"));
+        b.candidate.round();
+        b.passes(waited - 0.1);
+        b.candidate.round();
+        assertThat(b.leadership.isLeader()).isFalse();
+        b.passes(0.2);
+        b.candidate.round();
+        assertThat(b.told).containsExactly("following", "leading 2");
+        assertThat(lease.stored.orElseThrow().durationSeconds()).isEqualTo(7);
     }
 
     @Test
     void aLeaderStopsByItsClockAloneAlsoIfItsLoopHangs() {
         aLeads();
-        a.passes(9.9);
+        a.passes(4.9);
         assertThat(a.leadership.isLeader()).isTrue();
         a.passes(0.1);
         assertThat(a.leadership.isLeader()).isFalse();
@@ -157,12 +174,12 @@ class LeaderCandidateTest {
     void aRenewalWhoseAnswerWasLostIsStillItsOwn() {
         aLeads();
         lease.loseAnswers = true;
-        a.passes(2);
+        a.passes(1);
         a.candidate.round();
         lease.loseAnswers = false;
-        a.passes(2);
+        a.passes(1);
         a.candidate.round();
-        a.passes(2);
+        a.passes(1);
         a.candidate.round();
         assertThat(a.told).containsExactly("leading 1");
         assertThat(a.leadership.isLeader()).isTrue();

@@ -30,7 +30,8 @@ final class TestingLease implements LeaseStore {
         }
         versions++;
         writes++;
-        stored = Optional.of(new LeaseRecord(claim.holder(), claim.address(), claim.term(), "v" + versions));
+        stored = Optional.of(new LeaseRecord(
+                claim.holder(), claim.address(), claim.term(), claim.durationSeconds(), "v" + versions));
         if (loseAnswers) {
             throw new Unavailable("lost", new IllegalStateException());
         }

@@ -90,9 +90,12 @@ final class Informers {
             FailureGroup group = ApiServer.convert(object, FailureGroup.class);
             if (deleted) {
                 cache.remove(GroupSync.key(group));
-                replica.submit(GroupSync.deleted(group));
+                sync.deleted(group);
             } else {
                 cache.put(GroupSync.key(group), group);
+                if (replica.leadership.isLeader()) {
+                    sync.confirmEpoch(group);
+                }
                 enqueue(GroupSync.key(group));
             }
         }
@@ -121,18 +124,20 @@ final class Informers {
         String path = SimGroup.path(copy.getMetadata().getName());
         if (!world.api.isUp() || world.operators.groupsDelayed) {
             enqueue(key, World.nanos(1));
-        } else if (sync.isUpToDate(copy, world.wall())) {
-            reconcile(copy, path);
+        } else if (!sync.mustRead(copy)) {
+            reconcile(copy, copy, path);
         } else if (world.api.has(path)) {
-            reconcile(ApiServer.convert(world.api.model.stored(path), FailureGroup.class), path);
+            reconcile(copy, ApiServer.convert(world.api.model.stored(path), FailureGroup.class), path);
         }
     }
 
-    private void reconcile(FailureGroup group, String path) {
+    private void reconcile(FailureGroup copy, FailureGroup group, String path) {
+        sync.compare(copy, group);
         sync.sync(group, replica.process.nowNanos(), world.wall())
                 .filter(status -> !GroupSync.hasStatus(group, status))
                 .map(status -> GroupSync.document(group, status))
                 .ifPresent(document -> replica.process.after(DELAY_NANOS, () -> {
+                    sync.markOutdated(copy);
                     boolean written = world.api
                             .patch(
                                     path + "/status?fieldManager=fusebox-operator&force=true",

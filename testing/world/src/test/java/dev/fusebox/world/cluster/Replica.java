@@ -40,7 +40,7 @@ public final class Replica implements LeadershipListener {
         this.name = name;
         process = new SimProcess(world);
         leadership = new Leadership(process::nowNanos);
-        redirects = new Redirects(leadership, world.random.split());
+        redirects = new Redirects(leadership, name + ":7443", world.random.split());
         hub = new Hub(Set.of("job", "other"), now(), this::execute);
         informers = new Informers(world, this);
         worker = new ReplicaWorker(world, this);
@@ -99,7 +99,7 @@ public final class Replica implements LeadershipListener {
 
     private void elect() {
         worker.candidate.round();
-        process.after(World.nanos(world.random.nextDouble(2, 2.2)), this::elect);
+        process.after(World.nanos(world.random.nextDouble(1, 1.1)), this::elect);
     }
 
     private void execute(HubEffect effect) {
