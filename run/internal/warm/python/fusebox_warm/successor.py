@@ -12,7 +12,7 @@ import struct
 import sys
 import time
 
-from . import journal, proxy, resources
+from . import journal, proxy, rendezvous, resources
 from .preload import Preloader
 
 # fusebox-run spares processes of this name when it ends the command.
@@ -144,6 +144,7 @@ class _Successor:
         self._listener.close()
         os.close(self._supervisor)
         journal.append(next_journal, self._libraries.entries)
+        rendezvous.await_rank_0()
         log(self._folder, f"{self._program} starts in its successor")
         return str(next_journal)
 
