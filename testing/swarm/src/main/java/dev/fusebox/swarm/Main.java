@@ -36,7 +36,11 @@ public final class Main implements Callable<Integer> {
 
     private static final long CLEAN_UP_SECONDS = 60;
 
-    @Option(names = "--agents", paramLabel = "N", defaultValue = "1000", description = "agents in all (1000)")
+    @Option(
+            names = "--agents",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description = "agents in all; the operators get 384 MiB for each 5000 (1000)")
     private int agents;
 
     @Option(names = "--group-size", paramLabel = "N", defaultValue = "8", description = "members of each group (8)")

@@ -110,7 +110,7 @@ final class Run {
         lines.say("starting etcd and an API server");
         try (ControlPlane plane = new ControlPlane(plan.programs(), work);
                 KubernetesClient client = plane.client();
-                Operators operators = new Operators(plan.root(), work, plane, client, plan.tls())) {
+                Operators operators = new Operators(plan.root(), work, plane, client, plan.tls(), layout.agents())) {
             lines.say("making " + layout.nodes() + " nodes, " + layout.agents() + " pods and " + layout.groups()
                     + " groups in " + layout.namespaces() + " namespaces");
             List<List<Member>> members = new Population(client, layout, plan.tls()).make();

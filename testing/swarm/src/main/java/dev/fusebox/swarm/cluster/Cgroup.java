@@ -10,14 +10,11 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The control groups of one process, with the memory limit that the chart sets: one folder in each hierarchy that counts (v1), or one in the
+ * The control groups of one process, with a memory limit: one folder in each hierarchy that counts (v1), or one in the
  * single hierarchy (v2). Empty where none can be made; the process is then measured by /proc.
  */
 final class Cgroup implements AutoCloseable {
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
-
-    /** The operator's limit in the chart. */
-    private static final long MEMORY_LIMIT_BYTES = 384L << 20;
 
     private static final int REMOVE_TRIES = 100;
     private static final long REMOVE_PAUSE_NANOS = 20_000_000;
@@ -31,7 +28,7 @@ final class Cgroup implements AutoCloseable {
     }
 
     /** Makes it, if this user may. */
-    static Optional<Cgroup> make(String name) {
+    static Optional<Cgroup> make(String name, int limitMebibytes) {
         boolean unified = Files.exists(ROOT.resolve("cgroup.controllers"));
         Map<String, Path> folders = new LinkedHashMap<>();
         Cgroup made = new Cgroup(unified, folders);
@@ -46,7 +43,7 @@ final class Cgroup implements AutoCloseable {
             }
             Files.writeString(
                     made.folder("memory").resolve(unified ? "memory.max" : "memory.limit_in_bytes"),
-                    Long.toString(MEMORY_LIMIT_BYTES));
+                    Long.toString((long) limitMebibytes << 20));
             return Optional.of(made);
         } catch (IOException forbidden) {
             made.close();

@@ -31,11 +31,19 @@ public final class OperatorReplica implements AutoCloseable {
      * @param libraries folder with its jars
      * @param options of the JVM
      */
-    OperatorReplica(String name, Path libraries, List<String> options, boolean tls, Path kubeconfig, Path work) {
+    OperatorReplica(
+            String name,
+            Path libraries,
+            List<String> options,
+            OperatorMemory memory,
+            boolean tls,
+            Path kubeconfig,
+            Path work) {
         this.name = name;
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(options);
+        words.addAll(memory.javaOptions());
         words.addAll(List.of("-cp", libraries + "/*", "dev.fusebox.operator.Main", "--insecure"));
         if (tls) {
             words.add("--trust-domain=" + Certificates.TRUST_DOMAIN);
@@ -58,7 +66,7 @@ public final class OperatorReplica implements AutoCloseable {
                         "MALLOC_ARENA_MAX",
                         "1"),
                 work.resolve(name + ".log"),
-                Cgroup.make("fusebox-swarm-" + ProcessHandle.current().pid() + "-" + name));
+                Cgroup.make("fusebox-swarm-" + ProcessHandle.current().pid() + "-" + name, memory.limitMebibytes()));
     }
 
     public String name() {

@@ -39,10 +39,12 @@ public final class Operators implements AutoCloseable {
     private final Path work;
     private final Path kubeconfig;
     private final boolean tls;
+    private final OperatorMemory memory;
     private int started;
 
     /** Installs the chart's objects; no replica runs yet. */
-    public Operators(Path root, Path work, ControlPlane plane, KubernetesClient client, boolean tls) {
+    public Operators(Path root, Path work, ControlPlane plane, KubernetesClient client, boolean tls, int agents) {
+        this.memory = OperatorMemory.of(agents);
         this.tls = tls;
         this.root = root;
         this.work = work;
@@ -87,6 +89,7 @@ public final class Operators implements AutoCloseable {
                     "fusebox-operator-" + ++started,
                     root.resolve("operator/target/fusebox-operator/lib"),
                     options(),
+                    memory,
                     tls,
                     kubeconfig,
                     work));
