@@ -4,6 +4,7 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.OperatorMessage;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * write stores the burn and the next epoch together. Not thread-safe; time is an argument.
  */
 public final class GroupController {
-    /** Delay between a burn and the next epoch, so that reports of simultaneous failures arrive first. */
+    /** Delay between a burn and the next epoch, in which other applications fail too, or the fate restarts them. */
     private static final long REFORM_DELAY_NANOS = 1_000_000_000L;
 
     private final AgentStates agentStates;
@@ -431,7 +432,7 @@ public final class GroupController {
         boolean mayBegin = isConfirmed() || burnIsQueued || (persisted.isAway(nowNanos) && tooFewOut);
         if (ready.size() < spec.minMembers()) {
             waiting.onPods(selected, uids(ready), spec.minMembers());
-        } else if (!mayBegin || !settled || nowNanos - burntNanos < REFORM_DELAY_NANOS) {
+        } else if (!mayBegin || !settled || isTooSoon(nowNanos)) {
             waiting.on("members to settle");
         } else {
             leftTooFewOut = tooFewOut;
@@ -442,6 +443,14 @@ public final class GroupController {
             members.announce(incidents.of(epoch - 1).flatMap(Incident::firstError));
             waiting.forms(nowNanos);
         }
+    }
+
+    /** The delay is skipped if a member is unreachable and the others are only notified: none of them goes down. */
+    private boolean isTooSoon(long nowNanos) {
+        boolean skipped = spec.fate() == Fate.NOTIFY
+                && cases.open().stream()
+                        .anyMatch(c -> c.epoch() == epoch && c.verdict().equals("Unreachable"));
+        return !skipped && nowNanos - burntNanos < REFORM_DELAY_NANOS;
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;
 import java.util.List;
 import java.util.function.Supplier;
@@ -40,16 +41,23 @@ class ReformTest {
 
     @Test
     void aMemberThatIsUnreachableDoesNotDelayTheNextEpoch() {
-        assertThat(epochOneSecondAfterTheBurn(true)).isEqualTo(2);
+        assertThat(epochAfterTheBurn(Fate.NOTIFY, true, 100)).isEqualTo(2);
+    }
+
+    @Test
+    void membersThatTheFateRestartsGetASecondToGoDown() {
+        assertThat(epochAfterTheBurn(Fate.RESTART_CONTAINERS, true, 900)).isEqualTo(1);
+        assertThat(epochAfterTheBurn(Fate.RESTART_CONTAINERS, true, 1_000)).isEqualTo(2);
     }
 
     @Test
     void aSilentMemberWithoutAVerdictIsWaitedFor() {
-        assertThat(epochOneSecondAfterTheBurn(false)).isEqualTo(1);
+        assertThat(epochAfterTheBurn(Fate.NOTIFY, false, 1_000)).isEqualTo(1);
     }
 
-    private static long epochOneSecondAfterTheBurn(boolean verdict) {
+    private static long epochAfterTheBurn(Fate fate, boolean verdict, long milliseconds) {
         VirtualCluster cluster = VirtualCluster.intact(4);
+        cluster.controller.spec(new TestingSpec().fate(fate).spec());
         for (int observer : List.of(0, 2, 3)) {
             if (verdict) {
                 cluster.accuse(observer, 1, 1);
@@ -57,7 +65,7 @@ class ReformTest {
             cluster.report(observer, 1, FuseState.BURNT);
         }
         cluster.run(0);
-        return cluster.run(1_000).epoch();
+        return cluster.run(milliseconds).epoch();
     }
 
     @Test
