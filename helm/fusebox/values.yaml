@@ -17,8 +17,8 @@ podDisruptionBudget:
 # How the operator logs: plain text with key=value, or one JSON object in each line.
 logFormat: plain
 
-# Whether the operator may read nodes, and the Leases that their kubelets renew, in the whole cluster. Without it everything is
-# detected and told, and no action is ever taken.
+# Whether the operator may read nodes, and the Leases that their kubelets renew, in the whole cluster. Without it members are still
+# notified, and agents still restart their pods under fate RestartContainers, but the operator repairs nothing.
 nodeFacts:
   enabled: true
 

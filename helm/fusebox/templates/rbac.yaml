@@ -34,7 +34,7 @@ rules:
 ---
 {{- end }}
 {{- if .Values.nodeFacts.enabled }}
-{{- /* The second channel: nodes and the Leases that their kubelets renew. Without it no action is ever taken. */}}
+{{- /* The second channel: nodes and the Leases that their kubelets renew. Without it the operator repairs nothing. */}}
 {{- $rules := `
 - apiGroups: [""]
   resources: [nodes]
