@@ -523,7 +523,7 @@
       </build>
     </profile>
 
-    <!-- Benchmarks: mvn -Pbench -pl testing/bench -am package; docs/reference/detectors.md has the command that runs them. -->
+    <!-- Benchmarks: mvn -Pbench -pl testing/bench -am package; docs/develop/figures.md has the command that runs them. -->
     <profile>
       <id>bench</id>
       <modules>

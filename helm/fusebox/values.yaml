@@ -115,7 +115,7 @@ metrics:
   authorization: false
 
 monitoring:
-  # Objects of the Prometheus operator: scrapes of the operator and of the agents, and alerts (docs/runbooks.md).
+  # Objects of the Prometheus operator: scrapes of the operator and of the agents, and alerts (docs/operate/runbooks.md).
   serviceMonitor: false
   podMonitor: false
   rules: false
@@ -137,6 +137,7 @@ resources:
 # The operator's PriorityClass. Choose one at least as high as that of your workloads, or their pods can preempt the operator.
 priorityClassName: ""
 
+# Where the operator's pods may run.
 nodeSelector:
   kubernetes.io/os: linux
 tolerations: []

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>fusebox-bench</artifactId>
   <name>Fusebox benchmarks</name>
-  <description>What a heartbeat and a handshake cost. Only built with -Pbench; see docs/reference/detectors.md.</description>
+  <description>What a heartbeat and a handshake cost. Only built with -Pbench; see docs/develop/figures.md.</description>
 
   <properties>
     <jmh.version>1.37</jmh.version>

@@ -111,7 +111,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Ten minutes of idling and the like; their numbers go to docs/reference. -->
+    <!-- Ten minutes of idling and the like; their numbers go to docs/develop/figures.md. -->
     <profile>
       <id>e2e-long</id>
       <properties>

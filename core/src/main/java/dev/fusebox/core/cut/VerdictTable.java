@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Rows 1 to 8 of the protocol's verdict table (docs/concepts/protocol.md), one method per row. The first row that
+ * Rows 1 to 8 of the protocol's verdict table (docs/develop/protocol.md), one method per row. The first row that
  * applies decides. Row 9 concerns the evaluator itself and is in {@link IsolationRule}.
  */
 public final class VerdictTable {

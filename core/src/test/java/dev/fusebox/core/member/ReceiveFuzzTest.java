@@ -21,7 +21,7 @@ import java.util.Set;
 
 /**
  * Whatever peers and strangers send, whenever, and whatever breaks meanwhile: nothing is thrown; and what is refused is counted and
- * changes nothing that can be seen. The inputs beside this test run with every build; see docs/reference/fuzzing.md for more.
+ * changes nothing that can be seen. The inputs beside this test run with every build; see docs/develop/fuzzing.md for more.
  */
 class ReceiveFuzzTest {
     /** Longer sequences find nothing that two sequences of this length do not. */

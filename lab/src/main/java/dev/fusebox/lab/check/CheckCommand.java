@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Explores every interleaving of a small group of the fuse's own classes: messages late or lost, agents that die",
             "at every step and start again with or without what they kept, stalls, signals, cut links, verdicts, time-outs.",
-            "Exits 1 with the shortest way to a violation if there is one. What is explored: docs/concepts/fuse-model.md."
+            "Exits 1 with the shortest way to a violation if there is one. What is explored: docs/develop/fuse-model.md."
         },
         mixinStandardHelpOptions = true)
 public final class CheckCommand implements Callable<Integer> {

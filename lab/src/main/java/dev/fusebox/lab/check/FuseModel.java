@@ -6,7 +6,7 @@ import java.util.StringJoiner;
 /**
  * The model of a group in which each member runs the agent's fuse table. Steps come from the members
  * ({@link MemberSteps}), the network ({@link NetworkSteps}) and faults ({@link FaultSteps}).
- * {@code docs/concepts/fuse-model.md} explains what the model leaves out, and why that hides no violation.
+ * {@code docs/develop/fuse-model.md} explains what the model leaves out, and why that hides no violation.
  */
 final class FuseModel implements Model {
     private final SearchBounds bounds;

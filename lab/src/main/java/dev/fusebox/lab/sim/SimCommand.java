@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 /** {@code ./fusebox lab sim}. */
 @Command(
         name = "sim",
-        description = "Runs a scenario in virtual time, and checks every invariant. See docs/reference/simulator.md.",
+        description = "Runs a scenario in virtual time, and checks every invariant. See docs/develop/simulator.md.",
         mixinStandardHelpOptions = true)
 public final class SimCommand implements Callable<Integer> {
     private static final int VIOLATED = 1;

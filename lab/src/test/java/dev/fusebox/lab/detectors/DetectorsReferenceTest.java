@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** The reference page must match the ranges that the code enforces. */
 class DetectorsReferenceTest {
-    private static final Path PAGE = Path.of("../docs/reference/detectors.md");
+    private static final Path PAGE = Path.of("../docs/develop/detectors.md");
 
     /** The page describes derived defaults with these texts instead of numbers. */
     private static final Map<String, String> FOLLOWS =
