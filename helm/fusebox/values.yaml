@@ -17,8 +17,8 @@ podDisruptionBudget:
 # How the operator logs: plain text with key=value, or one JSON object in each line.
 logFormat: plain
 
-# Whether the operator may read nodes, and the Leases that their kubelets renew, in the whole cluster. Without it everything is
-# detected and told, and no action is ever taken.
+# Whether the operator may read nodes, and the Leases that their kubelets renew, in the whole cluster. Without it members are still
+# notified, and agents still restart their pods under fate RestartContainers, but the operator repairs nothing.
 nodeFacts:
   enabled: true
 
@@ -115,7 +115,7 @@ metrics:
   authorization: false
 
 monitoring:
-  # Objects of the Prometheus operator: scrapes of the operator and of the agents, and alerts (docs/runbooks.md).
+  # Objects of the Prometheus operator: scrapes of the operator and of the agents, and alerts (docs/operate/runbooks.md).
   serviceMonitor: false
   podMonitor: false
   rules: false
@@ -137,6 +137,7 @@ resources:
 # The operator's PriorityClass. Choose one at least as high as that of your workloads, or their pods can preempt the operator.
 priorityClassName: ""
 
+# Where the operator's pods may run.
 nodeSelector:
   kubernetes.io/os: linux
 tolerations: []
