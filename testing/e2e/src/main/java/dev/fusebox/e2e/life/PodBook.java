@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ final class PodBook implements AutoCloseable {
     private static final String AGENT = "fusebox-agent";
     /** As the sidecar's restartPolicyRules have it. */
     private static final int RESTART_ALL = 88;
+    /** The kubelet cuts times to the second, which would date a restart before the cause that allowed it. */
+    private static final Duration REST_OF_THE_SECOND = Duration.ofMillis(999);
 
     private final Map<String, String> nodes = new ConcurrentHashMap<>();
     private final Set<String> seen = ConcurrentHashMap.newKeySet();
@@ -56,7 +59,7 @@ final class PodBook implements AutoCloseable {
                 .flatMap(PodBook::ends)
                 .filter(end -> end.getExitCode() == RESTART_ALL && seen.add(uid + end.getFinishedAt()))
                 .map(end -> new OperatorAction.ToPod(
-                        Instant.parse(end.getFinishedAt()),
+                        Instant.parse(end.getFinishedAt()).plus(REST_OF_THE_SECOND),
                         OperatorAction.Kind.RESTARTED,
                         pod.getMetadata().getNamespace(),
                         pod.getMetadata().getName(),
