@@ -71,12 +71,14 @@ final class Agent {
     private final ProtocolLoop loop;
     private final LocalApi local;
     private final PodLifecycle pod;
+    private final int localPort;
 
-    private Agent(EventLoop eventLoop, ProtocolLoop loop, LocalApi local, PodLifecycle pod) {
+    private Agent(EventLoop eventLoop, ProtocolLoop loop, LocalApi local, PodLifecycle pod, int localPort) {
         this.eventLoop = eventLoop;
         this.loop = loop;
         this.local = local;
         this.pod = pod;
+        this.localPort = localPort;
     }
 
     /**
@@ -208,14 +210,15 @@ final class Agent {
                         pod.restarts(),
                         pod.checks(),
                         credentials));
-        listen(
+        HttpEndpoint localEndpoint = listen(
                 "--local-port",
                 Optional.of(InetAddress.getByAddress("localhost", LOCAL_API_ADDRESS)),
                 options.localPort(),
                 address -> HttpEndpoint.listen(eventLoop, address, local));
         listenForHealth(options, address -> HttpEndpoint.listen(eventLoop, address, health));
 
-        Agent agent = new Agent(eventLoop, loop, local, pod);
+        Agent agent =
+                new Agent(eventLoop, loop, local, pod, localEndpoint.address().getPort());
         eventLoop.execute(() -> agent.begin(options, handlers, operator));
         new ApplicationSampler(self, eventLoop, loop, pod.application()::takeStep, random.split()).start();
         // After a crash, the saved state may be newer than the group files that the previous session left.
@@ -243,6 +246,11 @@ final class Agent {
 
     private static boolean isTls(Roster roster, MemberId id) {
         return roster.member(id).filter(m -> PeerAddress.isTls(m.address())).isPresent();
+    }
+
+    /** Returns the address of the local API, as FUSEBOX_ENDPOINT takes it. */
+    String endpoint() {
+        return "http://127.0.0.1:" + localPort;
     }
 
     /** Shuts down gracefully. Blocks until the last messages are acknowledged, normally for at most a second. */

@@ -57,6 +57,8 @@ final class CommandLineArguments {
                     "PORT",
                     "For other agents. Default: that of the own address in the roster file, or 7946."))
             .addOption(withValue("local-port", "PORT", "For the application, on 127.0.0.1. Default: 7117."))
+            .addOption(flag(
+                    "print-endpoint", "Print the local API's address once it listens. Useful with --local-port 0."))
             .addOption(withValue("health-port", "PORT", "Health and metrics. Default: 7118."))
             .addOption(new Option("h", "help", false, "Show this help message and exit."))
             .addOption(new Option("V", "version", false, "Print version information and exit."));

@@ -17,12 +17,14 @@ public final class Main {
      */
     public static void main(String[] arguments) {
         AgentOptions options;
+        boolean printEndpoint;
         try {
             CommandLineArguments known = new CommandLineArguments(arguments);
             if (known.printHelpOrVersion(System.out)) {
                 return;
             }
             options = new AgentOptionsParser(known).options(System.getenv());
+            printEndpoint = known.has("print-endpoint");
         } catch (UsageException wrong) {
             exit(EXIT_USAGE, firstLine(wrong));
             return;
@@ -39,6 +41,9 @@ public final class Main {
         try {
             Agent agent = Agent.start(options, counts, files, () -> exit(RestartController.EXIT_CODE, files, log));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(agent, files, log), "fusebox-end"));
+            if (printEndpoint) {
+                System.out.println(agent.endpoint());
+            }
         } catch (IOException cannot) {
             exit(EXIT_FAILED, firstLine(cannot));
         }

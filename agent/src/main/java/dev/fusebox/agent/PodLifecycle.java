@@ -83,6 +83,9 @@ public final class PodLifecycle
         if (restarts.pending() || hasFailed()) {
             return ApplicationState.APPLICATION_FAILED_STATE;
         }
+        if (application.finished()) {
+            return ApplicationState.APPLICATION_FINISHED;
+        }
         return application.everHeld() || checks.armed()
                 ? ApplicationState.APPLICATION_HEALTHY
                 : ApplicationState.APPLICATION_UNKNOWN;

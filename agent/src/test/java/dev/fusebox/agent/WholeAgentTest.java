@@ -182,6 +182,21 @@ class WholeAgentTest {
     }
 
     @Test
+    void theOperatorLearnsThatASupervisorHasFinished() throws Exception {
+        RunningAgent agent = fromOperator(operator, "127.0.0.1");
+        operator.awaitAttached();
+
+        agent.ask("POST /v1/leave", "Fusebox-Client: run");
+
+        // The hello and other summaries may come first.
+        ApplicationState reported = ApplicationState.APPLICATION_UNKNOWN;
+        for (int message = 0; message < 10 && reported == ApplicationState.APPLICATION_UNKNOWN; message++) {
+            reported = operator.next().getIdle().getApplication();
+        }
+        assertThat(reported).isEqualTo(ApplicationState.APPLICATION_FINISHED);
+    }
+
+    @Test
     void anHttpPreStopHookMayUseThePodsOtherAddressFamily() throws Exception {
         assumeTrue(NetworkInterface.getByInetAddress(InetAddresses.forString("::1")) != null, "no IPv6 here");
         RunningAgent agent = fromOperator(operator, "::1");

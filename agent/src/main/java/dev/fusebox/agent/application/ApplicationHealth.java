@@ -29,6 +29,7 @@ public final class ApplicationHealth implements NoticeListener {
     private boolean checkFailed;
     private boolean everHeld;
     private boolean left;
+    private boolean leftBySupervisor;
     private boolean terminating;
 
     /** The application has restarted, and has not waited for its group since. */
@@ -71,6 +72,14 @@ public final class ApplicationHealth implements NoticeListener {
     /** Returns whether the application has left, or its pod terminates. */
     public boolean leaving() {
         return left || terminating || exits.hasNetworkPrestop();
+    }
+
+    /**
+     * Returns whether a supervisor has left and ended. The leave of another application does not count, because its
+     * next life may begin without a lifeline, and so unnoticed.
+     */
+    public boolean finished() {
+        return left && leftBySupervisor && lifelines.isEmpty();
     }
 
     /** Returns the number of progress reports. */
@@ -120,6 +129,7 @@ public final class ApplicationHealth implements NoticeListener {
         }
         if (exited.isEmpty() && lifelines.allLeft()) {
             left = true;
+            leftBySupervisor = caller.supervisor();
             environment.accept(new Input.ApplicationLeaving(reason));
         }
     }

@@ -22,6 +22,23 @@ class ApplicationHealthTest {
     }
 
     @Test
+    void aSupervisorHasFinishedFromItsEndAfterALeaveUntilTheNextLife() {
+        Runnable close = health.lifelineOpened(RUN);
+        health.leave(RUN, "");
+        assertThat(health.finished()).as("while it waits for the others").isFalse();
+        close.run();
+        assertThat(health.finished()).isTrue();
+        health.lifelineOpened(RUN).run();
+        assertThat(health.finished()).isFalse();
+    }
+
+    @Test
+    void theLeaveOfAnotherApplicationIsNoFinish() {
+        health.leave(A, "");
+        assertThat(health.finished()).isFalse();
+    }
+
+    @Test
     void theMemberLeavesWithItsLastProcess() {
         Runnable closeA = health.lifelineOpened(A);
         health.lifelineOpened(B);

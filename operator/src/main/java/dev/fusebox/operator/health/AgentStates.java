@@ -292,6 +292,12 @@ public final class AgentStates {
                 .isPresent();
     }
 
+    boolean applicationFinished(String uid) {
+        return agent(uid)
+                .filter(a -> a.application == ApplicationState.APPLICATION_FINISHED)
+                .isPresent();
+    }
+
     /** Returns the agent's latest report about the group. */
     Optional<GroupReport> report(String uid, String group) {
         return agent(uid).map(a -> a.groups.get(group));

@@ -43,7 +43,7 @@ record MemberEligibility(
 
     /**
      * Returns whether the pod may be in the first revision: its agent is attached, knows of the last burn and is
-     * reachable, and its application has not failed.
+     * reachable, and its application has neither failed nor finished.
      */
     boolean mayForm(PodFact pod) {
         return agentStates.isAttached(pod.uid()) && isEligible(pod.uid());
@@ -71,13 +71,14 @@ record MemberEligibility(
 
     /**
      * Returns whether an epoch need not wait for the pods that are not ready. A pod that its peers have found
-     * unreachable is not waited for, unless it was killed.
+     * unreachable is not waited for, unless it was killed. Nor is one that has finished.
      *
      * @param changedNanos when the set of ready pods last changed
      */
     boolean isSettled(List<PodFact> selected, Set<String> ready, long changedNanos) {
-        List<PodFact> absent =
-                selected.stream().filter(pod -> !ready.contains(pod.uid())).toList();
+        List<PodFact> absent = selected.stream()
+                .filter(pod -> !ready.contains(pod.uid()) && !agentStates.applicationFinished(pod.uid()))
+                .toList();
         return absent.stream().noneMatch(this::comesBack)
                 && (nowNanos - changedNanos >= SETTLE_NANOS || absent.stream().allMatch(this::isUnreachable));
     }
@@ -99,7 +100,10 @@ record MemberEligibility(
     }
 
     private boolean isEligible(String uid) {
-        return !agentStates.applicationFailed(uid) && aware(uid) && !outOfReach(uid);
+        return !agentStates.applicationFailed(uid)
+                && !agentStates.applicationFinished(uid)
+                && aware(uid)
+                && !outOfReach(uid);
     }
 
     /** Returns whether all fresh probes by the member's voters fail. An epoch with such a member would never form. */

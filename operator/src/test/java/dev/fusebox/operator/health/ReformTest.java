@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.FuseState;
 import java.util.List;
 import java.util.function.Supplier;
@@ -41,6 +42,21 @@ class ReformTest {
     @Test
     void aMemberThatIsUnreachableDoesNotDelayTheNextEpoch() {
         assertThat(epochOneSecondAfterTheBurn(true)).isEqualTo(2);
+    }
+
+    @Test
+    void aFinishedMemberIsNeitherWaitedForNorInTheNextEpochUntilItStartsAgain() {
+        VirtualCluster cluster = VirtualCluster.intact(3);
+        cluster.agentStates.application(VirtualCluster.uid(2), ApplicationState.APPLICATION_FINISHED);
+        assertThat(cluster.run(100).roster()).as("its own epoch keeps it").hasSize(3);
+        List.of(0, 1, 2).forEach(member -> cluster.report(member, 1, FuseState.BURNT));
+        cluster.run(0);
+
+        assertThat(cluster.run(1_000).epoch()).isEqualTo(2);
+        assertThat(cluster.run(5_000).roster()).containsExactly(VirtualCluster.uid(0), VirtualCluster.uid(1));
+
+        cluster.agentStates.application(VirtualCluster.uid(2), ApplicationState.APPLICATION_HEALTHY);
+        assertThat(cluster.run(100).roster()).hasSize(3);
     }
 
     @Test
