@@ -2,6 +2,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -15,8 +16,12 @@ import (
 	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
+	"fusebox.dev/run/internal/standalone"
 	"fusebox.dev/run/internal/supervise"
 )
+
+// version is set by the build.
+var version = "development"
 
 // The command dies with the thread that started it: that must be the first, which ends with the process.
 func init() { runtime.LockOSThread() }
@@ -25,30 +30,43 @@ func main() { os.Exit(run()) }
 
 func run() int {
 	o, err := options.Parse(os.Args[1:], os.Getenv, os.Stdout)
-	if errors.Is(err, flag.ErrHelp) {
+	switch {
+	case errors.Is(err, flag.ErrHelp):
 		return 0
-	}
-	if err != nil {
+	case err != nil:
 		return failed(err)
-	}
-	client, err := agent.At(o.Endpoint)
-	if err != nil {
-		return failed(err)
-	}
-	if o.PreStop {
-		if err := client.Terminating(context.Background()); err != nil {
-			return failed(err)
-		}
+	case o.Version:
+		os.Stdout.WriteString("fusebox-run " + version + "\n")
 		return 0
+	case o.PreStop:
+		return preStop(o)
 	}
 	file, err := process.Find(o.Command[0], os.Getenv("PATH"))
 	if err != nil {
 		return failed(err)
 	}
-	group := &meeting.Group{
-		Client: client, Name: o.Group, Patience: o.Wait, ContactPatience: 5 * time.Second, TakesJoiners: o.TakesJoiners, Log: log,
+	if o.Members.Hosts != nil {
+		return runStandalone(o, file)
 	}
-	err = group.Begin(context.Background())
+	return runInPod(o, file)
+}
+
+func preStop(o options.Options) int {
+	client, err := agent.At(o.Endpoint)
+	if err == nil {
+		err = client.Terminating(context.Background())
+	}
+	if err != nil {
+		return failed(err)
+	}
+	return 0
+}
+
+func runInPod(o options.Options, file string) int {
+	group, err := groupAt(o.Endpoint, o)
+	if err == nil {
+		err = group.Begin(context.Background())
+	}
 	var none meeting.NoAgentError
 	if errors.As(err, &none) && o.AgentOptional {
 		log(err.Error() + ": the command runs alone")
@@ -57,22 +75,61 @@ func run() int {
 	if err != nil {
 		return failed(err)
 	}
+	return superviseCommand(o, file, group, &group.Client, process.PassedOn())
+}
+
+func runStandalone(o options.Options, file string) int {
+	o.Group = cmp.Or(o.Group, "job")
+	signals := process.PassedOn()
+	ctx, release := supervise.UntilTold(signals)
+	job, err := standalone.Join(ctx, o.Members, o.Group, o.Wait, log)
+	release()
+	if err != nil {
+		return failed(err)
+	}
+	// For a command that uses the agent's local API itself.
+	os.Setenv("FUSEBOX_ENDPOINT", job.Endpoint())
+	var code int
+	if job.Group, err = groupAt(job.Endpoint(), o); err != nil {
+		code = failed(err)
+	} else {
+		code = superviseCommand(o, file, job, &job.Client, signals)
+	}
+	ctx, release = supervise.UntilTold(signals)
+	defer release()
+	job.End(ctx, code)
+	return code
+}
+
+func groupAt(endpoint string, o options.Options) (*meeting.Group, error) {
+	client, err := agent.At(endpoint)
+	return &meeting.Group{
+		Client: client, Name: o.Group, Patience: o.Wait, ContactPatience: o.AgentWait, Quiet: 5 * time.Second, TakesJoiners: o.TakesJoiners, Log: log,
+	}, err
+}
+
+// superviseCommand returns the exit code. client is the one that the group uses.
+func superviseCommand(o options.Options, file string, group supervise.Group, client *agent.Client, signals <-chan os.Signal) int {
 	host := process.NewHost()
 	host.KeptErrorLines = o.ErrorLines
-	group.Client.OnHang = (&diagnose.Reporter{Client: client, Host: host, OnHang: o.OnHang, Log: log}).Report
+	client.OnHang = (&diagnose.Reporter{Client: *client, Host: host, OnHang: o.OnHang, Log: log}).Report
 	toRun := &command{Host: host, file: file, words: o.Command, environment: os.Environ(), dialects: o.Dialects, grace: o.Grace}
 	if o.Warm {
 		defer toRun.keepWarm()()
 	}
-	return (&supervise.Supervisor{
+	supervisor := &supervise.Supervisor{
 		Group:       group,
 		Command:     toRun,
-		Signals:     process.PassedOn(),
+		Signals:     signals,
 		Lifeline:    client.Hold(),
 		Restarts:    o.Restarts,
 		GiveUpAfter: o.GiveUpAfter,
 		Log:         log,
-	}).Run()
+	}
+	if o.WaitForAll {
+		supervisor.ExitBarrier = o.Wait
+	}
+	return supervisor.Run()
 }
 
 func failed(err error) int {

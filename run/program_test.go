@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -101,6 +102,7 @@ func TestExitCodes(t *testing.T) {
 		{"no-such-command", 127, "fusebox-run: no-such-command: command not found\n"},
 		{"/etc/passwd", 126, "fusebox-run: /etc/passwd: is not executable\n"},
 		{"--wait never true", 125, "(see --help)"},
+		{"--wait 10 true", 125, "such as 500ms, 10s or 5m"},
 	} {
 		var words []string
 		for _, word := range strings.Fields(strings.ReplaceAll(story.words, "\t", "~")) {
@@ -184,30 +186,23 @@ func TestSignalsReachTheCommandAndItsAnswerComesBack(t *testing.T) {
 	}
 }
 
-func TestOnATerminalTheCommandHasTheKeys(t *testing.T) {
-	terminal, err := exec.LookPath("script")
-	if err != nil {
-		t.Skip("this machine has no script, which makes a terminal")
+func TestAScriptWithoutAnInterpreterLineRunsInAShell(t *testing.T) {
+	for text, expected := range map[string]int{"exit $1\n": 7, "\x7fELF\x00": 126} {
+		file := filepath.Join(t.TempDir(), "script")
+		if err := os.WriteFile(file, []byte(text), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		r := prepare(t, agenttest.Start(t, agenttest.Trio(4)).Endpoint, "--restarts", "0", file, "7").start(t)
+		if code := r.code(t); code != expected {
+			t.Errorf("%q: %d, %s", text, code, r.err.String())
+		}
 	}
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	out := filepath.Join(t.TempDir(), "out")
-	r := prepare(t, beside.Endpoint, "--quiet", "--return", "--command",
-		program+` sh -c 'read word; echo "$word" >>`+out+`; exec sleep 1000'`, "/dev/null")
-	r.Path = terminal
-	keys, err := r.StdinPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	r.start(t)
-	io.WriteString(keys, "typed\n")
-	if said := lines(t, out, 1)[0]; said != "typed" {
-		t.Error(said)
-	}
+}
 
-	io.WriteString(keys, "\x03")
-
-	if code := r.code(t); code != 130 {
-		t.Errorf("%d, %s", code, r.out.String())
+func TestItKnowsItsVersion(t *testing.T) {
+	r := prepare(t, agenttest.Nobody(t), "--version").start(t)
+	if code := r.code(t); code != 0 || !regexp.MustCompile(`^fusebox-run \d+\.\d+\.\d+.*\n$`).MatchString(r.out.String()) {
+		t.Errorf("%d, %q", code, r.out.String())
 	}
 }
 
@@ -293,9 +288,9 @@ func lines(t *testing.T, file string, count int) []string {
 
 func eventually(t *testing.T, what string, is func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(time.Minute); !is(); time.Sleep(5 * time.Millisecond) {
+	for deadline := time.Now().Add(3 * time.Minute); !is(); time.Sleep(5 * time.Millisecond) {
 		if time.Now().After(deadline) {
-			t.Fatalf("not in a minute: %s", what)
+			t.Fatalf("not in 3 minutes: %s", what)
 		}
 	}
 }

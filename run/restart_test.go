@@ -74,3 +74,19 @@ func TestProcessesInTheBackgroundAreNotEndedSilently(t *testing.T) {
 		t.Errorf("%d, %s", code, r.err.String())
 	}
 }
+
+func TestAJobThatFailsTheSameWayIsGivenUp(t *testing.T) {
+	beside := agenttest.Start(t, agenttest.Trio(4))
+	beside.Reform(t)
+
+	r := prepare(t, beside.Endpoint, "--give-up-after", "2", "sh", "-c", `echo $FUSEBOX_EPOCH; echo no space left >&2; exit $((FUSEBOX_EPOCH == 4 ? 9 : 3))`).start(t)
+
+	if code := r.code(t); code != 123 || r.out.String() != "4\n5\n6\n" {
+		t.Errorf("%d after the epochs %q", code, r.out.String())
+	}
+	last := "epoch 6 ended because trainer-2 failed first, with exit code 3, at step 7; its last error lines:\n  | no space left\n" +
+		"fusebox-run: the job has failed 2 times with the same exit code at the same step: ending with exit code 123"
+	if !strings.Contains(r.err.String(), last) || !slices.Contains(beside.Story(), "left") {
+		t.Errorf("%q, %s", beside.Story(), r.err.String())
+	}
+}

@@ -117,11 +117,11 @@ func (j *warmJob) started(epoch int, expected string) int {
 	return pid
 }
 
-// processes returns how many processes have the job's working directory.
-func (j *warmJob) processes() (count int) {
+// processesIn returns how many processes have that working directory.
+func processesIn(folder string) (count int) {
 	links, _ := filepath.Glob("/proc/[0-9]*/cwd")
 	for _, link := range links {
-		if target, _ := os.Readlink(link); target == j.folder {
+		if target, _ := os.Readlink(link); target == folder {
 			count++
 		}
 	}
@@ -141,7 +141,7 @@ func TestASuccessorRunsTheProgramInEachLaterEpoch(t *testing.T) {
 	if code := j.code(t); code != 7 || strings.Count(j.out.String(), "__main__ ['job.py'] kept\n") != 2 || strings.Count(j.out.String(), "imported") > 1 {
 		t.Errorf("%d, %q", code, j.out.String())
 	}
-	eventually(t, "all successors have ended", func() bool { return j.processes() == 0 })
+	eventually(t, "all successors have ended", func() bool { return processesIn(j.folder) == 0 })
 	if left, _ := filepath.Glob(filepath.Join(j.folder, "fusebox-warm*")); len(left) > 0 {
 		t.Error(left)
 	}
@@ -169,7 +169,7 @@ func TestNoProcessSurvivesAKilledSupervisor(t *testing.T) {
 	j := startWarm(t, warmScene{})
 	j.restart("warm")
 	j.Process.Kill()
-	eventually(t, "program, proxy and successor have ended", func() bool { return j.processes() == 0 })
+	eventually(t, "program, proxy and successor have ended", func() bool { return processesIn(j.folder) == 0 })
 }
 
 func TestEachProcessOfALauncherHasASuccessor(t *testing.T) {
@@ -232,6 +232,39 @@ func TestASuccessorStepsAsideIfItCannotImportAsTheProgramDid(t *testing.T) {
 			j.started(5, "cold")
 		})
 	}
+}
+
+func TestASuccessorStepsAsideIfAnImportOpensAGPU(t *testing.T) {
+	j := startWarm(t, warmScene{
+		// A file stands in for the device.
+		library: "import os, fusebox_warm.resources as r; r._GPUS += (os.path.abspath('gpu'),); held = open('gpu')", files: map[string]string{"gpu": ""},
+	})
+	j.until(1, "steps aside.*importing library opens a GPU")
+	j.beside.Burn("Unreachable")
+	j.started(5, "cold")
+}
+
+func TestASuccessorTakesOverOnlyWhenTheOldProcessHasReleasedItsGPU(t *testing.T) {
+	j := startWarm(t, warmScene{
+		// A lock stands in for the device. The old process holds it until SIGKILL, and the new one fails if it is still held.
+		before: "import fcntl; gpu = open('gpu', 'w'); fcntl.flock(gpu, fcntl.LOCK_EX | fcntl.LOCK_NB); signal.signal(signal.SIGTERM, signal.SIG_IGN)",
+		later:  "sys.exit(0)",
+	})
+	j.restart("warm")
+	if code := j.code(t); code != 0 {
+		t.Error(code)
+	}
+}
+
+func TestASuccessorStepsAsideIfMemoryIsShort(t *testing.T) {
+	j := startWarm(t, warmScene{
+		// A folder stands in for the container's cgroup.
+		library: "import fusebox_warm.resources as r; r.is_memory_short.__defaults__ = ('full',)",
+		files:   map[string]string{"full/memory.max": "1000", "full/memory.current": "900", "full/memory.stat": "inactive_file 10"},
+	})
+	j.until(1, "steps aside.*memory is short")
+	j.beside.Burn("Unreachable")
+	j.started(5, "cold")
 }
 
 func TestTheInstallationsOwnSitecustomizeStillRuns(t *testing.T) {

@@ -44,6 +44,8 @@ type Member struct {
 	Self    bool   `json:"self"`
 	// JoinedRevision is 1 for those that the epoch began with.
 	JoinedRevision int64 `json:"joinedRevision"`
+	// State is Left for a member that has left.
+	State string `json:"state"`
 }
 
 // Groups is the state of all groups of this pod.

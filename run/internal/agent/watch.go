@@ -18,6 +18,8 @@ type EpochEnd struct {
 	Reason string
 	// Removed is whether this member was removed from the group.
 	Removed bool
+	// ByLeave is whether a leave burnt the fuse, as under onLeave: Burn.
+	ByLeave bool
 }
 
 // Watch returns when that epoch of the group is over, or the context ends. An absent agent does not end the epoch. Each stream
@@ -93,7 +95,7 @@ func endIn(state Groups, group string, epoch int64) EpochEnd {
 			return EpochEnd{Reason: fmt.Sprintf("epoch %d has begun", now.Epoch)}
 		}
 		if now.Name == group && now.Epoch == epoch && now.Fuse == "Burnt" {
-			return EpochEnd{Reason: now.Cause.String()}
+			return EpochEnd{Reason: now.Cause.String(), ByLeave: now.Cause.Verdict == "Left"}
 		}
 	}
 	return EpochEnd{}

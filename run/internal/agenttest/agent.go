@@ -27,6 +27,7 @@ type Agent struct {
 	away    bool
 	story   []string
 	old     atomic.Bool
+	first   agent.FirstError
 }
 
 // Start listens on a free port of 127.0.0.1 until the test ends.
@@ -214,6 +215,12 @@ func (a *Agent) handler() http.Handler {
 		a.change(fmt.Sprintf("diagnosis %q %q", found.ErrorLines, found.Output), func() {})
 		w.WriteHeader(204)
 	})
+	routes.HandleFunc("POST /v1/groups/{name}/failure", a.failure)
+	routes.HandleFunc("GET /v1/groups/{name}/first-error", func(w http.ResponseWriter, _ *http.Request) {
+		a.mutex.Lock()
+		defer a.mutex.Unlock()
+		json.NewEncoder(w).Encode(a.first)
+	})
 	routes.HandleFunc("POST /v1/terminating", func(w http.ResponseWriter, _ *http.Request) {
 		a.change("terminating", func() {})
 		w.WriteHeader(204)
@@ -242,6 +249,23 @@ func (a *Agent) handler() http.Handler {
 		}
 		routes.ServeHTTP(w, r)
 	})
+}
+
+// failure takes each report for the first error of its epoch, at step 7, and counts repeats as the operator does.
+func (a *Agent) failure(w http.ResponseWriter, r *http.Request) {
+	var failure agent.Failure
+	json.NewDecoder(r.Body).Decode(&failure)
+	a.change("", func() {
+		repeats := 1
+		if failure.ExitCode == a.first.ExitCode {
+			repeats += a.first.Repeats
+		}
+		a.first = agent.FirstError{
+			Epoch: failure.Epoch, Pod: "trainer-2", ExitCode: failure.ExitCode, Step: new(int64(7)), ErrorLines: failure.ErrorLines,
+			Repeats: repeats, GivenUp: failure.GiveUpAfter > 0 && repeats >= failure.GiveUpAfter,
+		}
+	})
+	w.WriteHeader(204)
 }
 
 func (a *Agent) await(w http.ResponseWriter, r *http.Request) {

@@ -2,6 +2,7 @@
 package meeting
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,8 +24,10 @@ type Group struct {
 	Name string
 	// Patience is how long to wait until the group is intact.
 	Patience time.Duration
-	// ContactPatience is how long to wait for the agent's first answer, and how long to wait for a group without a log line.
+	// ContactPatience is how long to wait for the agent's first answer.
 	ContactPatience time.Duration
+	// Quiet is how long to wait for a group without a log line.
+	Quiet time.Duration
 	// TakesJoiners is whether commands that run go on when a member joins them.
 	TakesJoiners bool
 	Log          func(string)
@@ -36,17 +39,18 @@ type Group struct {
 // NoAgentError says that nothing answers where the agent should be.
 type NoAgentError struct{ cause error }
 
-func (e NoAgentError) Error() string { return fmt.Sprintf("no agent answers: %v", e.cause) }
+func (e NoAgentError) Error() string {
+	return fmt.Sprintf("no agent answers within --agent-wait: %v", e.cause)
+}
 
 func (e NoAgentError) Unwrap() error { return e.cause }
 
 // Begin finds the agent, and the group if none was named.
 func (g *Group) Begin(ctx context.Context) error {
 	pause := asking()
-	ctx, cancel := context.WithTimeoutCause(ctx, g.Patience, fmt.Errorf("this pod was in no group for %v: does a FailureGroup select it?", g.Patience))
-	defer cancel()
+	giveUp := time.Now().Add(g.Patience)
 	contact := time.Now().Add(g.ContactPatience)
-	quietUntil, logged := contact, false
+	quietUntil, logged := time.Now().Add(g.Quiet), false
 	for {
 		known, err := g.Client.Groups(ctx)
 		switch {
@@ -62,6 +66,9 @@ func (g *Group) Begin(ctx context.Context) error {
 			}
 			if len(known.Groups) > 1 {
 				return fmt.Errorf("this pod is in several groups, name one with --group: %s", names(known.Groups))
+			}
+			if time.Now().After(giveUp) {
+				return fmt.Errorf("this pod was in no group for %v: does a FailureGroup select it?", g.Patience)
 			}
 			if !logged && !time.Now().Before(quietUntil) {
 				logged = true
@@ -109,7 +116,12 @@ func (g *Group) Meet(ctx context.Context, epoch int64) (ranks.World, error) {
 		case agent.IsFinal(err):
 			return ranks.World{}, err
 		case errors.As(err, &refusal) && refusal.Status == 504 && refusal.Reason != state:
-			g.Log("waiting: " + refusal.Reason)
+			// The agent's first words are about the timeout of this one call.
+			_, now, found := strings.Cut(refusal.Reason, " in time: ")
+			if !found {
+				now = refusal.Reason
+			}
+			g.Log("waiting for the group: " + now)
 		}
 		state = err.Error()
 		if !pause.Rest(ctx) {
@@ -135,7 +147,7 @@ func (g *Group) Burn(ctx context.Context, epoch int64, reason string) (first boo
 	for pause := asking(); ; {
 		cause, err := g.Client.Burn(ctx, g.Name, epoch, reason)
 		var refusal agent.Refusal
-		if err == nil || errors.As(err, &refusal) {
+		if err == nil || (errors.As(err, &refusal) && agent.IsFinal(err)) {
 			return err != nil || cause.Detail == reason, nil
 		}
 		if agent.IsFinal(err) {
@@ -165,6 +177,31 @@ func (g *Group) FirstError() agent.FirstError {
 
 // Leave says that this pod's work is done.
 func (g *Group) Leave(ctx context.Context) error { return g.Client.Leave(ctx) }
+
+// AwaitOthers returns once all members have left, or the context ends. It names those that have not.
+func (g *Group) AwaitOthers(ctx context.Context, epoch int64) (unfinished []string) {
+	unfinished = []string{"the other members"}
+	for pause := asking(); ; {
+		known, _ := g.Client.Groups(ctx)
+		for _, group := range known.Groups {
+			if group.Name == g.Name && group.Epoch == epoch {
+				unfinished = notLeft(group)
+			}
+		}
+		if len(unfinished) == 0 || !pause.Rest(ctx) {
+			return unfinished
+		}
+	}
+}
+
+func notLeft(group agent.Group) (names []string) {
+	for _, member := range group.Members {
+		if !member.Self && member.State != "Left" {
+			names = append(names, cmp.Or(member.Name, member.ID))
+		}
+	}
+	return names
+}
 
 // AwaitPlan returns when the agent knows that this pod terminates as planned, or when the context ends.
 func (g *Group) AwaitPlan(ctx context.Context) {

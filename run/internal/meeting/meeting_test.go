@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -20,7 +21,7 @@ func group(t *testing.T, endpoint string) *Group {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &Group{Client: client, Patience: 30 * time.Second, ContactPatience: 30 * time.Second, Log: func(line string) { t.Log(line) }}
+	return &Group{Client: client, Patience: 30 * time.Second, ContactPatience: 30 * time.Second, Quiet: 30 * time.Second, Log: func(line string) { t.Log(line) }}
 }
 
 func TestTheOnlyGroupNeedsNoName(t *testing.T) {
@@ -82,7 +83,7 @@ func TestNothingIsWaitedForWithoutLimit(t *testing.T) {
 func TestAPodInNoGroupSaysSoWhileItWaits(t *testing.T) {
 	beside := agenttest.Start(t)
 	ours := group(t, beside.Endpoint)
-	ours.ContactPatience = 0
+	ours.Quiet = 0
 	var said []string
 	ours.Log = func(line string) {
 		said = append(said, line)
@@ -159,4 +160,30 @@ func TestAPlannedEndIsHeardOf(t *testing.T) {
 		t.Fatal(err)
 	}
 	g.AwaitPlan(t.Context())
+}
+
+func TestTheWaitForTheAgentIsNotCutShortByThatForTheGroup(t *testing.T) {
+	ours := group(t, agenttest.Nobody(t))
+	ours.Patience, ours.ContactPatience = time.Nanosecond, 50*time.Millisecond
+
+	var none NoAgentError
+	if err := ours.Begin(t.Context()); !errors.As(err, &none) {
+		t.Fatal(err)
+	}
+}
+
+func TestABurnIsRepeatedWhileTheAgentIsBusy(t *testing.T) {
+	var calls atomic.Int32
+	busy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if calls.Add(1) == 1 {
+			http.Error(w, `{"error":"too many"}`, 429)
+		} else {
+			w.Write([]byte(`{"cause":{"detail":"why"}}`))
+		}
+	}))
+	defer busy.Close()
+
+	if first, err := group(t, busy.URL).Burn(t.Context(), 1, "why"); !first || err != nil || calls.Load() != 2 {
+		t.Error(first, err, calls.Load())
+	}
 }

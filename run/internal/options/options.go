@@ -2,13 +2,17 @@
 package options
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 	"time"
 
 	"fusebox.dev/run/internal/ranks"
+	"fusebox.dev/run/internal/standalone"
 )
 
 // Options are how to run, checked.
@@ -17,6 +21,8 @@ type Options struct {
 	Group         string
 	Endpoint      string
 	Wait          time.Duration
+	AgentWait     time.Duration
+	WaitForAll    bool
 	Grace         time.Duration
 	Restarts      int
 	GiveUpAfter   int
@@ -26,12 +32,18 @@ type Options struct {
 	OnHang        string
 	ErrorLines    int
 	// PreStop is whether to tell the agent that the pod terminates, and to run no command.
-	PreStop  bool
+	PreStop bool
+	Version bool
+	// Members has no hosts in Kubernetes.
+	Members  standalone.Settings
 	Dialects ranks.Dialects
 	Command  []string
 }
 
-const maxGiveUpAfter = 1000
+const (
+	maxGiveUpAfter     = 1000
+	defaultMembersPort = 7946
+)
 
 const usage = `usage: fusebox-run [OPTION]... [--] COMMAND [ARGUMENT]...
        fusebox-run --prestop
@@ -46,11 +58,17 @@ Starts the command when its group is whole, ends it when the group's fuse burns,
   --give-up-after N  end the job with exit code 123 when it has failed N times in a row with one exit code at one step (never)
   --grace TIME       between SIGTERM and SIGKILL when the fuse burns (5s)
   --wait TIME        for the group to be whole, each time (10m)
+  --wait-for-all     when the command is done, wait up to --wait for all others, and start again with them if one fails
   --warm             keep a second Python process with the same libraries imported, which takes over after a burn
   --on-join WHAT     a member that joins later: burn, all begin again with it (default); continue, the others go on
   --on-hang COMMAND  run this shell command when the group waits for this pod; $FUSEBOX_PID is the process that hangs
   --error-lines N    how many of the last lines of standard error go into the report of a hang or failure; 0 for none (10, at most 1 KiB)
+  --agent-wait TIME  for the agent's first answer (5s)
   --agent-optional   without an agent run the command alone
+  --members HOSTS    outside Kubernetes: the job's hosts by rank, with commas; starts fusebox-agent from PATH, or FUSEBOX_AGENT
+  --self HOST        which of them this is, if several are addresses of this machine
+  --members-port N   for the agents of --members; the first host also listens on N + 1 (7946)
+  --version          print the version, and end
   --prestop          tell the agent that this pod terminates, and end: the preStop hook of the agent's container
 
 The command gets FUSEBOX_EPOCH, FUSEBOX_RANK, FUSEBOX_WORLD_SIZE, FUSEBOX_MEMBERS (addresses by rank) and FUSEBOX_LEADER_ADDRESS.
@@ -71,8 +89,17 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	flags.BoolVar(&o.Dialects.OpenMPI, "openmpi", false, "")
 	flags.IntVar(&o.Restarts, "restarts", 5, "")
 	flags.IntVar(&o.GiveUpAfter, "give-up-after", 0, "")
-	flags.DurationVar(&o.Grace, "grace", 5*time.Second, "")
-	flags.DurationVar(&o.Wait, "wait", 10*time.Minute, "")
+	durationVar(flags, &o.Grace, "grace", 5*time.Second)
+	durationVar(flags, &o.Wait, "wait", 10*time.Minute)
+	durationVar(flags, &o.AgentWait, "agent-wait", 5*time.Second)
+	flags.BoolVar(&o.WaitForAll, "wait-for-all", false, "")
+	flags.Func("members", "", func(hosts string) error {
+		o.Members.Hosts = strings.Split(hosts, ",")
+		return nil
+	})
+	flags.StringVar(&o.Members.Self, "self", "", "")
+	flags.IntVar(&o.Members.Port, "members-port", defaultMembersPort, "")
+	flags.BoolVar(&o.Version, "version", false, "")
 	onJoin := flags.String("on-join", "burn", "")
 	flags.BoolVar(&o.AgentOptional, "agent-optional", false, "")
 	flags.BoolVar(&o.Warm, "warm", false, "")
@@ -88,7 +115,10 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	}
 	o.Command = flags.Args()
 	o.TakesJoiners = *onJoin == "continue"
+	o.Members.Agent = cmp.Or(environment("FUSEBOX_AGENT"), "fusebox-agent")
 	switch {
+	case o.Version:
+		return o, nil
 	case o.PreStop && len(o.Command) > 0:
 		return o, fmt.Errorf("--prestop takes no command, but got %q", o.Command[0])
 	case len(o.Command) == 0 && !o.PreStop:
@@ -107,6 +137,40 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 		return o, fmt.Errorf("--grace must be at least 0, not %v", o.Grace)
 	case o.Wait <= 0:
 		return o, fmt.Errorf("--wait must be more than 0, not %v", o.Wait)
+	case o.AgentWait < 0:
+		return o, fmt.Errorf("--agent-wait must be at least 0, not %v", o.AgentWait)
 	}
-	return o, nil
+	return o, checkMembers(o)
+}
+
+func checkMembers(o Options) error {
+	m := o.Members
+	switch {
+	case m.Hosts == nil && (m.Self != "" || m.Port != defaultMembersPort):
+		return errors.New("--self and --members-port need --members")
+	case m.Hosts == nil:
+		return nil
+	case slices.Contains(m.Hosts, "") || len(m.Hosts) > standalone.MaxHosts:
+		return fmt.Errorf("--members must be 1 to %d hosts with one comma between each two", standalone.MaxHosts)
+	case m.Self != "" && !slices.Contains(m.Hosts, m.Self):
+		return fmt.Errorf("--self must be one of --members, not %q", m.Self)
+	case m.Port < 1 || m.Port > 65534:
+		return fmt.Errorf("--members-port must be from 1 to 65534, not %d", m.Port)
+	case o.GiveUpAfter > 0:
+		return errors.New("--give-up-after needs the operator, so it does not work with --members: use --restarts")
+	case o.PreStop || o.AgentOptional:
+		return errors.New("--members starts an agent of its own: leave out --prestop and --agent-optional")
+	}
+	return nil
+}
+
+// durationVar is flags.DurationVar with an error that shows how to write a time.
+func durationVar(flags *flag.FlagSet, into *time.Duration, name string, otherwise time.Duration) {
+	*into = otherwise
+	flags.Func(name, "", func(text string) (err error) {
+		if *into, err = time.ParseDuration(text); err != nil {
+			return errors.New("write a time with its unit, such as 500ms, 10s or 5m")
+		}
+		return nil
+	})
 }

@@ -51,7 +51,9 @@ func TestTheEnvironmentNamesGroupAndAgentAndOptionsWin(t *testing.T) {
 func TestWhatIsWrongIsSaidOnOneLine(t *testing.T) {
 	for _, words := range []string{
 		"", "--", "--torchrun", "--tochrun true", "--grace 5 true", "--grace -5s true", "--wait 0s true", "--restarts -1 true",
-		"--restarts many true", "--master-port 0 true", "--master-port 65536 true", "--on-join maybe true",
+		"--restarts many true", "--master-port 0 true", "--master-port 65536 true", "--on-join maybe true", "--agent-wait -1s true",
+		"--members= true", "--members a,,b true", "--self a true", "--members-port 1 true", "--members a --self b true", "--members a --members-port 65535 true",
+		"--members a --give-up-after 2 true", "--members a --agent-optional true", "--members a --prestop",
 	} {
 		if _, err := parse(strings.Fields(words)...); err == nil || strings.Contains(err.Error(), "\n") {
 			t.Errorf("%q: %v", words, err)

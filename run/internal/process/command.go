@@ -8,7 +8,6 @@ import (
 	"sync"
 	"syscall"
 	"time"
-	"unsafe"
 )
 
 const (
@@ -34,8 +33,10 @@ type Host struct {
 	reaped chan struct{}
 	// spared are the processes that ran before, as when a shell script became this process by exec.
 	spared map[int]bool
-	// terminal is whether commands read from a terminal: then they stay in this process group, and the terminal's keys reach both.
+	// terminal is whether commands may read from a terminal: then they stay in this process group, and the terminal's keys reach both.
 	terminal bool
+	// witness is nil without a terminal.
+	witness *witness
 	// tail is nil if standard error is not copied.
 	tail *tail
 }
@@ -43,7 +44,10 @@ type Host struct {
 // NewHost makes this process the parent of all that is orphaned below it.
 func NewHost() *Host {
 	syscall.RawSyscall(syscall.SYS_PRCTL, setChildSubreaper, 1, 0)
-	h := &Host{reaped: make(chan struct{}, 1), spared: map[int]bool{}, terminal: isTerminal(0)}
+	h := &Host{reaped: make(chan struct{}, 1), spared: map[int]bool{}, terminal: isTerminal(0) || hasControllingTerminal()}
+	if h.terminal {
+		h.witness = startWitness()
+	}
 	for _, one := range descendants(os.Getpid(), nil) {
 		h.spared[one.pid] = true
 	}
@@ -81,11 +85,15 @@ func (h *Host) Start(file string, arguments, environment []string) (<-chan int, 
 			}
 		}
 	}
-	pid, err := syscall.ForkExec(file, arguments, &syscall.ProcAttr{
+	attributes := &syscall.ProcAttr{
 		Env:   environment,
 		Files: files,
 		Sys:   &syscall.SysProcAttr{Setpgid: !h.terminal, Pdeathsig: syscall.SIGKILL},
-	})
+	}
+	pid, err := syscall.ForkExec(file, arguments, attributes)
+	if err == syscall.ENOEXEC && isText(file) {
+		pid, err = syscall.ForkExec(shell, byShell(file, arguments), attributes)
+	}
 	if err != nil {
 		return nil, startError(file, err)
 	}
@@ -95,19 +103,27 @@ func (h *Host) Start(file string, arguments, environment []string) (<-chan int, 
 
 // Become runs that file in place of this process. It returns only if that fails.
 func Become(file string, arguments, environment []string) error {
-	return startError(file, syscall.Exec(file, arguments, environment))
+	err := syscall.Exec(file, arguments, environment)
+	if err == syscall.ENOEXEC && isText(file) {
+		err = syscall.Exec(shell, byShell(file, arguments), environment)
+	}
+	return startError(file, err)
 }
 
 // Signal passes a signal on to the command, as if it had been sent there.
 func (h *Host) Signal(received os.Signal) {
 	fromKeys := received == syscall.SIGINT || received == syscall.SIGQUIT
-	if h.terminal && fromKeys {
+	if fromKeys && h.witness != nil && h.witness.gotItToo() {
 		return
 	}
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
 	if h.pid > 0 {
 		syscall.Kill(h.pid, received.(syscall.Signal))
+		if fromKeys || received == syscall.SIGTERM || received == syscall.SIGHUP {
+			// A stopped command would never act on it.
+			syscall.Kill(h.pid, syscall.SIGCONT)
+		}
 	}
 }
 
@@ -241,10 +257,4 @@ func exitCode(status syscall.WaitStatus) int {
 		return 128 + int(status.Signal())
 	}
 	return status.ExitStatus()
-}
-
-func isTerminal(file uintptr) bool {
-	var settings syscall.Termios
-	_, _, failure := syscall.Syscall(syscall.SYS_IOCTL, file, syscall.TCGETS, uintptr(unsafe.Pointer(&settings)))
-	return failure == 0
 }

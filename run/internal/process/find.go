@@ -1,6 +1,7 @@
 package process
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"os"
@@ -43,6 +44,25 @@ func Find(name, path string) (string, error) {
 		}
 	}
 	return "", found
+}
+
+const shell = "/bin/sh"
+
+// byShell returns the arguments with which a shell runs a script that has no #! line, as execvp does.
+func byShell(file string, arguments []string) []string {
+	return append([]string{"sh", file}, arguments[1:]...)
+}
+
+// isText tells a script from a program for another processor.
+func isText(file string) bool {
+	opened, err := os.Open(file)
+	if err != nil {
+		return false
+	}
+	defer opened.Close()
+	start := make([]byte, 80)
+	n, _ := opened.Read(start)
+	return !bytes.ContainsRune(start[:n], 0)
 }
 
 func runnable(file string) error {

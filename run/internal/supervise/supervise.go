@@ -38,6 +38,7 @@ type Group interface {
 	Report(agent.Failure)
 	FirstError() agent.FirstError
 	Leave(ctx context.Context) error
+	AwaitOthers(ctx context.Context, epoch int64) (unfinished []string)
 	AwaitPlan(ctx context.Context)
 }
 
@@ -70,6 +71,8 @@ type Supervisor struct {
 	Restarts int
 	// GiveUpAfter is how often the job may fail with one exit code at one step; 0 for any number.
 	GiveUpAfter int
+	// ExitBarrier is how long a member whose command is done waits for the others; 0 for not at all.
+	ExitBarrier time.Duration
 	Log         func(string)
 
 	// terminated is whether SIGTERM came, as from a kubelet.
@@ -141,6 +144,7 @@ func (s *Supervisor) live(world ranks.World) life {
 		case received := <-s.Signals:
 			told = s.forward(received) || told
 		case code := <-exited:
+			cancel()
 			s.forgive(begun)
 			return s.ended(world, code, told)
 		case end := <-over:
@@ -216,6 +220,9 @@ func (s *Supervisor) ended(world ranks.World, code int, told bool) life {
 		s.leave()
 		if running := s.Command.Running(); running > 0 {
 			s.Log(fmt.Sprintf("the command is done, but %d of its processes still run: ending them; for a service, keep the command in the foreground", running))
+		}
+		if s.ExitBarrier > 0 {
+			return s.awaitOthers(world)
 		}
 	case s.failures < s.Restarts:
 		return life{code: code, failed: true}

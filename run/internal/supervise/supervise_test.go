@@ -38,8 +38,13 @@ type world struct {
 	traceback   time.Duration
 	first       agent.FirstError
 	giveUpAfter int
-	reports     []agent.Failure
-	log         []string
+	// barrier is the limit of the exit barrier; othersDone is when the others have finished, counted from the start.
+	barrier, othersDone time.Duration
+	// size is the number of members beside this one; leaveBurns, whether the burns are caused by a leave.
+	size       int
+	leaveBurns bool
+	reports    []agent.Failure
+	log        []string
 }
 
 type lifetime struct {
@@ -79,7 +84,7 @@ func (w *world) Meet(ctx context.Context, epoch int64) (ranks.World, error) {
 		<-ctx.Done()
 		return ranks.World{}, context.Cause(ctx)
 	}
-	return ranks.World{Group: "g", Epoch: max(epoch, w.burnt+1), Hosts: []string{"a"}}, nil
+	return ranks.World{Group: "g", Epoch: max(epoch, w.burnt+1), Hosts: make([]string, 1+w.size)}, nil
 }
 
 func (w *world) Watch(ctx context.Context, _ int64) agent.EpochEnd {
@@ -92,7 +97,7 @@ func (w *world) Watch(ctx context.Context, _ int64) agent.EpochEnd {
 		return agent.EpochEnd{}
 	case <-time.After(w.burns[0] - time.Since(w.begun)):
 		w.burns = w.burns[1:]
-		return agent.EpochEnd{Reason: "Unreachable b", Removed: w.removes}
+		return agent.EpochEnd{Reason: "Unreachable b", Removed: w.removes, ByLeave: w.leaveBurns}
 	}
 }
 
@@ -107,6 +112,15 @@ func (w *world) Burn(_ context.Context, epoch int64, _ string) (bool, error) {
 func (w *world) Leave(context.Context) error {
 	w.say("leave")
 	return nil
+}
+
+func (w *world) AwaitOthers(ctx context.Context, _ int64) []string {
+	select {
+	case <-ctx.Done():
+		return []string{"b", "c", "d", "e", "f"}
+	case <-time.After(w.othersDone - time.Since(w.begun)):
+		return nil
+	}
 }
 
 func (w *world) AwaitPlan(ctx context.Context) {
@@ -159,7 +173,7 @@ func (w *world) play(t *testing.T, restarts int) (code int) {
 			signals <- syscall.SIGUSR1
 			signals <- syscall.SIGTERM
 		})
-		supervisor := Supervisor{Group: w, Lifeline: w, Command: w, Signals: signals, Restarts: restarts, GiveUpAfter: w.giveUpAfter,
+		supervisor := Supervisor{Group: w, Lifeline: w, Command: w, Signals: signals, Restarts: restarts, GiveUpAfter: w.giveUpAfter, ExitBarrier: w.barrier,
 			Log: func(line string) { w.log = append(w.log, line) }}
 		code = supervisor.Run()
 	})

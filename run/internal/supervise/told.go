@@ -3,6 +3,7 @@ package supervise
 import (
 	"context"
 	"os"
+	"sync"
 	"syscall"
 )
 
@@ -18,6 +19,27 @@ func isEnd(received os.Signal) bool {
 		return true
 	}
 	return false
+}
+
+// UntilTold returns a context that ends when a signal asks for the end. It reads the signals until release is called.
+func UntilTold(signals <-chan os.Signal) (ctx context.Context, release func()) {
+	ctx, cancel := context.WithCancelCause(context.Background())
+	var reader sync.WaitGroup
+	reader.Go(func() {
+		for ctx.Err() == nil {
+			select {
+			case received := <-signals:
+				if isEnd(received) {
+					cancel(toldToEnd{received.(syscall.Signal)})
+				}
+			case <-ctx.Done():
+			}
+		}
+	})
+	return ctx, func() {
+		cancel(nil)
+		reader.Wait()
+	}
 }
 
 // unlessTold does what takes its time while no command runs, and gives it up when a signal asks for the end.

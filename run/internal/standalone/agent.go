@@ -1,0 +1,105 @@
+package standalone
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// agentEndPatience is longer than the agent takes to deliver its leave.
+const agentEndPatience = 5 * time.Second
+
+// ownAgent is the agent of this host, and the roster file that it reads.
+type ownAgent struct {
+	hosts         hosts
+	group, folder string
+	endpoint      string
+	process       *os.Process
+	ended         chan struct{}
+}
+
+func memberID(host int) string { return fmt.Sprint("member-", host) }
+
+func (a *ownAgent) rosterPath() string { return filepath.Join(a.folder, "roster.json") }
+
+// writeRoster begins the epoch. Names begin with the place in the list, because ranks follow the names.
+func (a *ownAgent) writeRoster(state jobState) error {
+	var members []map[string]string
+	for host, name := range a.hosts.names {
+		if slices.Contains(state.Members, host) {
+			members = append(members, map[string]string{
+				"id": memberID(host), "name": fmt.Sprintf("member %d (%s)", host, name), "node": a.hosts.addresses[host].String(),
+				"address": netip.AddrPortFrom(a.hosts.addresses[host], a.hosts.port).String(),
+			})
+		}
+	}
+	text, err := json.Marshal(map[string]any{"group": a.group, "epoch": state.Epoch, "members": members})
+	if err != nil {
+		return err
+	}
+	next := a.rosterPath() + ".next"
+	if err := os.WriteFile(next, text, 0o600); err != nil {
+		return err
+	}
+	return os.Rename(next, a.rosterPath())
+}
+
+// start returns when the agent listens. The agent dies with the calling thread. Its warnings go to log, and its end to lost.
+func (a *ownAgent) start(ctx context.Context, program string, log func(string), lost func(error)) error {
+	output, pipe, err := os.Pipe()
+	if err != nil {
+		return err
+	}
+	a.process, err = os.StartProcess(program, []string{
+		program, "--roster", a.rosterPath(), "--self", memberID(a.hosts.self), "--insecure", "--local-port", "0", "--health-port", "0", "--print-endpoint",
+	}, &os.ProcAttr{Files: []*os.File{nil, pipe, pipe}, Sys: &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}})
+	pipe.Close()
+	if err != nil {
+		return fmt.Errorf("the agent cannot be started: %w", err)
+	}
+	a.ended = make(chan struct{})
+	endpoint := make(chan string, 1)
+	go func() {
+		defer close(a.ended)
+		last := "it printed no error"
+		for lines := bufio.NewScanner(output); lines.Scan(); {
+			switch line := lines.Text(); {
+			case strings.HasPrefix(line, "http://") && len(endpoint) == 0:
+				endpoint <- line
+			case strings.Contains(line, " WARNING "), strings.Contains(line, " SEVERE "):
+				log("agent: " + line)
+			case !strings.Contains(line, " INFO "):
+				last = line
+			}
+		}
+		lost(fmt.Errorf("the agent of this host has ended, so the job ends: %s", last))
+	}()
+	select {
+	case a.endpoint = <-endpoint:
+		return nil
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+}
+
+// stop ends the agent, if it runs, and deletes the roster.
+func (a *ownAgent) stop() {
+	defer os.RemoveAll(a.folder)
+	if a.process == nil {
+		return
+	}
+	a.process.Signal(syscall.SIGTERM)
+	select {
+	case <-a.ended:
+	case <-time.After(agentEndPatience):
+		a.process.Kill()
+	}
+}

@@ -1,0 +1,81 @@
+package standalone
+
+import "fmt"
+
+// epochs decides when an epoch begins, and with whom. It does no I/O, and is not thread-safe.
+//
+// An epoch begins when every host that has not finished waits for one. So a lost host is waited for, and a host that finishes
+// while the fuse burns is never counted.
+type epochs struct {
+	hosts   hosts
+	seats   []seat
+	epoch   int64
+	members []int
+	// ended says why the job is over.
+	ended string
+}
+
+// seat is what is known of one host.
+type seat struct {
+	hostState
+	connected bool
+	// inEpoch is whether the current epoch began with this connection.
+	inEpoch bool
+}
+
+func newEpochs(h hosts) *epochs { return &epochs{hosts: h, seats: make([]seat, len(h.names))} }
+
+// report records a host's state, and returns whether the job's state has changed.
+func (e *epochs) report(host int, state hostState) bool {
+	s := &e.seats[host]
+	if s.Exited {
+		return false
+	}
+	s.hostState, s.connected = state, true
+	if state.Exited && state.ExitCode != 0 && e.ended == "" {
+		e.ended = fmt.Sprintf("fusebox-run on %s has ended with exit code %d, so the job ends: see its log", e.hosts.names[host], state.ExitCode)
+		return true
+	}
+	return e.beginIfDue()
+}
+
+func (e *epochs) disconnected(host int) {
+	e.seats[host].connected, e.seats[host].inEpoch = false, false
+}
+
+func (e *epochs) beginIfDue() bool {
+	var members []int
+	due := false
+	for host, s := range e.seats {
+		if s.Exited {
+			continue
+		}
+		if !s.connected || !s.Waiting {
+			return false
+		}
+		members = append(members, host)
+		due = due || !s.inEpoch || s.After >= e.epoch
+	}
+	if !due || e.ended != "" {
+		return false
+	}
+	e.epoch, e.members = e.epoch+1, members
+	for _, host := range members {
+		e.seats[host].inEpoch = true
+	}
+	return true
+}
+
+func (e *epochs) stateFor(host int) jobState {
+	var absent []int
+	for other, s := range e.seats {
+		if !s.connected && !s.Exited {
+			absent = append(absent, other)
+		}
+	}
+	state := jobState{Absent: e.hosts.list(absent), Ended: e.ended}
+	if e.seats[host].inEpoch {
+		state.Epoch, state.Members = e.epoch, e.members
+	}
+	return state
+}

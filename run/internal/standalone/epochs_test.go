@@ -1,0 +1,41 @@
+package standalone
+
+import (
+	"fmt"
+	"testing"
+)
+
+func TestAnEpochBeginsWhenAllThatHaveNotFinishedWaitForIt(t *testing.T) {
+	waits := func(after int64) hostState { return hostState{Waiting: true, After: after} }
+	e := newEpochs(hosts{names: []string{"a", "b", "c"}})
+	for _, step := range []struct {
+		why   string
+		host  int
+		state hostState
+		// lost is whether the host's connection ends before this report.
+		lost     bool
+		expected string
+	}{
+		{"two are missing", 0, waits(0), false, "0 [] b, c"},
+		{"one is missing", 1, waits(0), false, "0 [] c"},
+		{"all are there", 2, waits(0), false, "1 [0 1 2] "},
+		{"a repeated state begins nothing", 2, waits(0), false, "1 [0 1 2] "},
+		{"a host that is back needs a new epoch, even if the last one never formed", 2, waits(0), true, "2 [0 1 2] "},
+		{"b runs", 1, hostState{After: 2}, false, "2 [0 1 2] "},
+		{"a has failed, but b has not ended its command", 0, waits(2), false, "2 [0 1 2] "},
+		{"b has finished instead", 1, hostState{Exited: true}, false, "3 [0 2] "},
+		{"c gives up", 2, hostState{Exited: true, ExitCode: 1}, false, "3 [0 2] "},
+		{"no epoch begins after that", 0, waits(3), false, "3 [0 2] "},
+	} {
+		if step.lost {
+			e.disconnected(step.host)
+			if told := e.stateFor(step.host); told.Epoch != 0 {
+				t.Fatalf("a new connection is told of the old epoch %d", told.Epoch)
+			}
+		}
+		e.report(step.host, step.state)
+		if state := e.stateFor(0); fmt.Sprint(state.Epoch, " ", state.Members, " ", state.Absent) != step.expected {
+			t.Fatalf("%s: %+v", step.why, state)
+		}
+	}
+}

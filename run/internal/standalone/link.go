@@ -1,0 +1,90 @@
+package standalone
+
+import (
+	"bufio"
+	"encoding/json"
+	"errors"
+	"net"
+	"os"
+	"time"
+)
+
+const (
+	// beatInterval is how often each side repeats its state.
+	beatInterval = 2 * time.Second
+	// silenceLimit is the time without a message after which the other side is lost. The agents notice that much sooner, and end the commands.
+	silenceLimit = 20 * time.Second
+	maxLineBytes = 64 << 10
+)
+
+// hostState is what a host tells the first host.
+type hostState struct {
+	// Job is a digest of the group's name and hosts.
+	Job string `json:"job"`
+	// Waiting is whether the host waits for an epoch later than After. After is 0 before its first.
+	Waiting bool  `json:"waiting"`
+	After   int64 `json:"after"`
+	// Exited is whether it ends, with ExitCode.
+	Exited   bool `json:"exited"`
+	ExitCode int  `json:"exitCode"`
+}
+
+// jobState is what the first host tells a host.
+type jobState struct {
+	// Epoch is 0 until one has begun with this host. Members are places in the list of hosts.
+	Epoch   int64 `json:"epoch"`
+	Members []int `json:"members"`
+	// Absent names the hosts that are not connected.
+	Absent string `json:"absent"`
+	// Ended says why this host cannot go on.
+	Ended string `json:"ended"`
+}
+
+// link is one end of a connection on which each side sends its whole state as a line of JSON. Only the latest state is kept, so nothing queues up.
+type link struct {
+	conn    net.Conn
+	lines   *bufio.Scanner
+	changed chan struct{}
+}
+
+func newLink(conn net.Conn) *link {
+	lines := bufio.NewScanner(conn)
+	lines.Buffer(nil, maxLineBytes)
+	return &link{conn: conn, lines: lines, changed: make(chan struct{}, 1)}
+}
+
+// keepSending sends the state now, after each wake, and every beatInterval, until the connection is closed.
+func (l *link) keepSending(state func() any) {
+	for l.send(state()) == nil {
+		select {
+		case <-l.changed:
+		case <-time.After(beatInterval):
+		}
+	}
+}
+
+func (l *link) wake() {
+	select {
+	case l.changed <- struct{}{}:
+	default:
+	}
+}
+
+func (l *link) send(state any) error {
+	l.conn.SetWriteDeadline(time.Now().Add(silenceLimit))
+	return json.NewEncoder(l.conn).Encode(state)
+}
+
+func (l *link) receive(state any) error {
+	l.conn.SetReadDeadline(time.Now().Add(silenceLimit))
+	if l.lines.Scan() {
+		if json.Unmarshal(l.lines.Bytes(), state) != nil {
+			return errors.New("what answers there is no fusebox-run")
+		}
+		return nil
+	}
+	if errors.Is(l.lines.Err(), os.ErrDeadlineExceeded) {
+		return errors.New("it was silent for " + silenceLimit.String())
+	}
+	return errors.New("its connection closed")
+}

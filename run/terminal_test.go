@@ -1,0 +1,92 @@
+package main
+
+import (
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+
+	"fusebox.dev/run/internal/agenttest"
+)
+
+// onTerminal runs a shell line on a new terminal. In it, $RUN is the program, and $OUT the file that is returned.
+func onTerminal(t *testing.T, line string) (r *running, keys io.Writer, out string) {
+	terminal, err := exec.LookPath("script")
+	if err != nil {
+		t.Skip("this machine has no script, which makes a terminal")
+	}
+	out = filepath.Join(t.TempDir(), "out")
+	r = prepare(t, agenttest.Start(t, agenttest.Trio(4)).Endpoint, "--quiet", "--return", "--command", line, "/dev/null")
+	r.Path, r.Env = terminal, append(r.Env, "RUN="+program, "OUT="+out)
+	if keys, err = r.StdinPipe(); err != nil {
+		t.Fatal(err)
+	}
+	return r.start(t), keys, out
+}
+
+func TestOnATerminalTheCommandHasTheKeys(t *testing.T) {
+	for name, input := range map[string]string{"as its input": "", "beside another input": " </dev/null"} {
+		t.Run(name, func(t *testing.T) {
+			r, keys, out := onTerminal(t, `exec $RUN sh -c 'read word </dev/tty; echo "$word" >>$OUT; exec sleep 1000'`+input)
+			io.WriteString(keys, "typed\n")
+			if said := lines(t, out, 1)[0]; said != "typed" {
+				t.Error(said)
+			}
+
+			io.WriteString(keys, "\x03")
+
+			if code := r.code(t); code != 130 {
+				t.Errorf("%d, %s", code, r.out.String())
+			}
+		})
+	}
+}
+
+// countsInterrupts writes the pid of fusebox-run, and a line for each SIGINT. On SIGUSR1 it exits with their number.
+const countsInterrupts = `exec $RUN python3 -c '
+import os, signal
+signal.pthread_sigmask(signal.SIG_BLOCK, {2, 10})
+out, count = open(os.environ["OUT"], "w", 1), 0
+print(os.getppid(), file=out)
+while signal.sigwait({2, 10}) == 2:
+    count += 1
+    print("interrupted", file=out)
+exit(count)'`
+
+func TestOnATerminalEachInterruptReachesTheCommandOnce(t *testing.T) {
+	r, keys, out := onTerminal(t, countsInterrupts)
+	pid, err := strconv.Atoi(lines(t, out, 1)[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	syscall.Kill(pid, syscall.SIGINT)
+	lines(t, out, 2)
+	io.WriteString(keys, "\x03")
+	lines(t, out, 3)
+	syscall.Kill(pid, syscall.SIGUSR1)
+
+	if code := r.code(t); code != 2 {
+		t.Errorf("%d, %s", code, r.out.String())
+	}
+}
+
+func TestAStoppedCommandEndsOnASignalToo(t *testing.T) {
+	out := filepath.Join(t.TempDir(), "out")
+	r := prepare(t, agenttest.Start(t, agenttest.Trio(4)).Endpoint, "sh", "-c", "echo $$ >"+out+"; kill -STOP $$; exec sleep 1000").start(t)
+	pid := lines(t, out, 1)[0]
+	eventually(t, "the command has stopped", func() bool {
+		stat, _ := os.ReadFile("/proc/" + pid + "/stat")
+		return strings.Contains(string(stat), ") T ")
+	})
+
+	r.Process.Signal(syscall.SIGHUP)
+
+	if code := r.code(t); code != 129 {
+		t.Error(code)
+	}
+}
