@@ -178,13 +178,14 @@ func (g *Group) FirstError() agent.FirstError {
 // Leave says that this pod's work is done.
 func (g *Group) Leave(ctx context.Context) error { return g.Client.Leave(ctx) }
 
-// AwaitOthers returns once all members have left, or the context ends. It names those that have not.
+// AwaitOthers returns once all members have left, or the context ends. It names those that have not. Leaves after a burn
+// do not count, because members that were waiting have already turned to the next epoch.
 func (g *Group) AwaitOthers(ctx context.Context, epoch int64) (unfinished []string) {
 	unfinished = []string{"the other members"}
 	for pause := asking(); ; {
 		known, _ := g.Client.Groups(ctx)
 		for _, group := range known.Groups {
-			if group.Name == g.Name && group.Epoch == epoch {
+			if group.Name == g.Name && group.Epoch == epoch && group.Fuse != "Burnt" {
 				unfinished = notLeft(group)
 			}
 		}

@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"net/http"
 	"net/http/httptest"
@@ -185,5 +186,30 @@ func TestABurnIsRepeatedWhileTheAgentIsBusy(t *testing.T) {
 
 	if first, err := group(t, busy.URL).Burn(t.Context(), 1, "why"); !first || err != nil || calls.Load() != 2 {
 		t.Error(first, err, calls.Load())
+	}
+}
+
+func TestTheOthersAreDoneWhenTheyHaveLeftAnIntactEpoch(t *testing.T) {
+	for _, c := range []struct{ fuse, state, unfinished string }{
+		{"Intact", "Left", ""}, {"Intact", "Failed", "trainer-1"}, {"Burnt", "Left", "the other members"},
+	} {
+		now := agenttest.Trio(4)
+		now.Fuse, now.Members[0].State, now.Members[2].State = c.fuse, "Left", c.state
+		ctx, cancel := context.WithCancel(t.Context())
+		var calls atomic.Int32
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			if calls.Add(1) == 2 {
+				cancel()
+			}
+			json.NewEncoder(w).Encode(agent.Groups{Groups: []agent.Group{now}})
+		}))
+		ours := group(t, server.URL)
+		ours.Name = now.Name
+
+		if unfinished := ours.AwaitOthers(ctx, 4); strings.Join(unfinished, ",") != c.unfinished {
+			t.Errorf("%+v: %q", c, unfinished)
+		}
+		cancel()
+		server.Close()
 	}
 }

@@ -74,6 +74,8 @@ func (a *ownAgent) start(ctx context.Context, program string, log func(string), 
 			switch line := lines.Text(); {
 			case strings.HasPrefix(line, "http://") && len(endpoint) == 0:
 				endpoint <- line
+			case strings.Contains(line, " fuse burnt: "):
+				// The supervisor logs it.
 			case strings.Contains(line, " WARNING "), strings.Contains(line, " SEVERE "):
 				log("agent: " + line)
 			case !strings.Contains(line, " INFO "):
