@@ -17,7 +17,7 @@ const job = `import os, signal, sys, time
 warm = "library" in sys.modules
 %BEFORE%
 import library
-print("job", os.environ["FUSEBOX_EPOCH"], "warm" if warm else "cold", os.getpid(), file=sys.stderr, flush=True)
+os.write(2, f"job {os.environ['FUSEBOX_EPOCH']} {'warm' if warm else 'cold'} {os.getpid()}\n".encode())
 if os.environ["FUSEBOX_EPOCH"] != "4":
     %LATER%
 time.sleep(1000)
