@@ -2,11 +2,13 @@ package meeting
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"net/http"
 	"net/http/httptest"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -20,7 +22,7 @@ func group(t *testing.T, endpoint string) *Group {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &Group{Client: client, Patience: 30 * time.Second, ContactPatience: 30 * time.Second, Log: func(line string) { t.Log(line) }}
+	return &Group{Client: client, Patience: 30 * time.Second, ContactPatience: 30 * time.Second, Quiet: 30 * time.Second, Log: func(line string) { t.Log(line) }}
 }
 
 func TestTheOnlyGroupNeedsNoName(t *testing.T) {
@@ -82,7 +84,7 @@ func TestNothingIsWaitedForWithoutLimit(t *testing.T) {
 func TestAPodInNoGroupSaysSoWhileItWaits(t *testing.T) {
 	beside := agenttest.Start(t)
 	ours := group(t, beside.Endpoint)
-	ours.ContactPatience = 0
+	ours.Quiet = 0
 	var said []string
 	ours.Log = func(line string) {
 		said = append(said, line)
@@ -159,4 +161,55 @@ func TestAPlannedEndIsHeardOf(t *testing.T) {
 		t.Fatal(err)
 	}
 	g.AwaitPlan(t.Context())
+}
+
+func TestTheWaitForTheAgentIsNotCutShortByThatForTheGroup(t *testing.T) {
+	ours := group(t, agenttest.Nobody(t))
+	ours.Patience, ours.ContactPatience = time.Nanosecond, 50*time.Millisecond
+
+	var none NoAgentError
+	if err := ours.Begin(t.Context()); !errors.As(err, &none) {
+		t.Fatal(err)
+	}
+}
+
+func TestABurnIsRepeatedWhileTheAgentIsBusy(t *testing.T) {
+	var calls atomic.Int32
+	busy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if calls.Add(1) == 1 {
+			http.Error(w, `{"error":"too many"}`, 429)
+		} else {
+			w.Write([]byte(`{"cause":{"detail":"why"}}`))
+		}
+	}))
+	defer busy.Close()
+
+	if first, err := group(t, busy.URL).Burn(t.Context(), 1, "why"); !first || err != nil || calls.Load() != 2 {
+		t.Error(first, err, calls.Load())
+	}
+}
+
+func TestTheOthersAreDoneWhenTheyHaveLeftAnIntactEpoch(t *testing.T) {
+	for _, c := range []struct{ fuse, state, unfinished string }{
+		{"Intact", "Left", ""}, {"Intact", "Failed", "trainer-1"}, {"Burnt", "Left", "the other members"},
+	} {
+		now := agenttest.Trio(4)
+		now.Fuse, now.Members[0].State, now.Members[2].State = c.fuse, "Left", c.state
+		ctx, cancel := context.WithCancel(t.Context())
+		var calls atomic.Int32
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			if calls.Add(1) == 2 {
+				cancel()
+			}
+			json.NewEncoder(w).Encode(agent.Groups{Groups: []agent.Group{now}})
+		}))
+		ours := group(t, server.URL)
+		ours.Name = now.Name
+
+		if unfinished := ours.AwaitOthers(ctx, 4); strings.Join(unfinished, ",") != c.unfinished {
+			t.Errorf("%+v: %q", c, unfinished)
+		}
+		cancel()
+		server.Close()
+	}
 }
