@@ -1326,6 +1326,54 @@ spec:
                 x-kubernetes-list-map-keys:
                 - podUID
                 x-kubernetes-list-type: map
+              timeLost:
+                description: The time that failures have cost; absent before the first
+                  burn.
+                properties:
+                  interruptions:
+                    description: Number of interruptions that have ended.
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                  lastSeconds:
+                    description: Duration of the latest one.
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                  memberSeconds:
+                    description: The sum of each one's duration times its number of
+                      members.
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                  ongoing:
+                    description: The interruption that has not ended yet, if any.
+                    properties:
+                      awaitsStep:
+                        description: True if the next step ends it; otherwise the
+                          next intact epoch does.
+                        type: boolean
+                      epoch:
+                        description: The epoch whose burn began it.
+                        maximum: 9007199254740991
+                        minimum: 0
+                        type: integer
+                      members:
+                        description: Number of members at that burn.
+                        maximum: 100000
+                        minimum: 0
+                        type: integer
+                      since:
+                        description: When it began.
+                        maxLength: 40
+                        type: string
+                    type: object
+                  seconds:
+                    description: Their total duration.
+                    maximum: 9007199254740991
+                    minimum: 0
+                    type: integer
+                type: object
             type: object
         required:
         - spec

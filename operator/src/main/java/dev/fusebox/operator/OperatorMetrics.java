@@ -158,6 +158,14 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> hub.all()
                         .forEach(group -> gauge.call(
                                 group.progress().getHangMilliseconds() / 1e3, namespace(group), name(group))));
+        CounterWithCallback.builder()
+                .name("fusebox_failuregroup_lost_member_seconds_total")
+                .help("Time that failures have cost the group, times its members. Grows when an interruption ends.")
+                .labelNames("namespace", "group")
+                .callback(counter -> hub.all()
+                        .forEach(
+                                group -> counter.call(group.timeLost().memberSeconds(), namespace(group), name(group))))
+                .register(registry);
         gauge(
                 "fusebox_breaker_state",
                 "The cluster's breaker: 0 closed, 2 open.",

@@ -47,6 +47,9 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription("Present while the condition ApplicationProgressing is False.")
     public HangStatus hang;
 
+    @JsonPropertyDescription("The time that failures have cost; absent before the first burn.")
+    public TimeLostStatus timeLost;
+
     @Size(max = 32)
     @JsonPropertyDescription("Members under suspicion or with a verdict. At most 32.")
     public List<SuspectStatus> suspects = new ArrayList<>();

@@ -49,6 +49,7 @@ public final class GroupController {
     private final PodFactReporter reported = new PodFactReporter();
     private final Dismissals dismissals;
     private final IncidentTracker incidents;
+    private final TimeLostTracker timeLost;
     private final OpenFailureCases cases;
     private final PodReplacements replacements = new PodReplacements();
     private List<HealthEvent> events = new ArrayList<>();
@@ -78,6 +79,7 @@ public final class GroupController {
         this.members = new EpochMembers(epoch, spec);
         this.persisted = new PersistedEpoch(stored.life(), nowNanos);
         this.incidents = new IncidentTracker(epoch, stored.incidents());
+        this.timeLost = new TimeLostTracker(stored);
         this.cases = new OpenFailureCases(stored.cases());
         this.takeover = new Takeover(agentStates, nowNanos);
         this.lastChangeNanos = nowNanos;
@@ -113,7 +115,7 @@ public final class GroupController {
 
     /** Returns whether the current epoch and fuse are persisted on the API server. */
     public boolean isConfirmed() {
-        return persisted.matches(new GroupState.EpochState(epoch, fuse));
+        return persisted.matches(life());
     }
 
     /** Returns the current epoch, 0 before the first. */
@@ -124,6 +126,11 @@ public final class GroupController {
     /** Records that a member's command has failed in the current epoch. */
     public void commandFailed(PodFact pod, CommandFailure failure, long nowNanos) {
         incidents.errors().record(pod, failure, nowNanos);
+    }
+
+    /** Records a member's report about the application's progress in the current epoch. */
+    public void progressReported(ProgressReport report, long nowNanos) {
+        timeLost.record(report, nowNanos);
     }
 
     /** Records that the agent has a new stream. */
@@ -147,12 +154,12 @@ public final class GroupController {
      *
      * @param pods the pods that concern the group, including terminating ones
      * @param nodesGone nodes that were deleted while they had pods
-     * @param wall wall-clock time, for display only
+     * @param wall wall-clock time, for the status only
      * @return the messages to send
      */
     public List<AgentPush> evaluate(Collection<PodFact> pods, Set<String> nodesGone, long nowNanos, Instant wall) {
         pushes = new LinkedHashSet<>();
-        persisted.update(new GroupState.EpochState(epoch, fuse), nowNanos);
+        persisted.update(life(), nowNanos);
         Map<String, PodFact> byUid = pods.stream().collect(Collectors.toMap(PodFact::uid, p -> p));
         List<PodFact> selected = pods.stream()
                 .filter(this::stays)
@@ -204,7 +211,10 @@ public final class GroupController {
         }
         waiting.event(spec.detection().getStartupGraceSeconds() * 1_000_000_000L, nowNanos)
                 .ifPresent(events::add);
-        state = Optional.of(describe(pods, selected, suspicions));
+        Collection<?> group = selected.isEmpty() || members.isEmpty() ? selected : members.uids();
+        TimeLost lost =
+                timeLost.update(life(), group.size(), e -> incidents.causedByCompletion(e, byUid), nowNanos, wall);
+        state = Optional.of(describe(pods, selected, suspicions, lost));
         return List.copyOf(pushes);
     }
 
@@ -261,23 +271,12 @@ public final class GroupController {
     }
 
     private GroupPhase phase() {
-        if (!takeover.isDone()) {
-            return GroupPhase.TAKING_OVER;
-        }
-        return switch (fuse) {
-            case NONE -> GroupPhase.GATHERING;
-            case FORMING -> GroupPhase.FORMING;
-            case INTACT -> GroupPhase.INTACT;
-            case BURNT ->
-                waitsForPerson()
-                        ? GroupPhase.AWAITING_RESUME
-                        : replacements.due().isEmpty() ? GroupPhase.GATHERING : GroupPhase.REPLACING_PODS;
-        };
+        return takeover.isDone() ? GroupPhase.of(fuse, waitsForPerson(), replacements) : GroupPhase.TAKING_OVER;
     }
 
     private void takeOver(List<PodFact> candidates, long nowNanos) {
         if (!takeover.isDone()
-                && takeover.tryEnd(spec.key(), new GroupState.EpochState(epoch, fuse), uids(candidates), nowNanos)
+                && takeover.tryEnd(spec.key(), life(), uids(candidates), nowNanos)
                 && phase().hasEpoch()) {
             members = EpochMembers.reported(epoch, spec, candidates, reports()::of);
         }
@@ -459,7 +458,8 @@ public final class GroupController {
         }
     }
 
-    private GroupState describe(Collection<PodFact> pods, List<PodFact> selected, SuspicionAggregator suspicions) {
+    private GroupState describe(
+            Collection<PodFact> pods, List<PodFact> selected, SuspicionAggregator suspicions, TimeLost lost) {
         return new GroupState(
                 spec.key(),
                 spec.generation(),
@@ -482,7 +482,12 @@ public final class GroupController {
                 fuse == Fuse.INTACT ? "" : waiting.what(),
                 remediation.under(spec.remediation(), incidents.givenUp(epoch).or(waiting::stall)),
                 pods.stream().filter(p -> p.failedToStart() && spec.selects(p)).toList(),
+                lost,
                 ProgressReport.getDefaultInstance());
+    }
+
+    private GroupState.EpochState life() {
+        return new GroupState.EpochState(epoch, fuse);
     }
 
     private GroupEpoch groupEpoch() {

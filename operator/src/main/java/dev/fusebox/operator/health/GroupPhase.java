@@ -15,6 +15,16 @@ enum GroupPhase {
     /** The fuse burnt under fate RestartPods, and the survivors are being replaced. */
     REPLACING_PODS;
 
+    /** Returns the phase of a group whose takeover has ended. */
+    static GroupPhase of(Fuse fuse, boolean awaitsResume, PodReplacements replacements) {
+        return switch (fuse) {
+            case NONE -> GATHERING;
+            case FORMING -> FORMING;
+            case INTACT -> INTACT;
+            case BURNT -> awaitsResume ? AWAITING_RESUME : replacements.due().isEmpty() ? GATHERING : REPLACING_PODS;
+        };
+    }
+
     /** Returns whether an epoch is under way, so that pods join and leave by revisions of its roster. */
     boolean hasEpoch() {
         return this == FORMING || this == INTACT;

@@ -47,6 +47,7 @@ public record GroupState(
         String waitingFor,
         RemediationView remediation,
         List<PodFact> failedToStart,
+        TimeLost timeLost,
         ProgressReport progress) {
 
     /** Returns a copy with that progress. */
@@ -70,6 +71,7 @@ public record GroupState(
                 waitingFor,
                 remediation,
                 failedToStart,
+                timeLost,
                 known);
     }
 

@@ -8,10 +8,12 @@ import java.util.List;
  * @param life epoch and fuse
  * @param incidents newest first
  * @param cases the open cases
+ * @param hasStep whether the application had reported a step in that epoch
  */
-public record RestoredStatus(GroupState.EpochState life, List<Incident> incidents, List<Case> cases) {
+public record RestoredStatus(
+        GroupState.EpochState life, List<Incident> incidents, List<Case> cases, TimeLost timeLost, boolean hasStep) {
     /** Returns a status with that epoch and fuse, and no incidents or cases. */
     public static RestoredStatus of(GroupState.EpochState life) {
-        return new RestoredStatus(life, List.of(), List.of());
+        return new RestoredStatus(life, List.of(), List.of(), TimeLost.NONE, false);
     }
 }

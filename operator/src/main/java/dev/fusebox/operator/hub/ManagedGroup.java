@@ -86,9 +86,11 @@ final class ManagedGroup {
                 && state().map(s ->
                                 s.selected().stream().anyMatch(pod -> pod.uid().equals(podUid)))
                         .orElse(true);
-        return member
-                && report.getGroupEpoch().getEpoch() == controller.epoch()
-                && progress.record(podUid, report, nowNanos);
+        if (!member || report.getGroupEpoch().getEpoch() != controller.epoch()) {
+            return false;
+        }
+        controller.progressReported(report, nowNanos);
+        return progress.record(podUid, report, nowNanos);
     }
 
     /** Forgets a deleted pod. */

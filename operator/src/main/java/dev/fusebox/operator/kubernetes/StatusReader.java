@@ -3,11 +3,13 @@ package dev.fusebox.operator.kubernetes;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.FirstErrorStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
+import dev.fusebox.api.v1alpha1.TimeLostStatus;
 import dev.fusebox.operator.health.Case;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.TimeLost;
 import dev.fusebox.operator.health.Vote;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.FirstError;
@@ -27,7 +29,12 @@ final class StatusReader {
      * @param nowNanos monotonic; the age of each case restarts from here
      */
     static RestoredStatus stored(Optional<FailureGroupStatus> status, long nowNanos) {
-        return new RestoredStatus(life(status), incidents(status), cases(status, nowNanos));
+        return new RestoredStatus(
+                life(status),
+                incidents(status),
+                cases(status, nowNanos),
+                status.map(s -> s.timeLost).map(StatusReader::timeLost).orElse(TimeLost.NONE),
+                status.map(s -> s.step).isPresent());
     }
 
     /** Returns the epoch and fuse. */
@@ -103,11 +110,31 @@ final class StatusReader {
                 .build();
     }
 
+    /** Restores the time lost. An interruption without a readable start is dropped. */
+    private static TimeLost timeLost(TimeLostStatus stored) {
+        return new TimeLost(
+                number(stored.interruptions),
+                number(stored.seconds),
+                number(stored.memberSeconds),
+                number(stored.lastSeconds),
+                Optional.ofNullable(stored.ongoing)
+                        .map(o -> new TimeLost.Interruption(
+                                instant(text(o.since)),
+                                number(o.epoch),
+                                number(o.members),
+                                Boolean.TRUE.equals(o.awaitsStep)))
+                        .filter(ongoing -> ongoing.since().isAfter(Instant.EPOCH)));
+    }
+
     private static String text(@Nullable String value) {
         return value == null ? "" : value;
     }
 
     private static int number(@Nullable Integer value) {
+        return value == null ? 0 : value;
+    }
+
+    private static long number(@Nullable Long value) {
         return value == null ? 0 : value;
     }
 

@@ -1,8 +1,10 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.api.v1alpha1.TimeLostStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.TimeLost;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -37,6 +39,7 @@ public final class StatusComposer {
         status.members.healthy = state.healthy();
         status.step = state.progress().hasStep() ? state.progress().getStep() : null;
         status.hang = ProgressComposer.hang(state).orElse(null);
+        status.timeLost = state.timeLost().equals(TimeLost.NONE) ? null : timeLost(state.timeLost());
         status.suspects = SuspectComposer.suspects(state);
         status.incidents = IncidentComposer.incidents(state, before);
         status.lastAction = state.remediation().done().stream()
@@ -68,11 +71,28 @@ public final class StatusComposer {
         summary.members = stored.members;
         summary.step = stored.step;
         summary.hang = stored.hang;
+        summary.timeLost = stored.timeLost;
         summary.suspects = stored.suspects;
         summary.incidents = stored.incidents;
         summary.lastAction = stored.lastAction;
         summary.conditions = stored.conditions;
         return summary;
+    }
+
+    private static TimeLostStatus timeLost(TimeLost lost) {
+        TimeLostStatus status = new TimeLostStatus();
+        status.interruptions = lost.interruptions();
+        status.seconds = lost.seconds();
+        status.memberSeconds = lost.memberSeconds();
+        status.lastSeconds = lost.lastSeconds();
+        lost.ongoing().ifPresent(ongoing -> {
+            status.ongoing = new TimeLostStatus.Ongoing();
+            status.ongoing.since = ongoing.since().toString();
+            status.ongoing.epoch = ongoing.epoch();
+            status.ongoing.members = ongoing.members();
+            status.ongoing.awaitsStep = ongoing.awaitsStep();
+        });
+        return status;
     }
 
     private static FailureGroupStatus.LastAction lastAction(RemediationView.Done done) {

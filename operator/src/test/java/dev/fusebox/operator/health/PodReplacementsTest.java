@@ -202,8 +202,8 @@ class PodReplacementsTest {
     @Test
     void aNewLeaderGoesOnOnlyIfTheIncidentSaysSo() {
         burn(restartsPods());
-        RestoredStatus stored =
-                new RestoredStatus(cluster.state().life(), cluster.state().incidents(), List.of());
+        RestoredStatus stored = new RestoredStatus(
+                cluster.state().life(), cluster.state().incidents(), List.of(), TimeLost.NONE, false);
         cluster.controller = new GroupController(restartsPods(), stored, cluster.agentStates, cluster.nowNanos);
         cluster.run(100);
         assertThat(toReplace()).hasSize(MEMBERS);

@@ -217,7 +217,7 @@ final class VirtualCluster {
     /** Time passes, the controller looks once, and what it wants written is written. */
     GroupState run(long milliseconds) {
         nowNanos += milliseconds * 1_000_000L;
-        pushes.addAll(controller.evaluate(pods.values(), nodesGone, nowNanos, Instant.EPOCH));
+        pushes.addAll(controller.evaluate(pods.values(), nodesGone, nowNanos, Instant.EPOCH.plusNanos(nowNanos)));
         if (apiServer) {
             controller.confirmed(state().life());
         }

@@ -8,13 +8,17 @@ import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.TimeLost;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
 import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.proto.v1.GroupEpoch;
+import dev.fusebox.proto.v1.ProgressReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +31,8 @@ class ManagedGroupTest {
     private ManagedGroup group(Case... open) {
         return new ManagedGroup(
                 CART,
-                new RestoredStatus(new GroupState.EpochState(1, Fuse.INTACT), List.of(), List.of(open)),
+                new RestoredStatus(
+                        new GroupState.EpochState(1, Fuse.INTACT), List.of(), List.of(open), TimeLost.NONE, false),
                 facts.podsIn(CART.namespace()),
                 new AgentStates(),
                 0);
@@ -85,6 +90,27 @@ class ManagedGroupTest {
         there(other("a"));
         Case open = new Case("a", "cart-a", "n1", "Unreachable", 2, 4, 9_000, 1, 0, Instant.EPOCH, false, List.of());
         assertThat(group(open).pods(facts)).extracting(PodFact::uid).containsExactly("a");
+    }
+
+    @Test
+    void aMembersStepEndsAnInterruptionAndAStrangersDoesNot() {
+        there(pod("a"));
+        TimeLost.Interruption ongoing = new TimeLost.Interruption(Instant.EPOCH, 1, 4, true);
+        TimeLost lost = new TimeLost(0, 0, 0, 0, Optional.of(ongoing));
+        RestoredStatus stored =
+                new RestoredStatus(new GroupState.EpochState(2, Fuse.INTACT), List.of(), List.of(), lost, false);
+        ManagedGroup group = new ManagedGroup(CART, stored, facts.podsIn(CART.namespace()), new AgentStates(), 0);
+        ProgressReport step = ProgressReport.newBuilder()
+                .setGroupEpoch(GroupEpoch.newBuilder().setEpoch(2))
+                .setStep(1)
+                .build();
+
+        assertThat(group.onProgress("stranger", step, 0)).isFalse();
+        group.controller().evaluate(group.pods(facts), Set.of(), 0, Instant.ofEpochSecond(5));
+        assertThat(group.onProgress("a", step, 0)).isTrue();
+        group.controller().evaluate(group.pods(facts), Set.of(), 0, Instant.ofEpochSecond(7));
+
+        assertThat(group.state().orElseThrow().timeLost().memberSeconds()).isEqualTo(28);
     }
 
     @Test

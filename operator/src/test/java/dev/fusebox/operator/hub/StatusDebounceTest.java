@@ -7,6 +7,7 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.TimeLost;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.TestingPod;
@@ -70,6 +71,7 @@ class StatusDebounceTest {
                 "",
                 remediation,
                 List.of(),
+                TimeLost.NONE,
                 ProgressReport.getDefaultInstance());
     }
 

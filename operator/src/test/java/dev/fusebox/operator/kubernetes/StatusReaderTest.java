@@ -5,13 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.SuspectStatus;
+import dev.fusebox.api.v1alpha1.TimeLostStatus;
+import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.Fuse;
+import dev.fusebox.operator.health.GroupController;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RestoredStatus;
+import dev.fusebox.operator.health.TimeLost;
 import dev.fusebox.operator.health.Vote;
+import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.roster.TestingSpec;
+import dev.fusebox.operator.status.StatusComposer;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class StatusReaderTest {
@@ -28,6 +38,39 @@ class StatusReaderTest {
     void aGroupWithoutStatusIsNew() {
         assertThat(StatusReader.stored(Optional.empty(), NOW))
                 .isEqualTo(RestoredStatus.of(new GroupState.EpochState(0, Fuse.NONE)));
+    }
+
+    @Test
+    void aStatusOfAnEarlierReleaseHasNoTimeLost() {
+        assertThat(StatusReader.stored(Optional.of(status()), NOW).timeLost()).isEqualTo(TimeLost.NONE);
+    }
+
+    @Test
+    void theNextLeaderReadsTheTimeLostAndWritesItUnchanged() {
+        String json = """
+                {"interruptions":2,"seconds":17,"memberSeconds":68,"lastSeconds":15,\
+                "ongoing":{"since":"2026-01-01T00:00:00.250Z","epoch":7,"members":4,"awaitsStep":true}}""";
+        FailureGroupStatus status = status();
+        status.fuse = FailureGroupStatus.FuseState.Forming;
+        status.step = 5L;
+        status.timeLost = Serialization.unmarshal(json, TimeLostStatus.class);
+        RestoredStatus stored = StatusReader.stored(Optional.of(status), NOW);
+        assertThat(stored.hasStep()).isTrue();
+
+        GroupController next = new GroupController(new TestingSpec().spec(), stored, new AgentStates(), NOW);
+        next.evaluate(List.of(new TestingPod("a").labels(Map.of("app", "cart")).fact()), Set.of(), NOW, Instant.EPOCH);
+        FailureGroupStatus written =
+                StatusComposer.compose(next.state().orElseThrow(), Optional.empty(), Instant.EPOCH);
+
+        assertThat(Serialization.asJson(StatusComposer.summary(written).timeLost))
+                .isEqualTo(json);
+    }
+
+    @Test
+    void anInterruptionWithoutAStartIsDropped() {
+        FailureGroupStatus status = status();
+        status.timeLost = Serialization.unmarshal("{\"ongoing\":{\"since\":\"noon\"}}", TimeLostStatus.class);
+        assertThat(StatusReader.stored(Optional.of(status), NOW).timeLost()).isEqualTo(TimeLost.NONE);
     }
 
     @Test

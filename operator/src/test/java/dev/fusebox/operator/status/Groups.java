@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.RemediationView;
+import dev.fusebox.operator.health.TimeLost;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
@@ -66,6 +67,7 @@ final class Groups {
                 "",
                 view,
                 List.of(),
+                TimeLost.NONE,
                 ProgressReport.getDefaultInstance());
     }
 
@@ -107,6 +109,7 @@ final class Groups {
                 state.waitingFor(),
                 state.remediation(),
                 List.of(),
+                TimeLost.NONE,
                 ProgressReport.getDefaultInstance());
     }
 

@@ -1,0 +1,55 @@
+package dev.fusebox.api.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Size;
+
+/** The time that failures have cost a group. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public final class TimeLostStatus {
+    @Min(0)
+    @Max(9_007_199_254_740_991L)
+    @JsonPropertyDescription("Number of interruptions that have ended.")
+    public Long interruptions;
+
+    @Min(0)
+    @Max(9_007_199_254_740_991L)
+    @JsonPropertyDescription("Their total duration.")
+    public Long seconds;
+
+    @Min(0)
+    @Max(9_007_199_254_740_991L)
+    @JsonPropertyDescription("The sum of each one's duration times its number of members.")
+    public Long memberSeconds;
+
+    @Min(0)
+    @Max(9_007_199_254_740_991L)
+    @JsonPropertyDescription("Duration of the latest one.")
+    public Long lastSeconds;
+
+    @JsonPropertyDescription("The interruption that has not ended yet, if any.")
+    public Ongoing ongoing;
+
+    /** An interruption that has not ended. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static final class Ongoing {
+        @Size(max = 40)
+        @JsonPropertyDescription("When it began.")
+        public String since;
+
+        @Min(0)
+        @Max(9_007_199_254_740_991L)
+        @JsonPropertyDescription("The epoch whose burn began it.")
+        public Long epoch;
+
+        @Min(0)
+        @Max(100_000)
+        @JsonPropertyDescription("Number of members at that burn.")
+        public Integer members;
+
+        @JsonPropertyDescription("True if the next step ends it; otherwise the next intact epoch does.")
+        public Boolean awaitsStep;
+    }
+}

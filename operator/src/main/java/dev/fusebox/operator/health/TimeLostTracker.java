@@ -1,0 +1,93 @@
+package dev.fusebox.operator.health;
+
+import dev.fusebox.proto.v1.ProgressReport;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongPredicate;
+
+/**
+ * Measures a group's interruptions: from the last step before a burn to the first step of a later epoch. Without steps,
+ * an interruption lasts from the burn, or from the start of a hang, until an epoch is intact.
+ *
+ * <p>The result changes only together with the fuse, the pods or the step, so it causes no status write of its own. Not
+ * thread-safe; time is an argument.
+ */
+final class TimeLostTracker {
+    /** Agents report every 10 s. Two reports that are closer may have the same step although the job went on. */
+    private static final long SAME_STEP_NANOS = 9_000_000_000L;
+
+    /** Limits what one wrong report can add to the sum. */
+    private static final long MAX_HANG_MILLIS = 30 * 86_400_000L;
+
+    private TimeLost lost;
+    private GroupState.EpochState life;
+
+    /** The latest epoch in which a step was reported; 0 if there is none. */
+    private long stepEpoch;
+
+    private OptionalLong step = OptionalLong.empty();
+    private long stepNanos;
+
+    /** The epoch of the latest report about work. */
+    private long reportEpoch;
+
+    /** The time of the last progress, if that report showed a pause. */
+    private OptionalLong pausedNanos = OptionalLong.empty();
+
+    TimeLostTracker(RestoredStatus stored) {
+        lost = stored.timeLost();
+        life = stored.life();
+        stepEpoch = stored.hasStep() ? life.epoch() : 0;
+    }
+
+    /** Records a report about the current epoch. */
+    void record(ProgressReport report, long nowNanos) {
+        boolean hangs = report.getState() == ProgressReport.State.MEMBER_HANGS;
+        if (!report.hasStep() && !hangs && report.getState() != ProgressReport.State.PROGRESSING) {
+            return;
+        }
+        reportEpoch = report.getGroupEpoch().getEpoch();
+        long hangNanos = Math.min(report.getHangMilliseconds(), MAX_HANG_MILLIS) * 1_000_000L;
+        pausedNanos = hangs ? OptionalLong.of(nowNanos - hangNanos) : OptionalLong.empty();
+        if (!report.hasStep()) {
+            return;
+        }
+        if (stepEpoch != reportEpoch || !step.equals(OptionalLong.of(report.getStep()))) {
+            stepEpoch = reportEpoch;
+            step = OptionalLong.of(report.getStep());
+            stepNanos = nowNanos;
+        } else if (nowNanos - stepNanos >= SAME_STEP_NANOS && pausedNanos.orElse(nowNanos) - stepNanos > 0) {
+            pausedNanos = OptionalLong.of(stepNanos);
+        }
+    }
+
+    /**
+     * Begins or ends an interruption, and returns the time lost so far.
+     *
+     * @param members the group's size; 0 if it has no pods
+     * @param completed whether an epoch burnt only because members completed their work
+     */
+    TimeLost update(GroupState.EpochState now, int members, LongPredicate completed, long nowNanos, Instant wall) {
+        if (now.fuse() == Fuse.BURNT && !now.equals(life) && lost.ongoing().isEmpty()) {
+            long pauseNanos = reportEpoch == now.epoch() ? nowNanos - pausedNanos.orElse(nowNanos) : 0;
+            Instant since = wall.minusNanos(pauseNanos).truncatedTo(ChronoUnit.MILLIS);
+            lost = lost.with(
+                    Optional.of(new TimeLost.Interruption(since, now.epoch(), members, stepEpoch == now.epoch())));
+        }
+        life = now;
+        lost.ongoing().ifPresent(ongoing -> {
+            if (completed.test(ongoing.epoch())) {
+                lost = lost.with(Optional.empty());
+            } else if (members == 0 || hasResumed(ongoing)) {
+                lost = lost.plus(ongoing, members, wall);
+            }
+        });
+        return lost;
+    }
+
+    private boolean hasResumed(TimeLost.Interruption ongoing) {
+        return life.fuse() == Fuse.INTACT && (!ongoing.awaitsStep() || stepEpoch > ongoing.epoch());
+    }
+}
