@@ -322,23 +322,24 @@ spec:
                   suspicionTimeoutMilliseconds: 250
                   timeoutMilliseconds: 1000
                   unresponsiveTimeoutMilliseconds: 2000
-                description: How members are watched. The defaults notice a dead member
-                  in about 0.6 s.
+                description: How members are watched. By default, a dead member is
+                  detected in about 0.6 s.
                 properties:
                   application:
-                    description: How each agent looks at the application beside it.
-                      Without it only the lifeline tells that an application failed.
+                    description: How each agent checks its application. Without it,
+                      only the lifeline shows that an application has failed.
                     properties:
                       failureThreshold:
                         default: 3
-                        description: So many misses in a row are a failure of the
-                          application; counts from its first success. 1 to 100.
+                        description: Number of failed checks in a row after which
+                          the application has failed. Counted after its first success.
+                          1 to 100.
                         maximum: 100
                         minimum: 1
                         type: integer
                       grpc:
-                        description: The service grpc.health.v1.Health on 127.0.0.1;
-                          SERVING is well.
+                        description: Calls grpc.health.v1.Health on 127.0.0.1; SERVING
+                          passes.
                         properties:
                           port:
                             description: Port of the application. 1 to 65535.
@@ -349,7 +350,7 @@ spec:
                         - port
                         type: object
                       httpGet:
-                        description: A GET on 127.0.0.1; 200 to 399 is well.
+                        description: Sends a GET to 127.0.0.1; 200 to 399 passes.
                         properties:
                           path:
                             default: /
@@ -369,19 +370,18 @@ spec:
                         type: object
                       periodMilliseconds:
                         default: 1000
-                        description: The time between two checks, or for progress
-                          between two words. 100 to 3600000 ms.
+                        description: Time between two checks, or two progress calls.
+                          100 to 3600000 ms.
                         maximum: 3600000
                         minimum: 100
                         type: integer
                       progress:
-                        description: 'The application says itself that it gets on,
-                          by POST /v1/progress to its agent, at least once in periodMilliseconds;
-                          counts from its first word. Write it as progress: {}.'
+                        description: 'After its first POST /v1/progress, the application
+                          must send one in every period. Write it as progress: {}.'
                         type: object
                       tcpSocket:
-                        description: A connection to 127.0.0.1; being accepted is
-                          well.
+                        description: Connects to 127.0.0.1; an accepted connection
+                          passes.
                         properties:
                           port:
                             description: Port of the application. 1 to 65535.
@@ -393,8 +393,8 @@ spec:
                         type: object
                       timeoutMilliseconds:
                         default: 500
-                        description: An answer that takes longer is a miss; at most
-                          periodMilliseconds. Not used by progress. 10 to 60000 ms.
+                        description: A check that takes longer fails. Not used by
+                          progress. 10 to 60000 ms.
                         maximum: 60000
                         minimum: 10
                         type: integer
@@ -432,105 +432,100 @@ spec:
                         type: integer
                       reportAfterSeconds:
                         default: 2
-                        description: No shorter pause is reported. A member that has
-                          paused for longer before gets more time. 1 to 86400 s.
+                        description: Shortest pause that is reported. A member that
+                          has paused for longer before gets more time. 1 to 86400
+                          s.
                         maximum: 86400
                         minimum: 1
                         type: integer
                     type: object
                   heartbeatIntervalMilliseconds:
                     default: 200
-                    description: A member sends each of its observers a heartbeat
-                      in this interval. 50 to 10000 ms.
+                    description: Time between a member's heartbeats. 50 to 10000 ms.
                     maximum: 10000
                     minimum: 50
                     type: integer
                   indirectProbes:
                     default: 3
-                    description: So many helpers probe a suspected member for an observer
-                      that cannot reach it. 0 to 10.
+                    description: Number of helpers that probe a suspected member for
+                      an observer. 0 to 10.
                     maximum: 10
                     minimum: 0
                     type: integer
                   observersPerMember:
                     default: 5
-                    description: So many members, on other nodes where there are any,
-                      watch each member. 1 to 16.
+                    description: Number of members that watch each member, from other
+                      nodes if possible. 1 to 16.
                     maximum: 16
                     minimum: 1
                     type: integer
                   onLinkFailure:
                     default: Tolerate
-                    description: Whether a link that some observers see broken and
-                      others do not burns the fuse.
+                    description: Whether the fuse burns if only some observers cannot
+                      reach a member.
                     enum:
                     - Burn
                     - Tolerate
                     type: string
                   phiThresholdMilli:
                     default: 8000
-                    description: 'Level of suspicion, in thousandths, from which an
-                      observer probes: 8000 is a silence that a healthy member shows
-                      once in 10^8 intervals. 1000 to 300000.'
+                    description: Suspicion level, in thousandths, at which an observer
+                      probes. A healthy member reaches 8000 once in 10^8 intervals.
+                      1000 to 300000.
                     maximum: 300000
                     minimum: 1000
                     type: integer
                   startupGraceSeconds:
                     default: 30
-                    description: A member that joins may take so long to its first
-                      answer before it is reported missing. 1 to 3600 s.
+                    description: Time for a new member's first answer, before it is
+                      reported missing. 1 to 3600 s.
                     maximum: 3600
                     minimum: 1
                     type: integer
                   suspicionTimeoutMilliseconds:
                     default: 250
-                    description: For how long enough observers must miss a member
-                      at the same time until it counts as failed; at least one heartbeat
-                      interval. 50 to 60000 ms.
+                    description: How long enough observers must miss a member at once
+                      before it is declared failed. 50 to 60000 ms.
                     maximum: 60000
                     minimum: 50
                     type: integer
                   timeoutMilliseconds:
                     default: 1000
-                    description: 'Of the detectors Ping and HeartbeatDeadline: how
-                      long to wait for a reply or a heartbeat; for HeartbeatDeadline
-                      at least one heartbeat interval. 10 to 60000 ms.'
+                    description: How long the detectors Ping and HeartbeatDeadline
+                      wait for a reply or heartbeat. 10 to 60000 ms.
                     maximum: 60000
                     minimum: 10
                     type: integer
                   unresponsiveTimeoutMilliseconds:
                     default: 2000
-                    description: 'How long a member''s process may say nothing while
-                      its host still takes connections: on a full node it waits for
-                      a processor. A frozen process is noticed that much later. 0
-                      to 60000 ms.'
+                    description: How long a process may be silent while its host still
+                      accepts connections; it may be short of CPU. Frozen processes
+                      are detected that much later. 0 to 60000 ms.
                     maximum: 60000
                     minimum: 0
                     type: integer
                 type: object
                 x-kubernetes-validations:
                 - message: 'suspicionTimeoutMilliseconds must be at least heartbeatIntervalMilliseconds,
-                    for a suspected member needs one interval to answer: raise it,
-                    or shorten the interval'
+                    because a suspected member needs one interval to answer: raise
+                    it, or shorten the interval'
                   rule: self.suspicionTimeoutMilliseconds >= self.heartbeatIntervalMilliseconds
                 - message: 'timeoutMilliseconds must be at least heartbeatIntervalMilliseconds,
-                    for between two heartbeats every member is silent: raise it, or
-                    shorten the interval'
+                    because between two heartbeats every member is silent: raise it,
+                    or shorten the interval'
                   rule: self.detector != 'HeartbeatDeadline' || self.timeoutMilliseconds
                     >= self.heartbeatIntervalMilliseconds
               fate:
                 default: Notify
-                description: 'What a failure of one member does to the others: None
-                  watches and shows; Notify tells every application; RestartContainers
-                  also lets every survivor''s agent restart its own pod''s containers
-                  in place; RestartPods also lets the operator evict every survivor''s
-                  pod, one after the other and as far as PodDisruptionBudgets allow,
-                  before the next epoch begins: a burn costs one of maxActions however
-                  many pods it replaces, and is as Notify once nothing has moved for
-                  90 s. Restarts need remediation.mode Enforce, no pauseRequests,
-                  and a budget in maxActions; without them they are Notify. A restart
+                description: What happens to the other members when one fails. None
+                  only reports. Notify notifies every application. RestartContainers
+                  also restarts each survivor's containers in place. RestartPods also
+                  evicts the survivors one by one before the next epoch, respecting
+                  PodDisruptionBudgets; that costs one of maxActions, and is given
+                  up after 90 s without progress. Both need remediation.mode Enforce,
+                  no pauseRequests and budget left, or they act as Notify. A restart
                   in place runs init containers again, and under restartPolicy OnFailure
-                  counts against a Job''s backoffLimit once per container.'
+                  counts against a Job's backoffLimit once per container.
                 enum:
                 - None
                 - Notify
@@ -539,25 +534,25 @@ spec:
                 type: string
               minMembers:
                 default: 2
-                description: The group forms, and re-forms after a burn, once so many
-                  members are ready. Above 2 so many are also enough for condition
-                  Ready, which otherwise wants every selected pod. 2 to 1000.
+                description: Number of ready members that an epoch needs to begin.
+                  Above 2, that many are also enough for the condition Ready; at 2,
+                  it needs every selected pod. 2 to 1000.
                 maximum: 1000
                 minimum: 2
                 type: integer
               onLeave:
                 default: Continue
-                description: Whether a planned leave of a member (drain, scale-down,
-                  deletion) burns the fuse.
+                description: Whether a planned leave (drain, scale-down, deletion)
+                  burns the fuse.
                 enum:
                 - Burn
                 - Continue
                 type: string
               reform:
                 default: Automatic
-                description: 'After a burn: Automatic begins the next epoch once minMembers
-                  are ready; Manual waits for the annotation fusebox.dev/resume to
-                  be given a new value.'
+                description: 'When the next epoch begins after a burn. Automatic:
+                  once minMembers are ready. Manual: once the annotation fusebox.dev/resume
+                  has a new value.'
                 enum:
                 - Automatic
                 - Manual
@@ -577,27 +572,26 @@ spec:
                   restartDelayMilliseconds: 0
                   stormCooldownSeconds: 60
                   windowSeconds: 3600
-                description: What the operator may do about failures. The defaults
-                  touch nothing.
+                description: Which repairs the operator may make. By default, none.
                 properties:
                   actOnPeersOnly:
                     default: false
-                    description: Whether three quarters of the observers, on at least
-                      two other nodes and for 30 s, are enough for podAction while
-                      Kubernetes still sees the pod healthy.
+                    description: Allows podAction while Kubernetes sees a healthy
+                      pod, if three quarters of the observers, on at least two other
+                      nodes, confirm the failure for 30 s.
                     type: boolean
                   healthyDelaySeconds:
                     default: 30
-                    description: A node must be well for so long before the operator
-                      undoes its own cordon or taint. 0 to 86400 s.
+                    description: How long a node must be healthy before the operator
+                      removes its own cordon or taint. 0 to 86400 s.
                     maximum: 86400
                     minimum: 0
                     type: integer
                   maxActions:
                     default: 5
-                    description: At most so many actions in windowSeconds; then the
-                      group is Stalled until the annotation fusebox.dev/resume is
-                      given a new value. Each agent also counts its own restarts against
+                    description: Number of repairs allowed in windowSeconds. After
+                      that, the group is Stalled until the annotation fusebox.dev/resume
+                      has a new value. Each agent also counts its own restarts against
                       it. 0 to 1000.
                     maximum: 1000
                     minimum: 0
@@ -607,11 +601,10 @@ spec:
                     - type: integer
                     - type: string
                     default: 25%
-                    description: With more unhealthy members than this, counting those
-                      of one node as one unless every node has some, the operator
-                      distrusts its own view and does nothing. A number from 1 to
-                      1000, or 1% to 100% of the members, rounded down and at least
-                      1.
+                    description: No repair begins while more members are unhealthy.
+                      Those of one node count as one, unless every node has some.
+                      1 to 1000, or 1% to 100% of the members, rounded down and at
+                      least 1.
                     maxLength: 4
                     maximum: 1000
                     minimum: 1
@@ -619,16 +612,15 @@ spec:
                     x-kubernetes-int-or-string: true
                   minIntervalSeconds:
                     default: 60
-                    description: The least time between two actions of this group.
+                    description: Shortest time between two repairs of this group.
                       0 to 86400 s.
                     maximum: 86400
                     minimum: 0
                     type: integer
                   mode:
                     default: Observe
-                    description: 'How far the operator goes: Observe watches and reports;
-                      DryRun also says what it would do, and writes nothing to pods
-                      and nodes; Enforce acts.'
+                    description: Observe only reports failures. DryRun also reports
+                      the repairs that it would make. Enforce makes them.
                     enum:
                     - DryRun
                     - Enforce
@@ -636,9 +628,9 @@ spec:
                     type: string
                   nodeAction:
                     default: None
-                    description: 'What may be done to a failed node: None; Cordon;
-                      Taint; RemediationTemplate creates an object from remediationTemplate,
-                      for a fencing operator. Needs the chart''s nodeActions.enabled.'
+                    description: The repair of a failed node. RemediationTemplate
+                      creates an object from remediationTemplate, for a fencing operator.
+                      Needs the chart's nodeActions.enabled.
                     enum:
                     - Cordon
                     - None
@@ -671,17 +663,17 @@ spec:
                     type: array
                   patienceSeconds:
                     default: 30
-                    description: Before anything is done to a failed pod its kubelet
-                      has this long to mend it, counted anew from each start of its
-                      containers. Until the third restart, nothing is done while the
-                      kubelet waits to restart a container. 0 to 3600 s.
+                    description: How long the kubelet gets to restart a failed pod's
+                      containers before Fusebox acts. Starts over with each container
+                      start. The kubelet's back-off is waited for until the third
+                      restart. 0 to 3600 s.
                     maximum: 3600
                     minimum: 0
                     type: integer
                   pauseRequests:
                     default: []
-                    description: Reasons to pause, such as an upgrade under way; while
-                      there is any, no action begins. At most 16 different ones.
+                    description: Reasons to pause, such as an upgrade. No repair begins
+                      while there is one. At most 16, all different.
                     items:
                       maxLength: 256
                       minLength: 1
@@ -691,13 +683,11 @@ spec:
                     x-kubernetes-list-type: set
                   podAction:
                     default: Restart
-                    description: 'What may be done to a failed pod: None; Restart
-                      lets its own agent restart its containers in place, and means
-                      Evict if the agent does not answer, its container has no rule
-                      for that, or the node has one of nodeConditions; Evict respects
-                      PodDisruptionBudgets; Delete does not. A restart in place runs
-                      init containers again, and under restartPolicy OnFailure counts
-                      against a Job''s backoffLimit once per container.'
+                    description: The repair of a failed pod. Restart restarts its
+                      containers in place (see fate for side effects), and falls back
+                      to Evict if the agent does not answer, its container has no
+                      restart rule, or the node has one of nodeConditions. Evict respects
+                      PodDisruptionBudgets; Delete does not.
                     enum:
                     - Delete
                     - Evict
@@ -705,8 +695,7 @@ spec:
                     - Restart
                     type: string
                   remediationTemplate:
-                    description: The template for nodeAction RemediationTemplate;
-                      for no other.
+                    description: The template for nodeAction RemediationTemplate.
                     properties:
                       apiVersion:
                         description: API group and version of the template, such as
@@ -734,15 +723,15 @@ spec:
                     type: object
                   restartDelayMilliseconds:
                     default: 0
-                    description: 'Of fate RestartContainers: the time between telling
-                      the application and the restart, in which it can flush; at least
-                      5 s where members may finish, as in a Job. 0 to 600000 ms.'
+                    description: 'Under fate RestartContainers: time for the application
+                      to flush between notification and restart. At least 5 s apply
+                      where members may finish, as in a Job. 0 to 600000 ms.'
                     maximum: 600000
                     minimum: 0
                     type: integer
                   stormCooldownSeconds:
                     default: 60
-                    description: For so long after a storm of failures no action begins.
+                    description: How long no repair begins after a storm of failures.
                       0 to 86400 s.
                     maximum: 86400
                     minimum: 0
@@ -832,16 +821,16 @@ spec:
               rule: '!(self.fate in [''RestartContainers'', ''RestartPods'']) || self.remediation.maxActions
                 > 0'
             - message: 'remediation.nodeAction needs detection.observersPerMember
-                of at least 2, for one observer cannot testify against a node: raise
-                it, or set nodeAction to None'
+                of at least 2, because one observer cannot confirm that a node has
+                failed: raise it, or set nodeAction to None'
               rule: self.remediation.nodeAction == 'None' || self.detection.observersPerMember
                 >= 2
           status:
-            description: What the operator knows. Written only when it changes.
+            description: The group's state, written by the operator.
             properties:
               conditions:
-                description: Conditions that people and tools wait for; reasons are
-                  listed in docs/reference/status.md.
+                description: The group's conditions. Their reasons are listed in docs/reference/status.md
+                  of Fusebox's repository.
                 items:
                   properties:
                     lastTransitionTime:
@@ -849,24 +838,24 @@ spec:
                       maxLength: 40
                       type: string
                     message:
-                      description: Why, for people.
+                      description: What happened, and what you can do.
                       maxLength: 1024
                       type: string
                     observedGeneration:
-                      description: The generation of the spec that this is about.
+                      description: The generation of the spec that it describes.
                       maximum: 9007199254740991
                       minimum: 0
                       type: integer
                     reason:
-                      description: 'Why: one CamelCase word, listed in docs/reference/status.md.'
+                      description: Why, as one CamelCase word.
                       maxLength: 64
                       type: string
                     status:
-                      description: 'Whether it holds: True, False or Unknown.'
+                      description: True, False or Unknown.
                       maxLength: 7
                       type: string
                     type:
-                      description: Which aspect of the group.
+                      description: Name of the condition.
                       maxLength: 64
                       type: string
                   required:
@@ -878,13 +867,13 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               epoch:
-                description: The current life of the fuse, from 1. A burnt epoch never
-                  comes back.
+                description: The group's current attempt to run, from 1. No number
+                  is used twice.
                 maximum: 9007199254740991
                 minimum: 0
                 type: integer
               fuse:
-                description: State of the fuse in this epoch.
+                description: 'The epoch''s state: Forming, Intact or Burnt.'
                 enum:
                 - Burnt
                 - Forming
@@ -914,17 +903,15 @@ spec:
                     type: array
                 type: object
               incidents:
-                description: 'The newest burns and their causes: the answer to why.
-                  At most 10, newest first.'
+                description: The five newest burns, newest first.
                 items:
                   properties:
                     action:
-                      description: What was done about it, or None; of the newest
-                        burn only.
+                      description: The repair, or None. Newest incident only.
                       maxLength: 63
                       type: string
                     at:
-                      description: When the operator heard of it.
+                      description: When the operator learnt of the burn.
                       maxLength: 40
                       type: string
                     cause:
@@ -932,9 +919,8 @@ spec:
                       maxLength: 320
                       type: string
                     detectionMilliseconds:
-                      description: Median over members from their first suspicion
-                        to telling their application, in ms; of the newest burn only,
-                        and absent if nobody suspected anybody.
+                      description: Median time from a member's first suspicion, not
+                        from the failure, to its notification. Newest incident only.
                       maximum: 2147483647
                       minimum: 0
                       type: integer
@@ -944,8 +930,8 @@ spec:
                       minimum: 1
                       type: integer
                     firstError:
-                      description: 'If a command under fusebox-run failed: the error
-                        of the pod that failed first.'
+                      description: 'Under fusebox-run: the error of the command that
+                        failed first.'
                       properties:
                         errorLines:
                           description: The last lines of the command's standard error.
@@ -983,51 +969,47 @@ spec:
                       maxLength: 63
                       type: string
                     message:
-                      description: 'The whole of it in a sentence: why it burnt, how
-                        many members were told and how fast, and what was done or
-                        which rule forbade it.'
+                      description: The cause, the notifications and the repair, in
+                        sentences.
                       maxLength: 640
                       type: string
                     notifiedMembers:
-                      description: Members that told their application; of the newest
-                        burn only.
+                      description: Members that notified their application. Newest
+                        incident only.
                       maximum: 1000
                       minimum: 0
                       type: integer
                     origin:
-                      description: 'Of statuses stored by version 0.1.0: the member
-                        that burnt it first.'
+                      description: 'Only written by version 0.1.0: the member that
+                        burnt the fuse first.'
                       maxLength: 253
                       type: string
                     podUIDs:
                       description: UIDs of the pods that the cause is about. At most
-                        32; of the newest burn only.
+                        32. Newest incident only.
                       items:
                         maxLength: 63
                         type: string
                       maxItems: 32
                       type: array
                     replacingPods:
-                      description: True while the surviving pods are being replaced
-                        under fate RestartPods, so that a new leader goes on with
-                        it.
+                      description: True while fate RestartPods replaces the survivors.
                       type: boolean
                     result:
-                      description: How the action ended, or the reason of the first
-                        rule that forbade one; one CamelCase word, of the newest burn
-                        only.
+                      description: How the repair ended, or the first rule that blocked
+                        it. Newest incident only.
                       maxLength: 63
                       type: string
                     rules:
-                      description: 'Of statuses stored by version 0.1.0: what each
-                        rule said about acting. The operator''s log has it.'
+                      description: 'Only written by version 0.1.0: the result of each
+                        repair rule.'
                       items:
                         properties:
                           holds:
                             description: Whether it allowed an action.
                             type: boolean
                           reason:
-                            description: Why, one CamelCase word; listed in docs/reference/status.md.
+                            description: Why, as one CamelCase word.
                             maxLength: 64
                             type: string
                           rule:
@@ -1046,8 +1028,8 @@ spec:
                 - id
                 x-kubernetes-list-type: map
               intent:
-                description: The action being carried out, written before it begins;
-                  absent if there is none.
+                description: 'Only written by version 0.1.0: the repair that was about
+                  to begin.'
                 properties:
                   action:
                     description: Name of the action.
@@ -1096,8 +1078,7 @@ spec:
                 type: object
                 x-kubernetes-map-type: atomic
               lastAction:
-                description: The newest action that was carried out or given up; absent
-                  before the first.
+                description: The newest repair that was carried out or given up.
                 properties:
                   action:
                     description: Restart, Evict, Delete, Cordon, Taint, RemediationTemplate
@@ -1105,50 +1086,52 @@ spec:
                     maxLength: 63
                     type: string
                   at:
-                    description: When it ended, RFC 3339.
+                    description: When it ended.
                     maxLength: 40
                     type: string
                   podUID:
-                    description: UID of the pod whose case it was about.
+                    description: UID of the failed pod.
                     maxLength: 63
                     type: string
                   result:
-                    description: How it ended, one CamelCase word.
+                    description: How it ended.
                     maxLength: 63
                     type: string
                 type: object
               leaderEpoch:
-                description: Raised by each new leader of the operator before its
-                  first action, so that a deposed leader's write conflicts.
+                description: 'Only written by version 0.1.0: the term of the operator''s
+                  leader.'
                 maximum: 9007199254740991
                 minimum: 0
                 type: integer
               members:
-                description: How many members there are, by state.
+                description: Numbers of members by state.
                 properties:
                   healthy:
-                    description: Members in the group that nobody suspects.
+                    description: Members that take part in this epoch and have not
+                      failed.
                     maximum: 100000
                     minimum: 0
                     type: integer
                   reporting:
-                    description: Members whose agents are connected to the operator.
+                    description: Pods whose agents are connected to the operator.
                     maximum: 100000
                     minimum: 0
                     type: integer
                   selected:
-                    description: Pods that the selector matches and that are not ending.
+                    description: Pods that the selector matches and that are not terminating.
                     maximum: 100000
                     minimum: 0
                     type: integer
                   suspected:
-                    description: Members under suspicion or with a verdict.
+                    description: Members that were declared failed; suspects lists
+                      them.
                     maximum: 100000
                     minimum: 0
                     type: integer
                 type: object
               observedGeneration:
-                description: The generation of the spec that this status is about.
+                description: The generation of the spec that this status describes.
                 maximum: 9007199254740991
                 minimum: 0
                 type: integer
@@ -1182,8 +1165,8 @@ spec:
                     maxItems: 1000
                     type: array
                   exhausted:
-                    description: Whether maxActions was reached; it lasts until that
-                      annotation has a new value.
+                    description: Whether maxActions was reached; it lasts until the
+                      annotation fusebox.dev/resume has a new value.
                     type: boolean
                   resumeHash:
                     description: Hash of the annotation fusebox.dev/resume under which
@@ -1198,22 +1181,22 @@ spec:
                 minimum: 0
                 type: integer
               suspects:
-                description: Members under suspicion or with a verdict. At most 32.
+                description: Failed members that are not yet back, ending or gone.
+                  At most 32.
                 items:
                   properties:
                     action:
-                      description: 'What settings and evidence call for: the name
-                        of an action, or None.'
+                      description: The repair that settings and evidence call for,
+                        or None.
                       maxLength: 63
                       type: string
                     blockedBy:
-                      description: Reason of the first rule that does not allow the
-                        action; absent if all do.
+                      description: The first rule that blocks that repair, if any.
                       maxLength: 64
                       type: string
                     channels:
-                      description: 'Of statuses stored by version 0.1.0: what the
-                        channels beside the observers say of it.'
+                      description: 'Only written by version 0.1.0: evidence from sources
+                        other than the observers.'
                       properties:
                         agentStream:
                           description: The stream of the pod's agent to the operator.
@@ -1248,7 +1231,7 @@ spec:
                           type: string
                       type: object
                     epoch:
-                      description: The epoch in which the verdict fell.
+                      description: The epoch of the verdict.
                       maximum: 9007199254740991
                       minimum: 0
                       type: integer
@@ -1257,13 +1240,12 @@ spec:
                       maxLength: 253
                       type: string
                     observers:
-                      description: Observers of the member at the verdict.
+                      description: Number of its observers at the verdict.
                       maximum: 1000
                       minimum: 0
                       type: integer
                     phiMilliAtVerdict:
-                      description: Highest level of suspicion among reporters at the
-                        verdict, in thousandths.
+                      description: Highest suspicion level at the verdict, in thousandths.
                       maximum: 300000
                       minimum: 0
                       type: integer
@@ -1276,18 +1258,16 @@ spec:
                       maxLength: 63
                       type: string
                     since:
-                      description: When the operator heard of it.
+                      description: When the operator learnt of the verdict.
                       maxLength: 40
                       type: string
                     verdict:
-                      description: The verdict, or Suspected while there is none.
+                      description: The verdict, such as Unreachable.
                       maxLength: 63
                       type: string
                     voters:
-                      description: Observers whose votes count against the member,
-                        as they stood when its epoch ended. An operator that begins
-                        to lead goes on with the case on their grounds; absent where
-                        nothing may be done on them.
+                      description: Observers whose votes count. Absent if the verdict
+                        is unconfirmed, or the pod reported its own failure.
                       items:
                         properties:
                           nodeName:
@@ -1296,8 +1276,8 @@ spec:
                             maxLength: 253
                             type: string
                           phiMilli:
-                            description: 'Of statuses stored by version 0.1.0: the
-                              observer''s level of suspicion, in thousandths.'
+                            description: 'Only written by version 0.1.0: the observer''s
+                              suspicion level, in thousandths.'
                             maximum: 300000
                             minimum: 0
                             type: integer
@@ -1314,7 +1294,7 @@ spec:
                       maxItems: 16
                       type: array
                     votes:
-                      description: Votes by distinct observers at the verdict.
+                      description: Number of votes at the verdict.
                       maximum: 1000
                       minimum: 0
                       type: integer

@@ -35,7 +35,9 @@ tests:
     alertname: FuseboxGroupStalled
     exp_alerts:
     - exp_labels: {severity: warning, namespace: team, exported_namespace: team, group: trainer, condition: Stalled}
-      exp_annotations: {summary: "team/trainer waits for a person"}
+      exp_annotations:
+        summary: "Group team/trainer needs manual action."
+        description: "The condition Stalled says what to do: kubectl describe fgrp trainer -n team"
 - name: a first checkpoint of a minute, then a hang
   interval: 1m
   input_series:
@@ -46,7 +48,9 @@ tests:
     alertname: FuseboxMemberHangs
     exp_alerts:
     - exp_labels: {severity: warning, namespace: team, group: trainer}
-      exp_annotations: {summary: "team/trainer has waited for a hung member for 3m 0s"}
+      exp_annotations:
+        summary: "Group team/trainer has waited for a hung member for 3m 0s."
+        description: "Fusebox ends the hang only if burnAfterSeconds is set. See which member hangs: kubectl fusebox why trainer -n team"
 - name: no operator runs at all
   interval: 1m
   input_series: []
@@ -55,7 +59,9 @@ tests:
     alertname: FuseboxNoLeader
     exp_alerts:
     - exp_labels: {severity: warning}
-      exp_annotations: {summary: "no replica of the operator leads"}
+      exp_annotations:
+        summary: "No replica of the Fusebox operator leads."
+        description: "Agents still detect failures, but no epoch begins and nothing is repaired. Check the operator's pods and their logs."
 - name: everything goes wrong
   interval: 1m
   input_series:
@@ -73,44 +79,62 @@ tests:
     alertname: FuseboxGroupBurnt
     exp_alerts:
     - exp_labels: {severity: warning, namespace: team, group: trainer, condition: FuseIntact}
-      exp_annotations: {summary: "team/trainer burnt or never formed, and is not whole again"}
+      exp_annotations:
+        summary: "Group team/trainer has been down for two minutes. It has not formed, or not formed again after a failure."
+        description: "Fusebox waits for its members. The condition Ready names them: kubectl describe fgrp trainer -n team"
   - eval_time: 90m
     alertname: FuseboxGroupBurnsAgainAndAgain
     exp_alerts:
     - exp_labels: {severity: warning, namespace: team, group: trainer}
-      exp_annotations: {summary: "team/trainer has begun 60 epochs in an hour"}
+      exp_annotations:
+        summary: "Group team/trainer keeps failing. It has begun 60 epochs in an hour."
+        description: "See which members fail: kubectl fusebox why trainer -n team"
   - eval_time: 90m
     alertname: FuseboxMembersMissing
     exp_alerts:
     - exp_labels: {severity: warning, namespace: team, group: trainer, condition: Ready}
-      exp_annotations: {summary: "team/trainer has been without enough members for ten minutes"}
+      exp_annotations:
+        summary: "Group team/trainer has had too few members for ten minutes."
+        description: "The condition Ready names the missing pods: kubectl describe fgrp trainer -n team"
   - eval_time: 90m
     alertname: FuseboxGroupStalled
     exp_alerts:
     - exp_labels: {severity: warning, namespace: team, group: trainer, condition: Stalled}
-      exp_annotations: {summary: "team/trainer waits for a person"}
+      exp_annotations:
+        summary: "Group team/trainer needs manual action."
+        description: "The condition Stalled says what to do: kubectl describe fgrp trainer -n team"
   - eval_time: 90m
     alertname: FuseboxAgentWithoutOperator
     exp_alerts:
     - exp_labels: {severity: info, pod: trainer-0}
-      exp_annotations: {summary: "the agent of trainer-0 has not reached the operator for ten minutes"}
+      exp_annotations:
+        summary: "The agent of pod trainer-0 has not reached the operator for ten minutes."
+        description: "It still detects failures, but cannot join a new epoch. Check the operator, and network policies for port 7443."
   - eval_time: 90m
     alertname: FuseboxNoLeader
     exp_alerts:
     - exp_labels: {severity: warning}
-      exp_annotations: {summary: "no replica of the operator leads"}
+      exp_annotations:
+        summary: "No replica of the Fusebox operator leads."
+        description: "Agents still detect failures, but no epoch begins and nothing is repaired. Check the operator's pods and their logs."
   - eval_time: 90m
     alertname: FuseboxCertificateAgeing
     exp_alerts:
     - exp_labels: {severity: warning, pod: trainer-0}
-      exp_annotations: {summary: "the certificate of trainer-0 has not been renewed and ends in 5h 33m 20s"}
+      exp_annotations:
+        summary: "The certificate of pod trainer-0 was not renewed, and expires in 5h 33m 20s."
+        description: "Other members will then reject this agent. Its log says why the renewal fails."
   - eval_time: 90m
     alertname: FuseboxNodeHeld
     exp_alerts:
     - exp_labels: {severity: warning, pod: operator-a}
-      exp_annotations: {summary: "2 nodes have been held by Fusebox for an hour"}
+      exp_annotations:
+        summary: "Fusebox has kept nodes cordoned or tainted for an hour, now 2."
+        description: "It releases a node once that is healthy. Repair or delete the nodes; kubectl describe node shows the cause."
   - eval_time: 90m
     alertname: FuseboxBreakerOpen
     exp_alerts:
     - exp_labels: {severity: critical, pod: operator-a}
-      exp_annotations: {summary: "so much fails at once that Fusebox repairs nothing in the cluster"}
+      exp_annotations:
+        summary: "Too many nodes fail at once, so Fusebox has suspended all repairs."
+        description: "Repairs resume when the nodes are back. Look for a shared cause, such as the network or the control plane."

@@ -1,6 +1,6 @@
 # Values of the Fusebox chart. values.schema.json refuses keys that are not listed here.
 
-# Operators: one leads, the others are ready to. 0 switches it off: agents go on detecting and telling without it.
+# Operators: one leads, the others are ready to. 0 switches it off: agents still detect failures and notify their applications.
 replicas: 2
 
 # Whether replicas elect a leader, by a Lease in this namespace. Only a single replica can do without; an upgrade then stops it before it starts the new one.
@@ -17,8 +17,8 @@ podDisruptionBudget:
 # How the operator logs: plain text with key=value, or one JSON object in each line.
 logFormat: plain
 
-# Whether the operator may read nodes, and the Leases that their kubelets renew, in the whole cluster. Without it everything is
-# detected and told, and no action is ever taken.
+# Whether the operator may read nodes, and the Leases that their kubelets renew, in the whole cluster. Without it, failures are
+# still detected and fate RestartContainers still restarts containers, but the operator repairs no pod or node.
 nodeFacts:
   enabled: true
 

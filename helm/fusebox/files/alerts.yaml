@@ -7,47 +7,67 @@ groups:
     expr: label_replace(fusebox_failuregroup_condition{condition="FuseIntact"} == 0, "namespace", "$1", "exported_namespace", "(.+)")
     for: 2m
     labels: {severity: warning}
-    annotations: {summary: "{{ $labels.namespace }}/{{ $labels.group }} burnt or never formed, and is not whole again"}
+    annotations:
+      summary: "Group {{ $labels.namespace }}/{{ $labels.group }} has been down for two minutes. It has not formed, or not formed again after a failure."
+      description: "Fusebox waits for its members. The condition Ready names them: kubectl describe fgrp {{ $labels.group }} -n {{ $labels.namespace }}"
   - alert: FuseboxGroupBurnsAgainAndAgain
     expr: label_replace(changes(fusebox_failuregroup_epoch[1h]) > 3, "namespace", "$1", "exported_namespace", "(.+)")
     labels: {severity: warning}
-    annotations: {summary: "{{ $labels.namespace }}/{{ $labels.group }} has begun {{ $value }} epochs in an hour"}
+    annotations:
+      summary: "Group {{ $labels.namespace }}/{{ $labels.group }} keeps failing. It has begun {{ $value }} epochs in an hour."
+      description: "See which members fail: kubectl fusebox why {{ $labels.group }} -n {{ $labels.namespace }}"
   - alert: FuseboxMembersMissing
     expr: label_replace(fusebox_failuregroup_condition{condition="Ready"} == 0, "namespace", "$1", "exported_namespace", "(.+)")
     for: 10m
     labels: {severity: warning}
-    annotations: {summary: "{{ $labels.namespace }}/{{ $labels.group }} has been without enough members for ten minutes"}
+    annotations:
+      summary: "Group {{ $labels.namespace }}/{{ $labels.group }} has had too few members for ten minutes."
+      description: "The condition Ready names the missing pods: kubectl describe fgrp {{ $labels.group }} -n {{ $labels.namespace }}"
   - alert: FuseboxGroupStalled
     expr: label_replace(fusebox_failuregroup_condition{condition="Stalled"} == 1, "namespace", "$1", "exported_namespace", "(.+)")
     for: 1m
     labels: {severity: warning}
-    annotations: {summary: "{{ $labels.namespace }}/{{ $labels.group }} waits for a person"}
+    annotations:
+      summary: "Group {{ $labels.namespace }}/{{ $labels.group }} needs manual action."
+      description: "The condition Stalled says what to do: kubectl describe fgrp {{ $labels.group }} -n {{ $labels.namespace }}"
   - alert: FuseboxMemberHangs
     expr: label_replace(fusebox_group_hang_seconds > 120, "namespace", "$1", "exported_namespace", "(.+)")
     labels: {severity: warning}
-    annotations: {summary: "{{ $labels.namespace }}/{{ $labels.group }} has waited for a hung member for {{ $value | humanizeDuration }}"}
+    annotations:
+      summary: "Group {{ $labels.namespace }}/{{ $labels.group }} has waited for a hung member for {{ $value | humanizeDuration }}."
+      description: "Fusebox ends the hang only if burnAfterSeconds is set. See which member hangs: kubectl fusebox why {{ $labels.group }} -n {{ $labels.namespace }}"
   - alert: FuseboxAgentWithoutOperator
     expr: fusebox_operator_attached == 0
     for: 10m
     labels: {severity: info}
-    annotations: {summary: "the agent of {{ $labels.pod }} has not reached the operator for ten minutes"}
+    annotations:
+      summary: "The agent of pod {{ $labels.pod }} has not reached the operator for ten minutes."
+      description: "It still detects failures, but cannot join a new epoch. Check the operator, and network policies for port 7443."
   - alert: FuseboxNoLeader
     expr: absent(fusebox_leader == 1)
     for: 2m
     labels: {severity: warning}
-    annotations: {summary: "no replica of the operator leads"}
+    annotations:
+      summary: "No replica of the Fusebox operator leads."
+      description: "Agents still detect failures, but no epoch begins and nothing is repaired. Check the operator's pods and their logs."
   - alert: FuseboxCertificateAgeing
     expr: fusebox_certificate_expiry_seconds < 6 * 3600
     for: 10m
     labels: {severity: warning}
-    annotations: {summary: "the certificate of {{ $labels.pod }} has not been renewed and ends in {{ $value | humanizeDuration }}"}
+    annotations:
+      summary: "The certificate of pod {{ $labels.pod }} was not renewed, and expires in {{ $value | humanizeDuration }}."
+      description: "Other members will then reject this agent. Its log says why the renewal fails."
   - alert: FuseboxNodeHeld
     expr: fusebox_nodes_held > 0
     for: 1h
     labels: {severity: warning}
-    annotations: {summary: "{{ $value }} nodes have been held by Fusebox for an hour"}
+    annotations:
+      summary: "Fusebox has kept nodes cordoned or tainted for an hour, now {{ $value }}."
+      description: "It releases a node once that is healthy. Repair or delete the nodes; kubectl describe node shows the cause."
   - alert: FuseboxBreakerOpen
     expr: fusebox_breaker_state == 2
     for: 1m
     labels: {severity: critical}
-    annotations: {summary: "so much fails at once that Fusebox repairs nothing in the cluster"}
+    annotations:
+      summary: "Too many nodes fail at once, so Fusebox has suspended all repairs."
+      description: "Repairs resume when the nodes are back. Look for a shared cause, such as the network or the control plane."

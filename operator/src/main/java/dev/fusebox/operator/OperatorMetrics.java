@@ -37,22 +37,22 @@ final class OperatorMetrics implements AutoCloseable {
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Counter dropped = Counter.builder()
             .name("fusebox_ingest_dropped_total")
-            .help("Messages of agents that were not taken, by reason.")
+            .help("Messages from agents that were dropped, by reason.")
             .labelNames("reason")
             .register(registry);
     private final Counter refused = Counter.builder()
             .name("fusebox_certificates_refused_total")
-            .help("Certificates of agents that were not accepted, by reason.")
+            .help("Certificates of agents that were refused, by reason.")
             .labelNames("reason")
             .register(registry);
     private final Counter actions = Counter.builder()
             .name("fusebox_actions_total")
-            .help("Actions that were carried out, by what was done and how it ended.")
+            .help("Repairs that were carried out, by action and result.")
             .labelNames("action", "result")
             .register(registry);
     private final Counter blocked = Counter.builder()
             .name("fusebox_actions_blocked_total")
-            .help("Actions that settings and evidence called for and a rule stood against, by its reason.")
+            .help("Repairs that a rule blocked, by reason.")
             .labelNames("reason")
             .register(registry);
     private final HTTPServer metrics;
@@ -117,7 +117,7 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> gauge.call(leadership.isLeader() ? 1 : 0));
         gauge(
                 "fusebox_leader_term",
-                "The number under which this replica leads or led last.",
+                "Number of the term in which this replica leads, or last led.",
                 List.of(),
                 gauge -> gauge.call(leadership.term()));
         gauge(
@@ -142,7 +142,7 @@ final class OperatorMetrics implements AutoCloseable {
                 }));
         gauge(
                 "fusebox_failuregroup_epoch",
-                "The group's epoch: each change is a burn that it came back from.",
+                "The group's epoch. It rises each time the group forms again.",
                 List.of("namespace", "group"),
                 gauge -> hub.all().forEach(group -> gauge.call(group.epoch(), namespace(group), name(group))));
         gauge(
@@ -178,7 +178,7 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> gauge.call(hub.heldNodes()));
         gauge(
                 "fusebox_loop_lag_seconds",
-                "How long ago the loop last turned.",
+                "Time since the operator's loop last completed an iteration.",
                 List.of(),
                 gauge -> gauge.call(loop.lagNanos() * 1e-9));
     }

@@ -234,7 +234,7 @@ class ControllerManagerTest {
         await(() -> waitsFor("a person"));
         await(() -> stored("observedGeneration").isPresent());
         burnt("u1", "annotations: {fusebox.dev/resume: looked-at-it}", "epoch: 3, fuse: Burnt");
-        await(() -> waitsFor("2 more pods"));
+        await(() -> waitsFor("2 of 2 members (2 more pods)"));
     }
 
     @Test
@@ -328,7 +328,7 @@ class ControllerManagerTest {
         lead();
         await(() -> waitsFor("a person"));
         burnt("u2", "", "");
-        await(() -> waitsFor("2 more pods"));
+        await(() -> waitsFor("2 of 2 members (2 more pods)"));
         await(() -> stored("observedGeneration").isPresent());
         assertThat(stored("fuse")).isEmpty();
     }
@@ -345,7 +345,7 @@ class ControllerManagerTest {
             }
         });
         lead();
-        await(() -> waitsFor("2 more pods"));
+        await(() -> waitsFor("2 of 2 members (2 more pods)"));
         await(() -> stored("observedGeneration").isPresent());
         assertThat(stored("fuse")).isEmpty();
     }

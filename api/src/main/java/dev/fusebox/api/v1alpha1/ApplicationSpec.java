@@ -21,37 +21,36 @@ import io.fabric8.generator.annotation.ValidationRule;
                 "timeoutMilliseconds must be at most periodMilliseconds, or checks would overlap: lower it, or raise the period")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class ApplicationSpec {
-    @JsonPropertyDescription("A GET on 127.0.0.1; 200 to 399 is well.")
+    @JsonPropertyDescription("Sends a GET to 127.0.0.1; 200 to 399 passes.")
     public HttpGet httpGet;
 
-    @JsonPropertyDescription("A connection to 127.0.0.1; being accepted is well.")
+    @JsonPropertyDescription("Connects to 127.0.0.1; an accepted connection passes.")
     public Port tcpSocket;
 
-    @JsonPropertyDescription("The service grpc.health.v1.Health on 127.0.0.1; SERVING is well.")
+    @JsonPropertyDescription("Calls grpc.health.v1.Health on 127.0.0.1; SERVING passes.")
     public Port grpc;
 
     @JsonPropertyDescription(
-            "The application says itself that it gets on, by POST /v1/progress to its agent, at least once in periodMilliseconds; counts from its first word. Write it as progress: {}.")
+            "After its first POST /v1/progress, the application must send one in every period. Write it as progress: {}.")
     public Progress progress;
 
     @Min(100)
     @Max(3_600_000)
     @Default("1000")
-    @JsonPropertyDescription("The time between two checks, or for progress between two words. 100 to 3600000 ms.")
+    @JsonPropertyDescription("Time between two checks, or two progress calls. 100 to 3600000 ms.")
     public Integer periodMilliseconds = 1_000;
 
     @Min(10)
     @Max(60_000)
     @Default("500")
-    @JsonPropertyDescription(
-            "An answer that takes longer is a miss; at most periodMilliseconds. Not used by progress. 10 to 60000 ms.")
+    @JsonPropertyDescription("A check that takes longer fails. Not used by progress. 10 to 60000 ms.")
     public Integer timeoutMilliseconds = 500;
 
     @Min(1)
     @Max(100)
     @Default("3")
     @JsonPropertyDescription(
-            "So many misses in a row are a failure of the application; counts from its first success. 1 to 100.")
+            "Number of failed checks in a row after which the application has failed. Counted after its first success. 1 to 100.")
     public Integer failureThreshold = 3;
 
     /** An HTTP GET check. */

@@ -11,12 +11,12 @@ import io.fabric8.generator.annotation.ValidationRule;
 @ValidationRule(
         value = "self.suspicionTimeoutMilliseconds >= self.heartbeatIntervalMilliseconds",
         message =
-                "suspicionTimeoutMilliseconds must be at least heartbeatIntervalMilliseconds, for a suspected member needs one interval to answer: raise it, or shorten the interval")
+                "suspicionTimeoutMilliseconds must be at least heartbeatIntervalMilliseconds, because a suspected member needs one interval to answer: raise it, or shorten the interval")
 @ValidationRule(
         value =
                 "self.detector != 'HeartbeatDeadline' || self.timeoutMilliseconds >= self.heartbeatIntervalMilliseconds",
         message =
-                "timeoutMilliseconds must be at least heartbeatIntervalMilliseconds, for between two heartbeats every member is silent: raise it, or shorten the interval")
+                "timeoutMilliseconds must be at least heartbeatIntervalMilliseconds, because between two heartbeats every member is silent: raise it, or shorten the interval")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class DetectionSpec {
     @Default("\"PhiAccrual\"")
@@ -26,62 +26,61 @@ public final class DetectionSpec {
     @Min(50)
     @Max(10000)
     @Default("200")
-    @JsonPropertyDescription("A member sends each of its observers a heartbeat in this interval. 50 to 10000 ms.")
+    @JsonPropertyDescription("Time between a member's heartbeats. 50 to 10000 ms.")
     public Integer heartbeatIntervalMilliseconds = 200;
 
     @Min(10)
     @Max(60000)
     @Default("1000")
     @JsonPropertyDescription(
-            "Of the detectors Ping and HeartbeatDeadline: how long to wait for a reply or a heartbeat; for HeartbeatDeadline at least one heartbeat interval. 10 to 60000 ms.")
+            "How long the detectors Ping and HeartbeatDeadline wait for a reply or heartbeat. 10 to 60000 ms.")
     public Integer timeoutMilliseconds = 1000;
 
     @Min(1000)
     @Max(300000)
     @Default("8000")
     @JsonPropertyDescription(
-            "Level of suspicion, in thousandths, from which an observer probes: 8000 is a silence that a healthy member shows once in 10^8 intervals. 1000 to 300000.")
+            "Suspicion level, in thousandths, at which an observer probes. A healthy member reaches 8000 once in 10^8 intervals. 1000 to 300000.")
     public Integer phiThresholdMilli = 8000;
 
     @Min(1)
     @Max(16)
     @Default("5")
-    @JsonPropertyDescription("So many members, on other nodes where there are any, watch each member. 1 to 16.")
+    @JsonPropertyDescription("Number of members that watch each member, from other nodes if possible. 1 to 16.")
     public Integer observersPerMember = 5;
 
     @Min(0)
     @Max(10)
     @Default("3")
-    @JsonPropertyDescription("So many helpers probe a suspected member for an observer that cannot reach it. 0 to 10.")
+    @JsonPropertyDescription("Number of helpers that probe a suspected member for an observer. 0 to 10.")
     public Integer indirectProbes = 3;
 
     @Min(50)
     @Max(60000)
     @Default("250")
     @JsonPropertyDescription(
-            "For how long enough observers must miss a member at the same time until it counts as failed; at least one heartbeat interval. 50 to 60000 ms.")
+            "How long enough observers must miss a member at once before it is declared failed. 50 to 60000 ms.")
     public Integer suspicionTimeoutMilliseconds = 250;
 
     @Min(0)
     @Max(60000)
     @Default("2000")
     @JsonPropertyDescription(
-            "How long a member's process may say nothing while its host still takes connections: on a full node it waits for a processor. A frozen process is noticed that much later. 0 to 60000 ms.")
+            "How long a process may be silent while its host still accepts connections; it may be short of CPU. Frozen processes are detected that much later. 0 to 60000 ms.")
     public Integer unresponsiveTimeoutMilliseconds = 2000;
 
     @Min(1)
     @Max(3600)
     @Default("30")
-    @JsonPropertyDescription(
-            "A member that joins may take so long to its first answer before it is reported missing. 1 to 3600 s.")
+    @JsonPropertyDescription("Time for a new member's first answer, before it is reported missing. 1 to 3600 s.")
     public Integer startupGraceSeconds = 30;
 
     @Default("\"Tolerate\"")
-    @JsonPropertyDescription("Whether a link that some observers see broken and others do not burns the fuse.")
+    @JsonPropertyDescription("Whether the fuse burns if only some observers cannot reach a member.")
     public OnLinkFailure onLinkFailure = OnLinkFailure.Tolerate;
 
     @JsonPropertyDescription(
-            "How each agent looks at the application beside it. Without it only the lifeline tells that an application failed.")
+            "How each agent checks its application. Without it, only the lifeline shows that an application has failed.")
     public ApplicationSpec application;
 
     @JsonPropertyDescription(

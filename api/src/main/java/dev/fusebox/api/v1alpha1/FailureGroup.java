@@ -60,7 +60,7 @@ public final class FailureGroup extends CustomResource<FailureGroupSpec, Failure
     }
 
     @Override
-    @JsonPropertyDescription("What the operator knows. Written only when it changes.")
+    @JsonPropertyDescription("The group's state, written by the operator.")
     public FailureGroupStatus getStatus() {
         return super.getStatus();
     }

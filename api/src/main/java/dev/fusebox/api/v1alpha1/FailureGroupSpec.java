@@ -16,7 +16,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 @ValidationRule(
         value = "self.remediation.nodeAction == 'None' || self.detection.observersPerMember >= 2",
         message =
-                "remediation.nodeAction needs detection.observersPerMember of at least 2, for one observer cannot testify against a node: raise it, or set nodeAction to None")
+                "remediation.nodeAction needs detection.observersPerMember of at least 2, because one observer cannot confirm that a node has failed: raise it, or set nodeAction to None")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class FailureGroupSpec {
     @Required
@@ -35,29 +35,29 @@ public final class FailureGroupSpec {
     @Max(1000)
     @Default("2")
     @JsonPropertyDescription(
-            "The group forms, and re-forms after a burn, once so many members are ready. Above 2 so many are also enough for condition Ready, which otherwise wants every selected pod. 2 to 1000.")
+            "Number of ready members that an epoch needs to begin. Above 2, that many are also enough for the condition Ready; at 2, it needs every selected pod. 2 to 1000.")
     public Integer minMembers = 2;
 
     @Default("{}")
-    @JsonPropertyDescription("How members are watched. The defaults notice a dead member in about 0.6 s.")
+    @JsonPropertyDescription("How members are watched. By default, a dead member is detected in about 0.6 s.")
     public DetectionSpec detection = new DetectionSpec();
 
     @Default("\"Continue\"")
-    @JsonPropertyDescription("Whether a planned leave of a member (drain, scale-down, deletion) burns the fuse.")
+    @JsonPropertyDescription("Whether a planned leave (drain, scale-down, deletion) burns the fuse.")
     public OnLeave onLeave = OnLeave.Continue;
 
     @Default("\"Notify\"")
     @JsonPropertyDescription(
-            "What a failure of one member does to the others: None watches and shows; Notify tells every application; RestartContainers also lets every survivor's agent restart its own pod's containers in place; RestartPods also lets the operator evict every survivor's pod, one after the other and as far as PodDisruptionBudgets allow, before the next epoch begins: a burn costs one of maxActions however many pods it replaces, and is as Notify once nothing has moved for 90 s. Restarts need remediation.mode Enforce, no pauseRequests, and a budget in maxActions; without them they are Notify. A restart in place runs init containers again, and under restartPolicy OnFailure counts against a Job's backoffLimit once per container.")
+            "What happens to the other members when one fails. None only reports. Notify notifies every application. RestartContainers also restarts each survivor's containers in place. RestartPods also evicts the survivors one by one before the next epoch, respecting PodDisruptionBudgets; that costs one of maxActions, and is given up after 90 s without progress. Both need remediation.mode Enforce, no pauseRequests and budget left, or they act as Notify. A restart in place runs init containers again, and under restartPolicy OnFailure counts against a Job's backoffLimit once per container.")
     public GroupFate fate = GroupFate.Notify;
 
     @Default("\"Automatic\"")
     @JsonPropertyDescription(
-            "After a burn: Automatic begins the next epoch once minMembers are ready; Manual waits for the annotation fusebox.dev/resume to be given a new value.")
+            "When the next epoch begins after a burn. Automatic: once minMembers are ready. Manual: once the annotation fusebox.dev/resume has a new value.")
     public Reform reform = Reform.Automatic;
 
     @Default("{}")
-    @JsonPropertyDescription("What the operator may do about failures. The defaults touch nothing.")
+    @JsonPropertyDescription("Which repairs the operator may make. By default, none.")
     public RemediationSpec remediation = new RemediationSpec();
 
     /** What a planned leave does. */

@@ -19,24 +19,23 @@ import java.util.List;
 public final class FailureGroupStatus {
     @Min(0)
     @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription("The generation of the spec that this status is about.")
+    @JsonPropertyDescription("The generation of the spec that this status describes.")
     public Long observedGeneration;
 
     @Min(0)
     @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription(
-            "Raised by each new leader of the operator before its first action, so that a deposed leader's write conflicts.")
+    @JsonPropertyDescription("Only written by version 0.1.0: the term of the operator's leader.")
     public Long leaderEpoch;
 
     @Min(0)
     @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription("The current life of the fuse, from 1. A burnt epoch never comes back.")
+    @JsonPropertyDescription("The group's current attempt to run, from 1. No number is used twice.")
     public Long epoch;
 
-    @JsonPropertyDescription("State of the fuse in this epoch.")
+    @JsonPropertyDescription("The epoch's state: Forming, Intact or Burnt.")
     public FuseState fuse;
 
-    @JsonPropertyDescription("How many members there are, by state.")
+    @JsonPropertyDescription("Numbers of members by state.")
     public MemberCounts members;
 
     @Min(0)
@@ -51,17 +50,17 @@ public final class FailureGroupStatus {
     public TimeLostStatus timeLost;
 
     @Size(max = 32)
-    @JsonPropertyDescription("Members under suspicion or with a verdict. At most 32.")
+    @JsonPropertyDescription("Failed members that are not yet back, ending or gone. At most 32.")
     public List<SuspectStatus> suspects = new ArrayList<>();
 
     @Size(max = 10)
-    @JsonPropertyDescription("The newest burns and their causes: the answer to why. At most 10, newest first.")
+    @JsonPropertyDescription("The five newest burns, newest first.")
     public List<IncidentStatus> incidents = new ArrayList<>();
 
-    @JsonPropertyDescription("The action being carried out, written before it begins; absent if there is none.")
+    @JsonPropertyDescription("Only written by version 0.1.0: the repair that was about to begin.")
     public IntentStatus intent;
 
-    @JsonPropertyDescription("The newest action that was carried out or given up; absent before the first.")
+    @JsonPropertyDescription("The newest repair that was carried out or given up.")
     public LastAction lastAction;
 
     @JsonPropertyDescription("The repairs that count against maxActions and minIntervalSeconds.")
@@ -69,7 +68,7 @@ public final class FailureGroupStatus {
 
     @Size(max = 16)
     @JsonPropertyDescription(
-            "Conditions that people and tools wait for; reasons are listed in docs/reference/status.md.")
+            "The group's conditions. Their reasons are listed in docs/reference/status.md of Fusebox's repository.")
     public List<Condition> conditions = new ArrayList<>();
 
     /** States of a fuse. */
@@ -84,22 +83,22 @@ public final class FailureGroupStatus {
     public static final class MemberCounts {
         @Min(0)
         @Max(100_000)
-        @JsonPropertyDescription("Pods that the selector matches and that are not ending.")
+        @JsonPropertyDescription("Pods that the selector matches and that are not terminating.")
         public Integer selected;
 
         @Min(0)
         @Max(100_000)
-        @JsonPropertyDescription("Members whose agents are connected to the operator.")
+        @JsonPropertyDescription("Pods whose agents are connected to the operator.")
         public Integer reporting;
 
         @Min(0)
         @Max(100_000)
-        @JsonPropertyDescription("Members in the group that nobody suspects.")
+        @JsonPropertyDescription("Members that take part in this epoch and have not failed.")
         public Integer healthy;
 
         @Min(0)
         @Max(100_000)
-        @JsonPropertyDescription("Members under suspicion or with a verdict.")
+        @JsonPropertyDescription("Members that were declared failed; suspects lists them.")
         public Integer suspected;
     }
 
@@ -111,15 +110,15 @@ public final class FailureGroupStatus {
         public String action;
 
         @Size(max = 63)
-        @JsonPropertyDescription("UID of the pod whose case it was about.")
+        @JsonPropertyDescription("UID of the failed pod.")
         public String podUID;
 
         @Size(max = 63)
-        @JsonPropertyDescription("How it ended, one CamelCase word.")
+        @JsonPropertyDescription("How it ended.")
         public String result;
 
         @Size(max = 40)
-        @JsonPropertyDescription("When it ended, RFC 3339.")
+        @JsonPropertyDescription("When it ended.")
         public String at;
     }
 }

@@ -13,7 +13,7 @@ public final class HangSpec {
     @Max(86400)
     @Default("2")
     @JsonPropertyDescription(
-            "No shorter pause is reported. A member that has paused for longer before gets more time. 1 to 86400 s.")
+            "Shortest pause that is reported. A member that has paused for longer before gets more time. 1 to 86400 s.")
     public Integer reportAfterSeconds = 2;
 
     @Min(1)

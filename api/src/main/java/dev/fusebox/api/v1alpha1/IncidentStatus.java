@@ -25,52 +25,48 @@ public final class IncidentStatus {
     public String cause;
 
     @Size(max = 640)
-    @JsonPropertyDescription(
-            "The whole of it in a sentence: why it burnt, how many members were told and how fast, and what was done or which rule forbade it.")
+    @JsonPropertyDescription("The cause, the notifications and the repair, in sentences.")
     public String message;
 
-    @JsonPropertyDescription("If a command under fusebox-run failed: the error of the pod that failed first.")
+    @JsonPropertyDescription("Under fusebox-run: the error of the command that failed first.")
     public FirstErrorStatus firstError;
 
     @Size(max = 253)
-    @JsonPropertyDescription("Of statuses stored by version 0.1.0: the member that burnt it first.")
+    @JsonPropertyDescription("Only written by version 0.1.0: the member that burnt the fuse first.")
     public String origin;
 
     @Size(max = 32)
-    @JsonPropertyDescription("UIDs of the pods that the cause is about. At most 32; of the newest burn only.")
+    @JsonPropertyDescription("UIDs of the pods that the cause is about. At most 32. Newest incident only.")
     public List<@Size(max = 63) String> podUIDs = new ArrayList<>();
 
     @Min(0)
     @Max(1_000)
-    @JsonPropertyDescription("Members that told their application; of the newest burn only.")
+    @JsonPropertyDescription("Members that notified their application. Newest incident only.")
     public Integer notifiedMembers;
 
     @Min(0)
     @Max(2_147_483_647)
     @JsonPropertyDescription(
-            "Median over members from their first suspicion to telling their application, in ms; of the newest burn only, and absent if nobody suspected anybody.")
+            "Median time from a member's first suspicion, not from the failure, to its notification. Newest incident only.")
     public Integer detectionMilliseconds;
 
     @Size(max = 63)
-    @JsonPropertyDescription("What was done about it, or None; of the newest burn only.")
+    @JsonPropertyDescription("The repair, or None. Newest incident only.")
     public String action;
 
     @Size(max = 63)
-    @JsonPropertyDescription(
-            "How the action ended, or the reason of the first rule that forbade one; one CamelCase word, of the newest burn only.")
+    @JsonPropertyDescription("How the repair ended, or the first rule that blocked it. Newest incident only.")
     public String result;
 
-    @JsonPropertyDescription(
-            "True while the surviving pods are being replaced under fate RestartPods, so that a new leader goes on with it.")
+    @JsonPropertyDescription("True while fate RestartPods replaces the survivors.")
     public Boolean replacingPods;
 
     @Size(max = 32)
-    @JsonPropertyDescription(
-            "Of statuses stored by version 0.1.0: what each rule said about acting. The operator's log has it.")
+    @JsonPropertyDescription("Only written by version 0.1.0: the result of each repair rule.")
     public List<Rule> rules;
 
     @Size(max = 40)
-    @JsonPropertyDescription("When the operator heard of it.")
+    @JsonPropertyDescription("When the operator learnt of the burn.")
     public String at;
 
     /** The result of one of the operator's rules for an incident. */
@@ -84,7 +80,7 @@ public final class IncidentStatus {
         public Boolean holds;
 
         @Size(max = 64)
-        @JsonPropertyDescription("Why, one CamelCase word; listed in docs/reference/status.md.")
+        @JsonPropertyDescription("Why, as one CamelCase word.")
         public String reason;
     }
 }

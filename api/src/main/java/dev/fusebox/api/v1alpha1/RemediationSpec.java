@@ -29,27 +29,27 @@ import java.util.List;
 public final class RemediationSpec {
     @Default("\"Observe\"")
     @JsonPropertyDescription(
-            "How far the operator goes: Observe watches and reports; DryRun also says what it would do, and writes nothing to pods and nodes; Enforce acts.")
+            "Observe only reports failures. DryRun also reports the repairs that it would make. Enforce makes them.")
     public Mode mode = Mode.Observe;
 
     @Default("\"Restart\"")
     @JsonPropertyDescription(
-            "What may be done to a failed pod: None; Restart lets its own agent restart its containers in place, and means Evict if the agent does not answer, its container has no rule for that, or the node has one of nodeConditions; Evict respects PodDisruptionBudgets; Delete does not. A restart in place runs init containers again, and under restartPolicy OnFailure counts against a Job's backoffLimit once per container.")
+            "The repair of a failed pod. Restart restarts its containers in place (see fate for side effects), and falls back to Evict if the agent does not answer, its container has no restart rule, or the node has one of nodeConditions. Evict respects PodDisruptionBudgets; Delete does not.")
     public PodAction podAction = PodAction.Restart;
 
     @Default("\"None\"")
     @JsonPropertyDescription(
-            "What may be done to a failed node: None; Cordon; Taint; RemediationTemplate creates an object from remediationTemplate, for a fencing operator. Needs the chart's nodeActions.enabled.")
+            "The repair of a failed node. RemediationTemplate creates an object from remediationTemplate, for a fencing operator. Needs the chart's nodeActions.enabled.")
     public NodeAction nodeAction = NodeAction.None;
 
     @Min(0)
     @Max(3_600)
     @Default("30")
     @JsonPropertyDescription(
-            "Before anything is done to a failed pod its kubelet has this long to mend it, counted anew from each start of its containers. Until the third restart, nothing is done while the kubelet waits to restart a container. 0 to 3600 s.")
+            "How long the kubelet gets to restart a failed pod's containers before Fusebox acts. Starts over with each container start. The kubelet's back-off is waited for until the third restart. 0 to 3600 s.")
     public Integer patienceSeconds = 30;
 
-    @JsonPropertyDescription("The template for nodeAction RemediationTemplate; for no other.")
+    @JsonPropertyDescription("The template for nodeAction RemediationTemplate.")
     public TemplateReference remediationTemplate;
 
     @Size(max = 16)
@@ -59,26 +59,26 @@ public final class RemediationSpec {
 
     @Default("\"25%\"")
     @JsonPropertyDescription(
-            "With more unhealthy members than this, counting those of one node as one unless every node has some, the operator distrusts its own view and does nothing. A number from 1 to 1000, or 1% to 100% of the members, rounded down and at least 1.")
+            "No repair begins while more members are unhealthy. Those of one node count as one, unless every node has some. 1 to 1000, or 1% to 100% of the members, rounded down and at least 1.")
     public IntOrString maxUnhealthy = new IntOrString("25%");
 
     @Min(0)
     @Max(600_000)
     @Default("0")
     @JsonPropertyDescription(
-            "Of fate RestartContainers: the time between telling the application and the restart, in which it can flush; at least 5 s where members may finish, as in a Job. 0 to 600000 ms.")
+            "Under fate RestartContainers: time for the application to flush between notification and restart. At least 5 s apply where members may finish, as in a Job. 0 to 600000 ms.")
     public Integer restartDelayMilliseconds = 0;
 
     @Default("false")
     @JsonPropertyDescription(
-            "Whether three quarters of the observers, on at least two other nodes and for 30 s, are enough for podAction while Kubernetes still sees the pod healthy.")
+            "Allows podAction while Kubernetes sees a healthy pod, if three quarters of the observers, on at least two other nodes, confirm the failure for 30 s.")
     public Boolean actOnPeersOnly = false;
 
     @Min(0)
     @Max(1_000)
     @Default("5")
     @JsonPropertyDescription(
-            "At most so many actions in windowSeconds; then the group is Stalled until the annotation fusebox.dev/resume is given a new value. Each agent also counts its own restarts against it. 0 to 1000.")
+            "Number of repairs allowed in windowSeconds. After that, the group is Stalled until the annotation fusebox.dev/resume has a new value. Each agent also counts its own restarts against it. 0 to 1000.")
     public Integer maxActions = 5;
 
     @Min(1)
@@ -90,26 +90,26 @@ public final class RemediationSpec {
     @Min(0)
     @Max(86_400)
     @Default("60")
-    @JsonPropertyDescription("The least time between two actions of this group. 0 to 86400 s.")
+    @JsonPropertyDescription("Shortest time between two repairs of this group. 0 to 86400 s.")
     public Integer minIntervalSeconds = 60;
 
     @Min(0)
     @Max(86_400)
     @Default("60")
-    @JsonPropertyDescription("For so long after a storm of failures no action begins. 0 to 86400 s.")
+    @JsonPropertyDescription("How long no repair begins after a storm of failures. 0 to 86400 s.")
     public Integer stormCooldownSeconds = 60;
 
     @Min(0)
     @Max(86_400)
     @Default("30")
     @JsonPropertyDescription(
-            "A node must be well for so long before the operator undoes its own cordon or taint. 0 to 86400 s.")
+            "How long a node must be healthy before the operator removes its own cordon or taint. 0 to 86400 s.")
     public Integer healthyDelaySeconds = 30;
 
     @Size(max = 16)
     @Default("[]")
     @JsonPropertyDescription(
-            "Reasons to pause, such as an upgrade under way; while there is any, no action begins. At most 16 different ones.")
+            "Reasons to pause, such as an upgrade. No repair begins while there is one. At most 16, all different.")
     public List<@Size(min = 1, max = 256) String> pauseRequests = new ArrayList<>();
 
     /** Whether the operator only observes, reports repairs, or carries them out. */

@@ -13,7 +13,8 @@ public final class RepairsStatus {
     @JsonPropertyDescription("Hash of the annotation fusebox.dev/resume under which these repairs count.")
     public String resumeHash = "";
 
-    @JsonPropertyDescription("Whether maxActions was reached; it lasts until that annotation has a new value.")
+    @JsonPropertyDescription(
+            "Whether maxActions was reached; it lasts until the annotation fusebox.dev/resume has a new value.")
     public Boolean exhausted = false;
 
     @Size(max = 1_000)

@@ -23,47 +23,47 @@ public final class SuspectStatus {
     public String nodeName;
 
     @Size(max = 63)
-    @JsonPropertyDescription("The verdict, or Suspected while there is none.")
+    @JsonPropertyDescription("The verdict, such as Unreachable.")
     public String verdict;
 
     @Min(0)
     @Max(9_007_199_254_740_991L)
-    @JsonPropertyDescription("The epoch in which the verdict fell.")
+    @JsonPropertyDescription("The epoch of the verdict.")
     public Long epoch;
 
     @Min(0)
     @Max(1_000)
-    @JsonPropertyDescription("Votes by distinct observers at the verdict.")
+    @JsonPropertyDescription("Number of votes at the verdict.")
     public Integer votes;
 
     @Min(0)
     @Max(1_000)
-    @JsonPropertyDescription("Observers of the member at the verdict.")
+    @JsonPropertyDescription("Number of its observers at the verdict.")
     public Integer observers;
 
     @Min(0)
     @Max(300_000)
-    @JsonPropertyDescription("Highest level of suspicion among reporters at the verdict, in thousandths.")
+    @JsonPropertyDescription("Highest suspicion level at the verdict, in thousandths.")
     public Integer phiMilliAtVerdict;
 
     @Size(max = 16)
     @JsonPropertyDescription(
-            "Observers whose votes count against the member, as they stood when its epoch ended. An operator that begins to lead goes on with the case on their grounds; absent where nothing may be done on them.")
+            "Observers whose votes count. Absent if the verdict is unconfirmed, or the pod reported its own failure.")
     public List<Voter> voters;
 
-    @JsonPropertyDescription("Of statuses stored by version 0.1.0: what the channels beside the observers say of it.")
+    @JsonPropertyDescription("Only written by version 0.1.0: evidence from sources other than the observers.")
     public Channels channels;
 
     @Size(max = 63)
-    @JsonPropertyDescription("What settings and evidence call for: the name of an action, or None.")
+    @JsonPropertyDescription("The repair that settings and evidence call for, or None.")
     public String action;
 
     @Size(max = 64)
-    @JsonPropertyDescription("Reason of the first rule that does not allow the action; absent if all do.")
+    @JsonPropertyDescription("The first rule that blocks that repair, if any.")
     public String blockedBy;
 
     @Size(max = 40)
-    @JsonPropertyDescription("When the operator heard of it.")
+    @JsonPropertyDescription("When the operator learnt of the verdict.")
     public String since;
 
     /** An observer that voted. */
@@ -83,8 +83,7 @@ public final class SuspectStatus {
 
         @Min(0)
         @Max(300_000)
-        @JsonPropertyDescription(
-                "Of statuses stored by version 0.1.0: the observer's level of suspicion, in thousandths.")
+        @JsonPropertyDescription("Only written by version 0.1.0: the observer's suspicion level, in thousandths.")
         public Integer phiMilli;
     }
 

@@ -83,17 +83,17 @@ final class CrdDocument {
 
     /** Kubernetes' own class for conditions comes without descriptions and bounds. */
     private static void describeConditions(Map<String, JSONSchemaProps> fields) {
-        fields.get("type").setDescription("Which aspect of the group.");
+        fields.get("type").setDescription("Name of the condition.");
         fields.get("type").setMaxLength(64L);
-        fields.get("status").setDescription("Whether it holds: True, False or Unknown.");
+        fields.get("status").setDescription("True, False or Unknown.");
         fields.get("status").setMaxLength(7L);
-        fields.get("reason").setDescription("Why: one CamelCase word, listed in docs/reference/status.md.");
+        fields.get("reason").setDescription("Why, as one CamelCase word.");
         fields.get("reason").setMaxLength(64L);
-        fields.get("message").setDescription("Why, for people.");
+        fields.get("message").setDescription("What happened, and what you can do.");
         fields.get("message").setMaxLength(1_024L);
         fields.get("lastTransitionTime").setDescription("When the status last changed, RFC 3339.");
         fields.get("lastTransitionTime").setMaxLength(40L);
-        fields.get("observedGeneration").setDescription("The generation of the spec that this is about.");
+        fields.get("observedGeneration").setDescription("The generation of the spec that it describes.");
         fields.get("observedGeneration").setMinimum(0.0);
         fields.get("observedGeneration").setMaximum(9_007_199_254_740_991.0);
     }

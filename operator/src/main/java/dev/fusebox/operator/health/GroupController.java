@@ -1,5 +1,7 @@
 package dev.fusebox.operator.health;
 
+import static dev.fusebox.operator.health.PodUids.uids;
+
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.Cause;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -194,12 +195,12 @@ public final class GroupController {
             revise(candidates, byUid, nowNanos);
         }
         switch (phase()) {
-            case TAKING_OVER -> waiting.on("agents to attach");
+            case TAKING_OVER -> waiting.on("the agents to connect to the operator's new leader");
             case GATHERING -> form(selected, candidates, nowNanos);
             case FORMING -> becomeIntact();
             case INTACT -> {}
-            case AWAITING_RESUME -> waiting.on("a person: set the annotation " + GroupSpec.RESUME + " to a new value");
-            case REPLACING_PODS -> waiting.on("the pods of a burnt epoch to be replaced: the fate is RestartPods");
+            case AWAITING_RESUME -> waiting.onResume();
+            case REPLACING_PODS -> waiting.on("the surviving pods to be replaced, because fate is RestartPods");
         }
         pushes.addAll(
                 dismissals.update(spec, groupEpoch(), members.uids(), byUid, persisted.isLate(nowNanos), nowNanos));
@@ -231,14 +232,6 @@ public final class GroupController {
         List<HealthEvent> taken = events;
         events = new ArrayList<>();
         return taken;
-    }
-
-    private static Set<String> uids(Collection<PodFact> pods) {
-        return pods.stream().map(PodFact::uid).collect(Collectors.toSet());
-    }
-
-    private static Set<String> uids(Collection<String> of, Predicate<String> which) {
-        return of.stream().filter(which).collect(Collectors.toSet());
     }
 
     /** A leader that takes over a burnt epoch does not know its roster, so all pods count as members. */
@@ -381,7 +374,6 @@ public final class GroupController {
 
     private void revise(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos) {
         Set<String> leaving = uids(members.uids(), uid -> !stays(byUid.get(uid)));
-
         MemberEligibility readiness = readiness(nowNanos);
         List<PodFact> joining = candidates.stream()
                 .filter(p -> members.contains(p.uid()) || readiness.mayJoin(p))
@@ -431,7 +423,7 @@ public final class GroupController {
         if (ready.size() < spec.minMembers()) {
             waiting.onPods(selected, uids(ready), spec.minMembers());
         } else if (!mayBegin || !settled || nowNanos - burntNanos < REFORM_DELAY_NANOS) {
-            waiting.on("members to settle");
+            waiting.on("the next epoch to begin");
         } else {
             leftTooFewOut = tooFewOut;
             epoch++;

@@ -38,10 +38,10 @@ final class IncidentTracker {
                 .filter(first -> first.getGivenUp() && epoch <= first.getEpoch() + 1)
                 .map(first -> new RemediationView.Stall(
                         RemediationView.Stall.Kind.REPEATED_FAILURE,
-                        "the command has failed " + first.getRepeats() + " times at step "
+                        "The command has failed " + first.getRepeats() + " times at step "
                                 + first.getError().getStep()
-                                + ", last in " + first.getPodName() + ", so fusebox-run ends the job;"
-                                + " see kubectl fusebox why, fix the cause, and start the job again"));
+                                + ", last in " + first.getPodName() + ", so fusebox-run ends the job."
+                                + " Fix the error that kubectl fusebox why shows, and start the job again."));
     }
 
     List<Incident> all(boolean replacingPods) {

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.roster.ConditionStatus;
+import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.Collection;
 import java.util.HashSet;
@@ -41,6 +42,12 @@ final class WaitReason {
         named = false;
     }
 
+    /** Records that the group waits after a burn under reform Manual. */
+    void onResume() {
+        on("a person, because reform is Manual. To begin the next epoch, give the annotation " + GroupSpec.RESUME
+                + " a new value");
+    }
+
     /** Records that an epoch begins to form. */
     void forms(long nowNanos) {
         formingSinceNanos = nowNanos;
@@ -71,9 +78,9 @@ final class WaitReason {
     private static RemediationView.Stall oneByOne(PodFact first) {
         return new RemediationView.Stall(
                 RemediationView.Stall.Kind.MEMBERS_CANNOT_START,
-                "unless its podManagementPolicy is Parallel, StatefulSet "
-                        + first.owner().name() + " makes no further pod before " + first.name()
-                        + " is Ready; if that waits for the group, neither ever ends: make the StatefulSet anew with Parallel");
+                "StatefulSet " + first.owner().name() + " seems to start its pods one by one, and " + first.name()
+                        + " is not Ready. If that pod waits for the group, this is a deadlock:"
+                        + " recreate the StatefulSet with podManagementPolicy Parallel.");
     }
 
     /**
@@ -107,7 +114,7 @@ final class WaitReason {
     }
 
     private void on(String members, int absent, int of) {
-        what = members + " (" + absent + " of " + of + ")";
+        what = absent + " of " + of + " members (" + members + ")";
         named = true;
         heldUp = Optional.empty();
     }

@@ -25,8 +25,9 @@ final class PodDiagnoses {
             Kind.NO_AGENT,
             "label the pod template or namespace fusebox.dev/inject=true (Kubernetes 1.36 or later) and replace the pod,"
                     + " or add the snippet from the ConfigMap fusebox-sidecar");
-    private static final PodDiagnosis OPTED_OUT =
-            new PodDiagnosis(Kind.NO_AGENT, "the pod has the label fusebox.dev/inject=false");
+    private static final PodDiagnosis OPTED_OUT = new PodDiagnosis(
+            Kind.NO_AGENT,
+            "the pod has the label fusebox.dev/inject=false; remove it, or exclude the pod from the selector");
     private static final PodDiagnosis NEEDS_AGENT = new PodDiagnosis(
             Kind.NEEDS_AGENT,
             "the command fusebox-run comes with the agent, so the pod cannot start; add the agent, or remove"

@@ -23,7 +23,9 @@ import java.util.stream.Collectors;
 /** Computes the nine conditions of a group. Every status has all of them, except that of an {@link EmptyGroup}. */
 final class ConditionComposer {
     private static final int DEFAULT_MIN_MEMBERS = new FailureGroupSpec().minMembers;
-    private static final String NO_PODS = "no pod of this namespace matches the selector, or all have ended";
+    private static final String NO_PODS =
+            "The selector matches no pod of this namespace, or all have ended. If you expect members, check the pods' labels.";
+    private static final String NO_EPOCH = "No epoch is under way.";
 
     private ConditionComposer() {}
 
@@ -94,16 +96,13 @@ final class ConditionComposer {
         }
         return switch (state.fuse()) {
             case INTACT -> intact(state);
-            case FORMING ->
-                ConditionDraft.no(ConditionReason.READY, ConditionReason.FORMING, "waits for " + waiting(state));
+            case FORMING -> ConditionDraft.no(ConditionReason.READY, ConditionReason.FORMING, waiting(state));
             case BURNT ->
                 ConditionDraft.no(
                         ConditionReason.READY,
                         ConditionReason.BURNT,
-                        "epoch " + state.epoch() + " is burnt; waits for " + waiting(state));
-            case NONE ->
-                ConditionDraft.no(
-                        ConditionReason.READY, ConditionReason.TOO_FEW_MEMBERS, "waits for " + waiting(state));
+                        "Epoch " + state.epoch() + " is burnt. " + waiting(state));
+            case NONE -> ConditionDraft.no(ConditionReason.READY, ConditionReason.TOO_FEW_MEMBERS, waiting(state));
         };
     }
 
@@ -116,8 +115,8 @@ final class ConditionComposer {
         int all = Math.max(state.selected().size(), state.minMembers());
         int needed = state.minMembers() > DEFAULT_MIN_MEMBERS ? state.minMembers() : all;
         String message = there >= all
-                ? there + " members watch each other"
-                : there + " of " + all + " members watch each other" + absent(state) + obstacles(state);
+                ? "All " + there + " members watch each other."
+                : there + " of " + all + " members watch each other" + absent(state) + obstacles(state) + ".";
         return there >= needed
                 ? ConditionDraft.yes(ConditionReason.READY, ConditionReason.GROUP_INTACT, message)
                 : ConditionDraft.no(ConditionReason.READY, ConditionReason.MEMBERS_MISSING, message);
@@ -131,30 +130,31 @@ final class ConditionComposer {
         Map<String, List<String>> names = state.selected().stream()
                 .filter(pod -> !healthy.contains(pod.uid()))
                 .collect(Collectors.groupingBy(
-                        pod -> failed.getOrDefault(pod.uid(), pod.injected() ? "not there yet" : "without an agent"),
+                        pod -> failed.getOrDefault(pod.uid(), pod.injected() ? "Not joined yet" : "Without an agent"),
                         TreeMap::new,
                         Collectors.mapping(PodFact::name, Collectors.toList())));
         int uncreated = state.minMembers() - state.selected().size();
         return names.entrySet().stream()
-                        .map(why -> "; " + why.getKey() + ": " + NameList.of(why.getValue()))
+                        .map(why -> ". " + why.getKey() + ": " + NameList.of(why.getValue()))
                         .collect(Collectors.joining())
-                + (uncreated > 0 ? "; pods still to come: " + uncreated : "");
+                + (uncreated > 0 ? ". Pods not created yet: " + uncreated : "");
     }
 
     private static ConditionDraft reconciling(GroupState state) {
         Optional<RemediationView.Stall> stall = state.remediation().stall();
         if (stall.isPresent()) {
             return ConditionDraft.no(
-                    ConditionReason.RECONCILING, ConditionReason.of(stall.get().kind()), "see Stalled");
+                    ConditionReason.RECONCILING,
+                    ConditionReason.of(stall.get().kind()),
+                    "The group needs manual action. The condition Stalled says what to do.");
         }
         ConditionDraft ready = ready(state);
         if (state.fuse() == Fuse.INTACT && ready.status().equals("False")) {
             return ConditionDraft.yes(ConditionReason.RECONCILING, ready.reason(), ready.message());
         }
         return state.fuse() == Fuse.INTACT || state.selected().isEmpty()
-                ? ConditionDraft.no(ConditionReason.RECONCILING, ConditionReason.SETTLED, "nothing is under way")
-                : ConditionDraft.yes(
-                        ConditionReason.RECONCILING, ConditionReason.FORMING, "waits for " + waiting(state));
+                ? ConditionDraft.no(ConditionReason.RECONCILING, ConditionReason.SETTLED, "No change is under way.")
+                : ConditionDraft.yes(ConditionReason.RECONCILING, ConditionReason.FORMING, waiting(state));
     }
 
     private static ConditionDraft injected(GroupState state) {
@@ -163,25 +163,26 @@ final class ConditionComposer {
             return ConditionDraft.no(
                     ConditionReason.MEMBERS_INJECTED,
                     ConditionReason.AGENT_MISSING,
-                    "no agent runs in "
+                    "These pods are left out of the group, because no agent runs in them: "
                             + NameList.of(
                                     withoutAgent.stream().map(PodFact::name).toList())
-                            + DiagnosisText.of(withoutAgent, Kind.NEEDS_AGENT, Kind.NO_AGENT));
+                            + DiagnosisText.of(withoutAgent, Kind.NEEDS_AGENT, Kind.NO_AGENT) + ".");
         }
         if (!state.missing().isEmpty()) {
             return ConditionDraft.no(
                     ConditionReason.MEMBERS_INJECTED,
                     ConditionReason.MEMBERS_MISSING,
-                    MissingMember.text(state.missing(), state.selected())
-                            + DiagnosisText.of(state.selected(), Kind.WRONG_CLOCK));
+                    "Some members have not joined the group: " + MissingMember.text(state.missing(), state.selected())
+                            + DiagnosisText.of(state.selected(), Kind.WRONG_CLOCK)
+                            + ". Check their agents' logs and the network policies.");
         }
         return state.selected().isEmpty()
                 ? ConditionDraft.unknown(ConditionReason.MEMBERS_INJECTED, ConditionReason.NO_PODS_SELECTED, NO_PODS)
                 : ConditionDraft.yes(
                         ConditionReason.MEMBERS_INJECTED,
                         ConditionReason.ALL_INJECTED,
-                        "every pod has an agent" + withoutCertificate(state)
-                                + DiagnosisText.of(state.selected(), Kind.LOWER_QOS_CLASS));
+                        "Every pod has an agent" + withoutCertificate(state)
+                                + DiagnosisText.of(state.selected(), Kind.LOWER_QOS_CLASS) + ".");
     }
 
     /** Names the pods that lack a certificate during a migration to TLS. Empty if all pods or none have one. */
@@ -192,51 +193,56 @@ final class ConditionComposer {
                 .toList();
         return plain.isEmpty() || plain.size() == state.selected().size()
                 ? ""
-                : "; without a certificate: " + NameList.of(plain);
+                : ". These have no certificate, and use plain text: " + NameList.of(plain);
     }
 
     private static ConditionDraft fuse(GroupState state) {
         return switch (state.fuse()) {
             case INTACT ->
                 ConditionDraft.yes(
-                        ConditionReason.FUSE_INTACT, ConditionReason.INTACT, "epoch " + state.epoch() + " is intact");
+                        ConditionReason.FUSE_INTACT, ConditionReason.INTACT, "Epoch " + state.epoch() + " is intact.");
             case BURNT ->
                 ConditionDraft.no(
                         ConditionReason.FUSE_INTACT,
                         ConditionReason.BURNT,
                         state.incidents().isEmpty()
-                                ? "epoch " + state.epoch() + " is burnt"
-                                : state.incidents().get(0).cause());
+                                ? "Epoch " + state.epoch() + " is burnt."
+                                : IncidentComposer.burnt(
+                                        state.incidents().get(0).cause()));
             case FORMING ->
                 ConditionDraft.no(
-                        ConditionReason.FUSE_INTACT, ConditionReason.FORMING, "epoch " + state.epoch() + " is forming");
-            case NONE ->
-                ConditionDraft.unknown(ConditionReason.FUSE_INTACT, ConditionReason.NO_EPOCH, "no epoch is under way");
+                        ConditionReason.FUSE_INTACT,
+                        ConditionReason.FORMING,
+                        "Epoch " + state.epoch() + " is forming.");
+            case NONE -> ConditionDraft.unknown(ConditionReason.FUSE_INTACT, ConditionReason.NO_EPOCH, NO_EPOCH);
         };
     }
 
     private static ConditionDraft links(GroupState state) {
         if (state.fuse() == Fuse.NONE) {
-            return ConditionDraft.unknown(
-                    ConditionReason.LINKS_HEALTHY, ConditionReason.NO_EPOCH, "no epoch is under way");
+            return ConditionDraft.unknown(ConditionReason.LINKS_HEALTHY, ConditionReason.NO_EPOCH, NO_EPOCH);
         }
         if (state.blindLinks().isEmpty()) {
             return ConditionDraft.yes(
-                    ConditionReason.LINKS_HEALTHY, ConditionReason.ALL_LINKS, "all observers see their subjects");
+                    ConditionReason.LINKS_HEALTHY, ConditionReason.ALL_LINKS, "All observers reach their subjects.");
         }
         Map<String, String> byUid = state.selected().stream().collect(Collectors.toMap(PodFact::uid, PodFact::name));
         List<String> links = state.blindLinks().entrySet().stream()
                 .map(e -> NameList.of(e.getValue().stream()
                                 .map(uid -> byUid.getOrDefault(uid, uid))
                                 .toList())
-                        + " cannot see " + byUid.getOrDefault(e.getKey(), e.getKey()))
+                        + " cannot reach " + byUid.getOrDefault(e.getKey(), e.getKey()))
                 .sorted()
                 .toList();
-        return ConditionDraft.no(ConditionReason.LINKS_HEALTHY, ConditionReason.LINKS_DEGRADED, NameList.of(links));
+        return ConditionDraft.no(
+                ConditionReason.LINKS_HEALTHY,
+                ConditionReason.LINKS_DEGRADED,
+                "Some links are broken: " + NameList.of(links) + ". Check the network between these pods.");
     }
 
     private static String waiting(GroupState state) {
-        return (state.waitingFor().isEmpty() ? "members" : state.waitingFor()) + obstacles(state);
+        return "Waiting for " + (state.waitingFor().isEmpty() ? "members" : state.waitingFor()) + obstacles(state)
+                + ".";
     }
 
     private static String obstacles(GroupState state) {

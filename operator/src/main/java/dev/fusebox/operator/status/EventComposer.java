@@ -20,43 +20,62 @@ public final class EventComposer {
     /** Returns the event to show for a health event. */
     public static GroupEvent of(HealthEvent event) {
         return switch (event) {
-            case HealthEvent.Suspected s -> new GroupEvent(true, "MemberSuspected", s.name() + " is suspected");
-            case HealthEvent.Failed f -> {
-                Case c = f.opened();
-                yield new GroupEvent(
+            case HealthEvent.Suspected s ->
+                new GroupEvent(
                         true,
-                        "MemberUnreachable",
-                        c.name() + " on " + c.node() + ": " + c.verdict() + ", " + c.votes() + " of " + c.observers()
-                                + " votes");
-            }
+                        "MemberSuspected",
+                        "An observer cannot reach member " + s.name() + ". It has not been declared failed.");
+            case HealthEvent.Failed f -> new GroupEvent(true, "MemberUnreachable", verdict(f.opened()));
             case HealthEvent.Recovered r ->
-                new GroupEvent(false, "MemberRecovered", r.closed().name() + " is back");
-            case HealthEvent.Waits w -> new GroupEvent(false, "WaitsForMembers", "waits for " + w.what());
-            case HealthEvent.Ended e -> new GroupEvent(true, "MemberFailed", e.name() + colon(e.how()));
-            case HealthEvent.Left l -> new GroupEvent(false, "MemberLeft", l.name() + " left as planned");
+                new GroupEvent(false, "MemberRecovered", "Member " + r.closed().name() + " is back in the group.");
+            case HealthEvent.Waits w ->
+                new GroupEvent(false, "WaitsForMembers", "Still waiting for " + w.what() + ". Check these pods.");
+            case HealthEvent.Ended e ->
+                new GroupEvent(
+                        true, "MemberFailed", "Pod " + e.name() + " has failed" + because(e.how()) + " Check its log.");
+            case HealthEvent.Left l -> new GroupEvent(false, "MemberLeft", "Member " + l.name() + " left as planned.");
             case HealthEvent.ActionPlanned p ->
-                new GroupEvent(false, "ActionPlanned", what(p.action()) + colon(p.why()), pod(p.action()));
+                new GroupEvent(
+                        false, "ActionPlanned", what(p.action()) + " is planned" + because(p.why()), pod(p.action()));
             case HealthEvent.ActionTaken t ->
                 new GroupEvent(
                         false,
                         "ActionTaken",
-                        what(t.action()) + ": " + t.result() + comma(t.detail()),
+                        what(t.action()) + " has ended (" + t.result() + ")" + because(t.detail()),
                         pod(t.action()));
             case HealthEvent.ActionSkipped k ->
                 new GroupEvent(
-                        false, "ActionSkipped", what(k.action()) + " not done: " + k.reason() + comma(k.detail()));
+                        false,
+                        "ActionSkipped",
+                        what(k.action()) + " is blocked (" + k.reason() + ")" + because(k.detail()));
             case HealthEvent.DryRun d ->
-                new GroupEvent(false, "DryRunAction", what(d.action()) + " would be done in mode Enforce");
-            case HealthEvent.NodeCordoned n -> node(true, "NodeCordoned", n.node(), n.nodeUid(), n.why());
-            case HealthEvent.NodeUncordoned n -> node(false, "NodeUncordoned", n.node(), n.nodeUid(), n.why());
+                new GroupEvent(false, "DryRunAction", what(d.action()) + " would be carried out in mode Enforce.");
+            case HealthEvent.NodeCordoned n ->
+                node(true, "NodeCordoned", n.node(), n.nodeUid(), " is closed to new pods" + because(n.why()));
+            case HealthEvent.NodeUncordoned n ->
+                node(
+                        false,
+                        "NodeUncordoned",
+                        n.node(),
+                        n.nodeUid(),
+                        " is no longer held by Fusebox" + because(n.why()));
             case HealthEvent.ReporterQuarantined q ->
-                new GroupEvent(true, "ReporterQuarantined", q.name() + colon(q.why()));
+                new GroupEvent(
+                        true,
+                        "ReporterQuarantined",
+                        "The operator has disconnected pod " + q.name() + because(q.why()));
         };
     }
 
-    private static GroupEvent node(boolean warning, String reason, String node, String uid, String why) {
+    private static String verdict(Case failed) {
+        String votes = failed.votes() == 0 ? "" : ", " + failed.votes() + " of " + failed.observers() + " votes";
+        return "Member " + failed.name() + " on node " + failed.node() + " was declared failed (" + failed.verdict()
+                + votes + "). Check the pod and its node.";
+    }
+
+    private static GroupEvent node(boolean warning, String reason, String node, String uid, String predicate) {
         return new GroupEvent(
-                warning, reason, "node " + node + colon(why), Optional.of(new GroupEvent.Target("Node", node, uid)));
+                warning, reason, "Node " + node + predicate, Optional.of(new GroupEvent.Target("Node", node, uid)));
     }
 
     private static Optional<GroupEvent.Target> pod(Action action) {
@@ -66,15 +85,13 @@ public final class EventComposer {
     }
 
     private static String what(Action action) {
-        return action.name() + " of " + (action.isOnNode() ? "node " : action.object() + " on ") + action.node();
+        return action.name() + " of " + (action.isOnNode() ? "node " : "pod " + action.object() + " on node ")
+                + action.node();
     }
 
-    private static String colon(String text) {
-        return text.isEmpty() ? "" : ": " + text;
-    }
-
-    private static String comma(String text) {
-        return text.isEmpty() ? "" : ", " + text;
+    /** Ends a sentence, with the explanation if there is one. */
+    private static String because(String text) {
+        return text.isEmpty() ? "." : ": " + text + ".";
     }
 
     /** Returns the events for the change from one status to the next. */
@@ -86,10 +103,10 @@ public final class EventComposer {
         after.incidents.stream()
                 .limit(1)
                 .filter(newest -> old.incidents.stream().noneMatch(i -> i.id.equals(newest.id)))
-                .forEach(newest -> events.add(new GroupEvent(true, "FuseBurnt", newest.cause)));
+                .forEach(newest -> events.add(new GroupEvent(true, "FuseBurnt", IncidentComposer.burnt(newest.cause))));
         if (newLife && after.fuse == FuseState.Intact && after.epoch > 1) {
-            events.add(
-                    new GroupEvent(false, "GroupReformed", "intact again with " + after.members.healthy + " members"));
+            events.add(new GroupEvent(
+                    false, "GroupReformed", "The group is intact again, with " + after.members.healthy + " members."));
         }
         began(old, after, ConditionReason.LINKS_HEALTHY, c -> c.getStatus().equals("False"))
                 .ifPresent(c -> events.add(new GroupEvent(true, "LinkDegraded", c.getMessage())));

@@ -110,12 +110,21 @@ final class IncidentComposer {
     }
 
     private static String sentence(IncidentStatus burn) {
+        String soon = burn.detectionMilliseconds == null
+                ? ""
+                : ", a median of " + burn.detectionMilliseconds + " ms after the first suspicion";
         String notified = burn.notifiedMembers == null
                 ? ""
-                : "; " + burn.notifiedMembers + (burn.notifiedMembers == 1 ? " member told" : " members told");
-        String soon =
-                burn.detectionMilliseconds == null ? "" : ", half of them within " + burn.detectionMilliseconds + " ms";
-        String done = NO_ACTION.equals(burn.action) ? "nothing done" : burn.action;
-        return burn.cause + notified + soon + "; " + done + (burn.result == null ? "" : ": " + burn.result);
+                : " " + burn.notifiedMembers + (burn.notifiedMembers == 1 ? " member was" : " members were")
+                        + " notified" + soon + ".";
+        String done = burn.action == null || NO_ACTION.equals(burn.action)
+                ? "No repair was made"
+                : "The repair was " + burn.action;
+        return burnt(burn.cause) + notified + " " + done + (burn.result == null ? "." : " (" + burn.result + ").");
+    }
+
+    /** Returns the sentence that names the cause of a burn. */
+    static String burnt(String cause) {
+        return "The fuse burnt: " + cause + ".";
     }
 }

@@ -73,13 +73,13 @@ class FormingTest {
             cluster.attach(member);
         }
 
-        assertThat(cluster.run(100).waitingFor()).isEqualTo("cart-4, cart-5 (2 of 6)");
+        assertThat(cluster.run(100).waitingFor()).isEqualTo("2 of 6 members (cart-4, cart-5)");
     }
 
     @Test
     void podsThatAreNotThereYetAreCounted() {
-        assertThat(cluster(2, 4).attachAll().run(100).waitingFor()).isEqualTo("2 more pods (2 of 4)");
-        assertThat(cluster(2, 3).run(100).waitingFor()).isEqualTo("cart-0, cart-1, 1 more pod (3 of 3)");
+        assertThat(cluster(2, 4).attachAll().run(100).waitingFor()).isEqualTo("2 of 4 members (2 more pods)");
+        assertThat(cluster(2, 3).run(100).waitingFor()).isEqualTo("3 of 3 members (cart-0, cart-1, 1 more pod)");
     }
 
     @Test
@@ -88,7 +88,7 @@ class FormingTest {
         report(cluster, FuseState.FORMING, 0, 1);
 
         assertThat(cluster.run(100).waitingFor()).isEqualTo("members to acknowledge epoch 1");
-        assertThat(cluster.run(2_000).waitingFor()).isEqualTo("cart-2 (1 of 3)");
+        assertThat(cluster.run(2_000).waitingFor()).isEqualTo("1 of 3 members (cart-2)");
         report(cluster, FuseState.INTACT, 0, 1, 2);
         assertThat(cluster.run(100).waitingFor()).isEmpty();
     }
@@ -102,7 +102,8 @@ class FormingTest {
         cluster.run(30_000);
 
         assertThat(cluster.state().missing()).containsExactly(new MissingMember(uid(1), true));
-        assertThat(cluster.state().waitingFor()).isEqualTo("cart-1 (1 of 3): no connection to cart-1, TCP 7946");
+        assertThat(cluster.state().waitingFor())
+                .isEqualTo("1 of 3 members (cart-1): no connection to cart-1, TCP 7946");
     }
 
     /** Under podManagementPolicy OrderedReady the second pod comes when the first is Ready, and that may wait for the group. */
@@ -140,7 +141,7 @@ class FormingTest {
         cluster.run(100);
         cluster.run(FIVE_MINUTES);
 
-        assertThat(cluster.controller.drainEvents()).containsExactly(new HealthEvent.Waits("cart-2 (1 of 3)"));
+        assertThat(cluster.controller.drainEvents()).containsExactly(new HealthEvent.Waits("1 of 3 members (cart-2)"));
     }
 
     @Test
@@ -211,7 +212,7 @@ class FormingTest {
         cluster.run(FIVE_MINUTES);
 
         assertThat(newestRoster(cluster).getRevision()).isEqualTo(1);
-        assertThat(cluster.state().waitingFor()).isEqualTo("cart-2 (1 of 3)");
+        assertThat(cluster.state().waitingFor()).isEqualTo("1 of 3 members (cart-2)");
     }
 
     /** A member of the first revision is gone for good; its replacement counts towards minMembers. */
@@ -263,7 +264,9 @@ class FormingTest {
         report(cluster, FuseState.FORMING, 0, 1);
         cluster.agentStates.refusedGroups(uid(2), List.of(VirtualCluster.KEY));
 
-        assertThat(cluster.run(3_000).waitingFor()).contains("(1 of 3): no room for this group in the agent of ");
+        assertThat(cluster.run(3_000).waitingFor())
+                .startsWith("1 of 3 members (")
+                .contains("): no room for this group in the agent of ");
     }
 
     @Test

@@ -73,7 +73,7 @@ class GroupControllerTest {
         VirtualCluster cluster = new VirtualCluster().pods(3);
         cluster.attach(0);
         assertThat(cluster.run(60_000).fuse()).isEqualTo(Fuse.NONE);
-        assertThat(cluster.state().waitingFor()).isEqualTo("cart-1, cart-2 (2 of 3)");
+        assertThat(cluster.state().waitingFor()).isEqualTo("2 of 3 members (cart-1, cart-2)");
     }
 
     @Test

@@ -48,7 +48,8 @@ class PodSetUpTest {
     void aPodWithoutAgentHasAReason() {
         assertThat(pod("", APP, "").diagnosis(Kind.NO_AGENT).orElseThrow()).contains("fusebox.dev/inject=true");
         assertThat(pod(", labels: {fusebox.dev/inject: 'false'}", APP, "").diagnosis(Kind.NO_AGENT))
-                .hasValue("the pod has the label fusebox.dev/inject=false");
+                .hasValue(
+                        "the pod has the label fusebox.dev/inject=false; remove it, or exclude the pod from the selector");
         assertThat(pod(", annotations: {fusebox.dev/not-injected: \"only\\eLinux\"}", APP, "")
                         .diagnosis(Kind.NO_AGENT))
                 .hasValue("only?Linux");

@@ -87,7 +87,7 @@ class DocumentedTest {
                 new HealthEvent.Recovered(CASE),
                 new HealthEvent.Ended("p", "Evicted"),
                 new HealthEvent.Left("p"),
-                new HealthEvent.Waits("p (1 of 2)"),
+                new HealthEvent.Waits("1 of 2 members (p)"),
                 new HealthEvent.ActionPlanned(restart("a"), ""),
                 new HealthEvent.ActionTaken(restart("a"), "Obeyed", ""),
                 new HealthEvent.ActionSkipped(restart("a"), "NoQuorum", ""),

@@ -80,15 +80,23 @@ class EventsTest {
     void whatIsDoneToAPodNamesThePodAndItsNodeAndIsSeenAtThePodToo() {
         assertThat(EventComposer.of(new HealthEvent.ActionPlanned(restart("a"), "Unreachable by 3 of 4")))
                 .isEqualTo(new GroupEvent(
-                        false, "ActionPlanned", "Restart of pod-a on n1: Unreachable by 3 of 4", Optional.of(POD)));
+                        false,
+                        "ActionPlanned",
+                        "Restart of pod pod-a on node n1 is planned: Unreachable by 3 of 4.",
+                        Optional.of(POD)));
         assertThat(EventComposer.of(new HealthEvent.ActionTaken(restart("a"), "Obeyed", "")))
-                .isEqualTo(new GroupEvent(false, "ActionTaken", "Restart of pod-a on n1: Obeyed", Optional.of(POD)));
+                .isEqualTo(new GroupEvent(
+                        false, "ActionTaken", "Restart of pod pod-a on node n1 has ended (Obeyed).", Optional.of(POD)));
         assertThat(EventComposer.of(new HealthEvent.ActionSkipped(restart("a"), "NoQuorum", "2 of 3 nodes")))
                 .isEqualTo(new GroupEvent(
-                        false, "ActionSkipped", "Restart of pod-a on n1 not done: NoQuorum, 2 of 3 nodes"));
+                        false,
+                        "ActionSkipped",
+                        "Restart of pod pod-a on node n1 is blocked (NoQuorum): 2 of 3 nodes."));
         assertThat(EventComposer.of(new HealthEvent.DryRun(restart("a"))))
-                .isEqualTo(
-                        new GroupEvent(false, "DryRunAction", "Restart of pod-a on n1 would be done in mode Enforce"));
+                .isEqualTo(new GroupEvent(
+                        false,
+                        "DryRunAction",
+                        "Restart of pod pod-a on node n1 would be carried out in mode Enforce."));
     }
 
     @Test
@@ -96,13 +104,13 @@ class EventsTest {
         Action cordon = new Action(Action.Kind.CORDON, "n1", "node-uid", "n1");
         assertThat(EventComposer.of(new HealthEvent.ActionTaken(cordon, "Done", ""))
                         .message())
-                .isEqualTo("Cordon of node n1: Done");
+                .isEqualTo("Cordon of node n1 has ended (Done).");
         GroupEvent cordoned = EventComposer.of(new HealthEvent.NodeCordoned("n1", "node-uid", "Lease stale"));
         assertThat(cordoned)
                 .isEqualTo(new GroupEvent(
                         true,
                         "NodeCordoned",
-                        "node n1: Lease stale",
+                        "Node n1 is closed to new pods: Lease stale.",
                         Optional.of(new GroupEvent.Target("Node", "n1", "node-uid"))));
         GroupEvent undone = EventComposer.of(new HealthEvent.NodeUncordoned("n1", "node-uid", "well for 30 s"));
         assertThat(undone.reason()).isEqualTo("NodeUncordoned");
@@ -113,7 +121,10 @@ class EventsTest {
     @Test
     void aReporterThatIsNotBelievedIsNamed() {
         assertThat(EventComposer.of(new HealthEvent.ReporterQuarantined("pod-a", "contradicted 3 times in an hour")))
-                .isEqualTo(new GroupEvent(true, "ReporterQuarantined", "pod-a: contradicted 3 times in an hour"));
+                .isEqualTo(new GroupEvent(
+                        true,
+                        "ReporterQuarantined",
+                        "The operator has disconnected pod pod-a: contradicted 3 times in an hour."));
     }
 
     @Test

@@ -104,7 +104,7 @@ class StatusTest {
                     List<PodFact> pods = List.of(
                             A.withDiagnosis(kind, Optional.of("why")), B.withDiagnosis(kind, Optional.of("why")));
                     GroupState state = Groups.state(0, Fuse.NONE, pods, List.of(), Groups.view(Mode.ENFORCE));
-                    assertThat(condition(first(state), type).getMessage()).endsWith(". pod-a, pod-b: why");
+                    assertThat(condition(first(state), type).getMessage()).matches(".*\\. pod-a, pod-b: why\\.?");
                 });
     }
 
@@ -119,9 +119,10 @@ class StatusTest {
     @Test
     void podsWithoutACertificateAreNamedWhereOthersHaveOne() {
         PodFact certified = A.listening(A.address(), 7946, true);
-        assertThat(message(List.of(A, B))).isEqualTo("every pod has an agent");
-        assertThat(message(List.of(certified, B))).isEqualTo("every pod has an agent; without a certificate: pod-b");
-        assertThat(message(List.of(certified))).isEqualTo("every pod has an agent");
+        assertThat(message(List.of(A, B))).isEqualTo("Every pod has an agent.");
+        assertThat(message(List.of(certified, B)))
+                .isEqualTo("Every pod has an agent. These have no certificate, and use plain text: pod-b.");
+        assertThat(message(List.of(certified))).isEqualTo("Every pod has an agent.");
     }
 
     private static String message(List<PodFact> pods) {
@@ -174,7 +175,7 @@ class StatusTest {
         FailureGroupStatus status =
                 first(state(2, Fuse.INTACT, List.of(A, B, Groups.pod("c", true), BARE), List.of(CASE)));
         assertThat(condition(status, "Ready").getMessage())
-                .isEqualTo("2 of 4 members watch each other; Unreachable on n1: pod-a; without an agent: pod-bare");
+                .isEqualTo("2 of 4 members watch each other. Unreachable on n1: pod-a. Without an agent: pod-bare.");
     }
 
     /** The default of minMembers is 2, also for a training job of six. */
@@ -236,7 +237,11 @@ class StatusTest {
     void whatHappensToAMemberHasItsReason() {
         assertThat(EventComposer.of(new HealthEvent.Suspected("p")).reason()).isEqualTo("MemberSuspected");
         assertThat(EventComposer.of(new HealthEvent.Failed(CASE)))
-                .isEqualTo(new GroupEvent(true, "MemberUnreachable", "pod-a on n1: Unreachable, 3 of 4 votes"));
+                .isEqualTo(
+                        new GroupEvent(
+                                true,
+                                "MemberUnreachable",
+                                "Member pod-a on node n1 was declared failed (Unreachable, 3 of 4 votes). Check the pod and its node."));
         assertThat(EventComposer.of(new HealthEvent.Recovered(CASE)).warning()).isFalse();
         assertThat(EventComposer.of(new HealthEvent.Left("p")).reason()).isEqualTo("MemberLeft");
     }

@@ -103,17 +103,19 @@ class WhyTest {
     @Test
     void anIncidentIsASentence() {
         assertThat(incident(first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum"))))).message)
-                .isEqualTo("Unreachable pod-a; 1 member told, half of them within 430 ms; nothing done: NoQuorum");
+                .isEqualTo(
+                        "The fuse burnt: Unreachable pod-a. 1 member was notified, a median of 430 ms after the first suspicion. No repair was made (NoQuorum).");
         assertThat(incident(first(burnt(done(DONE)))).message)
-                .isEqualTo("Unreachable pod-a; 1 member told, half of them within 430 ms; Restart: Obeyed");
-        assertThat(incident(first(burnt(view(Mode.ENFORCE)))).message).endsWith("; nothing done");
+                .isEqualTo(
+                        "The fuse burnt: Unreachable pod-a. 1 member was notified, a median of 430 ms after the first suspicion. The repair was Restart (Obeyed).");
+        assertThat(incident(first(burnt(view(Mode.ENFORCE)))).message).endsWith(". No repair was made.");
     }
 
     @Test
     void whatWasDoneStandsThoughARuleForbidsMore() {
         FailureGroupStatus before = first(burnt(done(DONE)));
         FailureGroupStatus after = next(burnt(view(Mode.ENFORCE, blocks("a", "TooSoon"))), before);
-        assertThat(incident(after).message).endsWith("; Restart: Obeyed");
+        assertThat(incident(after).message).endsWith(". The repair was Restart (Obeyed).");
     }
 
     /** {@code kubectl describe} prints a line for each field; above these are the conditions. */
@@ -136,13 +138,13 @@ class WhyTest {
                                 Groups.blocks("a", Action.Kind.CORDON, "OnlyItsOwnPod"),
                                 blocks("a", "KubeletRestarts")))))
                         .message)
-                .endsWith("; nothing done: KubeletRestarts");
+                .endsWith(". No repair was made (KubeletRestarts).");
         assertThat(incident(first(burnt(view(
                                 Mode.ENFORCE,
                                 Groups.blocks("a", Action.Kind.CORDON, "LeaseFresh"),
                                 Groups.blocks("a", Action.Kind.NONE, "NoActionConfigured")))))
                         .message)
-                .endsWith("; nothing done: LeaseFresh");
+                .endsWith(". No repair was made (LeaseFresh).");
     }
 
     @Test
@@ -155,7 +157,8 @@ class WhyTest {
         assertThat(status.incidents.get(0).podUIDs).containsExactly("a");
         assertThat(status.incidents.get(1)).satisfies(earlier -> {
             assertThat(earlier.message)
-                    .isEqualTo("Unreachable pod-a; 2 members told, half of them within 430 ms; nothing done");
+                    .isEqualTo(
+                            "The fuse burnt: Unreachable pod-a. 2 members were notified, a median of 430 ms after the first suspicion. No repair was made.");
             assertThat(earlier.podUIDs).isNull();
             assertThat(earlier.notifiedMembers).isNull();
         });
@@ -166,7 +169,8 @@ class WhyTest {
         FailureGroupStatus stored = first(Groups.burntIn(1));
         stored.incidents.get(0).message = null;
         assertThat(next(Groups.burntIn(2), stored).incidents.get(1).message)
-                .isEqualTo("Unreachable pod-a; 2 members told, half of them within 430 ms; nothing done");
+                .isEqualTo(
+                        "The fuse burnt: Unreachable pod-a. 2 members were notified, a median of 430 ms after the first suspicion. No repair was made.");
     }
 
     @Test
