@@ -6,6 +6,7 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.OperatorMessage;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * write stores the burn and the next epoch together. Not thread-safe; time is an argument.
  */
 public final class GroupController {
-    /** Delay between a burn and the next epoch, so that reports of simultaneous failures arrive first. */
+    /** Delay between a burn and the next epoch, in which other applications fail too, or the fate restarts them. */
     private static final long REFORM_DELAY_NANOS = 1_000_000_000L;
 
     private final AgentStates agentStates;
@@ -45,9 +46,7 @@ public final class GroupController {
     private Fuse fuse;
     private final PersistedEpoch persisted;
     private boolean leftTooFewOut;
-
     private EpochMembers members;
-
     private final PodFactReporter reported = new PodFactReporter();
     private final Dismissals dismissals;
     private final IncidentTracker incidents;
@@ -220,9 +219,7 @@ public final class GroupController {
         }
         waiting.event(spec.detection().getStartupGraceSeconds() * 1_000_000_000L, nowNanos)
                 .ifPresent(events::add);
-        Collection<?> group = selected.isEmpty() || members.isEmpty() ? selected : members.uids();
-        TimeLost lost =
-                timeLost.update(life(), group.size(), e -> incidents.causedByCompletion(e, byUid), nowNanos, wall);
+        TimeLost lost = timeLost.update(life(), size(selected), e -> incidents.causedByCompletion(e, byUid), wall);
         state = Optional.of(describe(pods, selected, suspicions, lost));
         return List.copyOf(pushes);
     }
@@ -340,14 +337,12 @@ public final class GroupController {
         reporters.addAll(members.uids());
         incidents.addLateReports(spec.key(), epoch, reporters, agentStates, byUid.values(), wall);
         List<GroupReport> burns = BurnReports.of(spec.key(), epoch, reporters, agentStates);
-        if (burns.isEmpty()) {
-            return;
-        }
-        if (fuse != Fuse.BURNT) {
+        if (!burns.isEmpty() && fuse != Fuse.BURNT) {
             fuse = Fuse.BURNT;
             replacements.begin(nowNanos);
             resumeAtBurn = spec.resume();
             incidents.add(epoch, burns, byUid.values(), wall);
+            timeLost.burnt(epoch, size(candidates), nowNanos, wall);
             burntNanos = nowNanos;
             lastChangeNanos = nowNanos;
         }
@@ -380,17 +375,8 @@ public final class GroupController {
                 .map(takeover::asMembersKnowIt)
                 .toList();
         if (fuse == Fuse.FORMING) {
-            // Lost members are removed from the first revision, so that the epoch no longer waits for them. They join a
-            // later revision when they are back.
-            Set<String> missed = state.stream()
-                    .flatMap(before -> before.missing().stream())
-                    .map(MissingMember::uid)
-                    .collect(Collectors.toSet());
-            Set<String> lost = uids(members.uids(), uid -> readiness.isLost(uid, missed.contains(uid)));
-            Set<String> there = uids(members.uids(), uid -> !leaving.contains(uid) && !lost.contains(uid));
-            if (there.size() >= spec.minMembers()) {
-                leaving.addAll(uids(members.firstMembers(), lost::contains));
-            }
+            List<MissingMember> missing = state.map(GroupState::missing).orElse(List.of());
+            leaving.addAll(LostMembers.of(members, leaving, missing, readiness, spec.minMembers()));
         }
         members.revise(joining, leaving);
         if (members.isEmpty()) {
@@ -422,7 +408,7 @@ public final class GroupController {
         boolean mayBegin = isConfirmed() || burnIsQueued || (persisted.isAway(nowNanos) && tooFewOut);
         if (ready.size() < spec.minMembers()) {
             waiting.onPods(selected, uids(ready), spec.minMembers());
-        } else if (!mayBegin || !settled || nowNanos - burntNanos < REFORM_DELAY_NANOS) {
+        } else if (!mayBegin || !settled || isTooSoon(nowNanos)) {
             waiting.on("the next epoch to begin");
         } else {
             leftTooFewOut = tooFewOut;
@@ -433,6 +419,14 @@ public final class GroupController {
             members.announce(incidents.of(epoch - 1).flatMap(Incident::firstError));
             waiting.forms(nowNanos);
         }
+    }
+
+    /** The delay is skipped if a member is unreachable and the others are only notified: none of them goes down. */
+    private boolean isTooSoon(long nowNanos) {
+        boolean skipped = spec.fate() == Fate.NOTIFY
+                && cases.open().stream()
+                        .anyMatch(c -> c.epoch() == epoch && c.verdict().equals("Unreachable"));
+        return !skipped && nowNanos - burntNanos < REFORM_DELAY_NANOS;
     }
 
     /**
@@ -485,6 +479,10 @@ public final class GroupController {
                 pods.stream().filter(p -> p.failedToStart() && spec.selects(p)).toList(),
                 lost,
                 ProgressReport.getDefaultInstance());
+    }
+
+    private int size(List<PodFact> pods) {
+        return (pods.isEmpty() || members.isEmpty() ? pods : members.uids()).size();
     }
 
     private GroupState.EpochState life() {

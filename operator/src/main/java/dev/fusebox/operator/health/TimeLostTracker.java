@@ -22,7 +22,6 @@ final class TimeLostTracker {
     private static final long MAX_HANG_MILLIS = 30 * 86_400_000L;
 
     private TimeLost lost;
-    private GroupState.EpochState life;
 
     /** The latest epoch in which a step was reported; 0 if there is none. */
     private long stepEpoch;
@@ -38,8 +37,7 @@ final class TimeLostTracker {
 
     TimeLostTracker(RestoredStatus stored) {
         lost = stored.timeLost();
-        life = stored.life();
-        stepEpoch = stored.hasStep() ? life.epoch() : 0;
+        stepEpoch = stored.hasStep() ? stored.life().epoch() : 0;
     }
 
     /** Records a report about the current epoch. */
@@ -63,31 +61,33 @@ final class TimeLostTracker {
         }
     }
 
+    /** Begins an interruption, unless one is ongoing. */
+    void burnt(long epoch, int members, long nowNanos, Instant wall) {
+        if (lost.ongoing().isEmpty()) {
+            long pauseNanos = reportEpoch == epoch ? nowNanos - pausedNanos.orElse(nowNanos) : 0;
+            Instant since = wall.minusNanos(pauseNanos).truncatedTo(ChronoUnit.MILLIS);
+            lost = lost.with(Optional.of(new TimeLost.Interruption(since, epoch, members, stepEpoch == epoch)));
+        }
+    }
+
     /**
-     * Begins or ends an interruption, and returns the time lost so far.
+     * Ends the ongoing interruption if it is over, and returns the time lost so far.
      *
      * @param members the group's size; 0 if it has no pods
      * @param completed whether an epoch burnt only because members completed their work
      */
-    TimeLost update(GroupState.EpochState now, int members, LongPredicate completed, long nowNanos, Instant wall) {
-        if (now.fuse() == Fuse.BURNT && !now.equals(life) && lost.ongoing().isEmpty()) {
-            long pauseNanos = reportEpoch == now.epoch() ? nowNanos - pausedNanos.orElse(nowNanos) : 0;
-            Instant since = wall.minusNanos(pauseNanos).truncatedTo(ChronoUnit.MILLIS);
-            lost = lost.with(
-                    Optional.of(new TimeLost.Interruption(since, now.epoch(), members, stepEpoch == now.epoch())));
-        }
-        life = now;
+    TimeLost update(GroupState.EpochState life, int members, LongPredicate completed, Instant wall) {
         lost.ongoing().ifPresent(ongoing -> {
             if (completed.test(ongoing.epoch())) {
                 lost = lost.with(Optional.empty());
-            } else if (members == 0 || hasResumed(ongoing)) {
+            } else if (members == 0 || hasResumed(ongoing, life)) {
                 lost = lost.plus(ongoing, members, wall);
             }
         });
         return lost;
     }
 
-    private boolean hasResumed(TimeLost.Interruption ongoing) {
+    private boolean hasResumed(TimeLost.Interruption ongoing, GroupState.EpochState life) {
         return life.fuse() == Fuse.INTACT && (!ongoing.awaitsStep() || stepEpoch > ongoing.epoch());
     }
 }
