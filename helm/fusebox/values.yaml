@@ -1,6 +1,6 @@
 # Values of the Fusebox chart. values.schema.json refuses keys that are not listed here.
 
-# Operators: one leads, the others are ready to. 0 switches it off: agents go on detecting and telling without it.
+# Operators: one leads, the others are ready to. 0 switches it off: agents still detect failures and notify their applications.
 replicas: 2
 
 # Whether replicas elect a leader, by a Lease in this namespace. Only a single replica can do without; an upgrade then stops it before it starts the new one.

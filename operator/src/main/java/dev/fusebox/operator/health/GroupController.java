@@ -1,5 +1,7 @@
 package dev.fusebox.operator.health;
 
+import static dev.fusebox.operator.health.PodUids.uids;
+
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.Cause;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -45,12 +46,11 @@ public final class GroupController {
     private Fuse fuse;
     private final PersistedEpoch persisted;
     private boolean leftTooFewOut;
-
     private EpochMembers members;
-
     private final PodFactReporter reported = new PodFactReporter();
     private final Dismissals dismissals;
     private final IncidentTracker incidents;
+    private final TimeLostTracker timeLost;
     private final OpenFailureCases cases;
     private final PodReplacements replacements = new PodReplacements();
     private List<HealthEvent> events = new ArrayList<>();
@@ -81,6 +81,7 @@ public final class GroupController {
         this.members = new EpochMembers(epoch, spec);
         this.persisted = new PersistedEpoch(stored.life(), nowNanos);
         this.incidents = new IncidentTracker(epoch, stored.incidents());
+        this.timeLost = new TimeLostTracker(stored);
         this.cases = new OpenFailureCases(stored.cases());
         this.takeover = new Takeover(agentStates, nowNanos);
         this.lastChangeNanos = nowNanos;
@@ -122,7 +123,7 @@ public final class GroupController {
 
     /** Returns whether the current epoch and fuse are persisted on the API server. */
     public boolean isConfirmed() {
-        return persisted.matches(new GroupState.EpochState(epoch, fuse));
+        return persisted.matches(life());
     }
 
     /** Returns the current epoch, 0 before the first. */
@@ -133,6 +134,11 @@ public final class GroupController {
     /** Records that a member's command has failed in the current epoch. */
     public void commandFailed(PodFact pod, CommandFailure failure, long nowNanos) {
         incidents.errors().record(pod, failure, nowNanos);
+    }
+
+    /** Records a member's report about the application's progress in the current epoch. */
+    public void progressReported(ProgressReport report, long nowNanos) {
+        timeLost.record(report, nowNanos);
     }
 
     /** Records that the agent has a new stream. */
@@ -156,12 +162,12 @@ public final class GroupController {
      *
      * @param pods the pods that concern the group, including terminating ones
      * @param nodesGone nodes that were deleted while they had pods
-     * @param wall wall-clock time, for display only
+     * @param wall wall-clock time, for the status only
      * @return the messages to send
      */
     public List<AgentPush> evaluate(Collection<PodFact> pods, Set<String> nodesGone, long nowNanos, Instant wall) {
         pushes = new LinkedHashSet<>();
-        persisted.update(new GroupState.EpochState(epoch, fuse), nowNanos);
+        persisted.update(life(), nowNanos);
         Map<String, PodFact> byUid = pods.stream().collect(Collectors.toMap(PodFact::uid, p -> p));
         List<PodFact> selected = pods.stream()
                 .filter(this::stays)
@@ -188,12 +194,12 @@ public final class GroupController {
             revise(candidates, byUid, nowNanos);
         }
         switch (phase()) {
-            case TAKING_OVER -> waiting.on("agents to attach");
+            case TAKING_OVER -> waiting.on("the agents to connect to the operator's new leader");
             case GATHERING -> form(selected, candidates, nowNanos);
             case FORMING -> becomeIntact();
             case INTACT -> {}
-            case AWAITING_RESUME -> waiting.on("a person: set the annotation " + GroupSpec.RESUME + " to a new value");
-            case REPLACING_PODS -> waiting.on("the pods of a burnt epoch to be replaced: the fate is RestartPods");
+            case AWAITING_RESUME -> waiting.onResume();
+            case REPLACING_PODS -> waiting.on("the surviving pods to be replaced, because fate is RestartPods");
         }
         pushes.addAll(
                 dismissals.update(spec, groupEpoch(), members.uids(), byUid, persisted.isLate(nowNanos), nowNanos));
@@ -213,7 +219,8 @@ public final class GroupController {
         }
         waiting.event(spec.detection().getStartupGraceSeconds() * 1_000_000_000L, nowNanos)
                 .ifPresent(events::add);
-        state = Optional.of(describe(pods, selected, suspicions));
+        TimeLost lost = timeLost.update(life(), size(selected), e -> incidents.causedByCompletion(e, byUid), wall);
+        state = Optional.of(describe(pods, selected, suspicions, lost));
         return List.copyOf(pushes);
     }
 
@@ -222,14 +229,6 @@ public final class GroupController {
         List<HealthEvent> taken = events;
         events = new ArrayList<>();
         return taken;
-    }
-
-    private static Set<String> uids(Collection<PodFact> pods) {
-        return pods.stream().map(PodFact::uid).collect(Collectors.toSet());
-    }
-
-    private static Set<String> uids(Collection<String> of, Predicate<String> which) {
-        return of.stream().filter(which).collect(Collectors.toSet());
     }
 
     /** A leader that takes over a burnt epoch does not know its roster, so all pods count as members. */
@@ -270,23 +269,12 @@ public final class GroupController {
     }
 
     private GroupPhase phase() {
-        if (!takeover.isDone()) {
-            return GroupPhase.TAKING_OVER;
-        }
-        return switch (fuse) {
-            case NONE -> GroupPhase.GATHERING;
-            case FORMING -> GroupPhase.FORMING;
-            case INTACT -> GroupPhase.INTACT;
-            case BURNT ->
-                waitsForPerson()
-                        ? GroupPhase.AWAITING_RESUME
-                        : replacements.due().isEmpty() ? GroupPhase.GATHERING : GroupPhase.REPLACING_PODS;
-        };
+        return takeover.isDone() ? GroupPhase.of(fuse, waitsForPerson(), replacements) : GroupPhase.TAKING_OVER;
     }
 
     private void takeOver(List<PodFact> candidates, long nowNanos) {
         if (!takeover.isDone()
-                && takeover.tryEnd(spec.key(), new GroupState.EpochState(epoch, fuse), uids(candidates), nowNanos)
+                && takeover.tryEnd(spec.key(), life(), uids(candidates), nowNanos)
                 && phase().hasEpoch()) {
             members = EpochMembers.reported(epoch, spec, candidates, reports()::of);
         }
@@ -349,14 +337,12 @@ public final class GroupController {
         reporters.addAll(members.uids());
         incidents.addLateReports(spec.key(), epoch, reporters, agentStates, byUid.values(), wall);
         List<GroupReport> burns = BurnReports.of(spec.key(), epoch, reporters, agentStates);
-        if (burns.isEmpty()) {
-            return;
-        }
-        if (fuse != Fuse.BURNT) {
+        if (!burns.isEmpty() && fuse != Fuse.BURNT) {
             fuse = Fuse.BURNT;
             replacements.begin(nowNanos);
             resumeAtBurn = spec.resume();
             incidents.add(epoch, burns, byUid.values(), wall);
+            timeLost.burnt(epoch, size(candidates), nowNanos, wall);
             burntNanos = nowNanos;
             lastChangeNanos = nowNanos;
         }
@@ -383,24 +369,14 @@ public final class GroupController {
 
     private void revise(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos) {
         Set<String> leaving = uids(members.uids(), uid -> !stays(byUid.get(uid)));
-
         MemberEligibility readiness = readiness(nowNanos);
         List<PodFact> joining = candidates.stream()
                 .filter(p -> members.contains(p.uid()) || readiness.mayJoin(p))
                 .map(takeover::asMembersKnowIt)
                 .toList();
         if (fuse == Fuse.FORMING) {
-            // Lost members are removed from the first revision, so that the epoch no longer waits for them. They join a
-            // later revision when they are back.
-            Set<String> missed = state.stream()
-                    .flatMap(before -> before.missing().stream())
-                    .map(MissingMember::uid)
-                    .collect(Collectors.toSet());
-            Set<String> lost = uids(members.uids(), uid -> readiness.isLost(uid, missed.contains(uid)));
-            Set<String> there = uids(members.uids(), uid -> !leaving.contains(uid) && !lost.contains(uid));
-            if (there.size() >= spec.minMembers()) {
-                leaving.addAll(uids(members.firstMembers(), lost::contains));
-            }
+            List<MissingMember> missing = state.map(GroupState::missing).orElse(List.of());
+            leaving.addAll(LostMembers.of(members, leaving, missing, readiness, spec.minMembers()));
         }
         members.revise(joining, leaving);
         if (members.isEmpty()) {
@@ -433,7 +409,7 @@ public final class GroupController {
         if (ready.size() < spec.minMembers()) {
             waiting.onPods(selected, uids(ready), spec.minMembers());
         } else if (!mayBegin || !settled || isTooSoon(nowNanos)) {
-            waiting.on("members to settle");
+            waiting.on("the next epoch to begin");
         } else {
             leftTooFewOut = tooFewOut;
             epoch++;
@@ -477,7 +453,8 @@ public final class GroupController {
         }
     }
 
-    private GroupState describe(Collection<PodFact> pods, List<PodFact> selected, SuspicionAggregator suspicions) {
+    private GroupState describe(
+            Collection<PodFact> pods, List<PodFact> selected, SuspicionAggregator suspicions, TimeLost lost) {
         return new GroupState(
                 spec.key(),
                 spec.generation(),
@@ -500,7 +477,16 @@ public final class GroupController {
                 fuse == Fuse.INTACT ? "" : waiting.what(),
                 remediation.under(spec.remediation(), incidents.givenUp(epoch).or(waiting::stall)),
                 pods.stream().filter(p -> p.failedToStart() && spec.selects(p)).toList(),
+                lost,
                 ProgressReport.getDefaultInstance());
+    }
+
+    private int size(List<PodFact> pods) {
+        return (pods.isEmpty() || members.isEmpty() ? pods : members.uids()).size();
+    }
+
+    private GroupState.EpochState life() {
+        return new GroupState.EpochState(epoch, fuse);
     }
 
     private GroupEpoch groupEpoch() {
