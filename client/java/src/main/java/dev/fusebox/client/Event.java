@@ -1,5 +1,7 @@
 package dev.fusebox.client;
 
+import java.util.Optional;
+
 /**
  * An event of a group: {@code fuse-intact}, {@code fuse-burnt}, {@code member-suspected}, {@code member-refuted},
  * {@code member-failed}, {@code member-left}, {@code member-recovered}, {@code members-reported},
@@ -25,5 +27,10 @@ public record Event(String name, Json data, boolean late, long heardNanos) {
 
     public long epoch() {
         return data.field("epoch").number();
+    }
+
+    /** Returns why the fuse burnt: for {@code fuse-burnt}, and for the snapshot of a burnt group. */
+    public Optional<Cause> cause() {
+        return data.field("cause") instanceof Json.Fields cause ? Optional.of(Cause.of(cause)) : Optional.empty();
     }
 }

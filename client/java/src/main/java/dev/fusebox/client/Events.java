@@ -11,6 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 
 /**
@@ -27,6 +32,9 @@ public final class Events implements AutoCloseable {
     private final Set<String> removed = new HashSet<>();
     private EventReader reader = new EventReader(System::nanoTime);
     private String lastId = "";
+
+    /** A read that {@link #poll} began. While it is present, only its thread touches the fields above. */
+    private Optional<Future<Event>> reading = Optional.empty();
 
     /** Opens the stream after the given event, or with a snapshot if the id is empty. */
     interface Opening {
@@ -53,15 +61,64 @@ public final class Events implements AutoCloseable {
      * @throws AgentException if the agent is unreachable for minutes; the method may be called again
      */
     public Event next() throws AgentException, InterruptedException {
-        while (heard.isEmpty()) {
-            read();
+        return reading.isPresent() ? finish(reading.get()) : take();
+    }
+
+    /**
+     * Returns the next event, or nothing if none comes in time. With zero it never waits. Reading goes on in a background
+     * thread, which also calls the {@link ConnectionListener}, so a timeout or an interrupt loses no event.
+     *
+     * @throws AgentException like {@link #next}
+     * @throws IllegalStateException if the stream is closed
+     */
+    public Optional<Event> poll(Duration timeout) throws AgentException, InterruptedException {
+        if (reading.isEmpty() && !heard.isEmpty()) {
+            return Optional.of(heard.remove());
         }
-        return heard.remove();
+        Future<Event> read = reading.orElseGet(this::takeInBackground);
+        reading = Optional.of(read);
+        try {
+            read.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException none) {
+            return Optional.empty();
+        } catch (ExecutionException failed) {
+            // Thrown below, as its own type.
+        }
+        return Optional.of(finish(read));
     }
 
     @Override
     public void close() {
         lines.close();
+    }
+
+    private Future<Event> takeInBackground() {
+        FutureTask<Event> task = new FutureTask<>(this::take);
+        Thread.ofPlatform().daemon().name("fusebox-events").start(task);
+        return task;
+    }
+
+    private Event finish(Future<Event> read) throws AgentException, InterruptedException {
+        try {
+            Event event = read.get();
+            reading = Optional.empty();
+            return event;
+        } catch (ExecutionException failed) {
+            reading = Optional.empty();
+            if (failed.getCause() instanceof AgentException known) {
+                throw known;
+            }
+            throw failed.getCause() instanceof RuntimeException unchecked
+                    ? unchecked
+                    : new IllegalStateException(failed);
+        }
+    }
+
+    private Event take() throws AgentException, InterruptedException {
+        while (heard.isEmpty()) {
+            read();
+        }
+        return heard.remove();
     }
 
     private void read() throws AgentException, InterruptedException {

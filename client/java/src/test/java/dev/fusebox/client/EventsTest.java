@@ -2,7 +2,10 @@ package dev.fusebox.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +14,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class EventsTest {
+    private static final Duration LONG = Duration.ofMinutes(1);
+
     @Test
     void goesOnBehindTheLastEventThatWasHeard() throws Exception {
         try (TestingAgent agent = new TestingAgent(
@@ -95,6 +100,60 @@ class EventsTest {
             assertThat(next(events)).isEqualTo("group-removed g 3 late");
             assertThat(next(events)).isEqualTo("snapshot g 1");
             assertThat(next(events)).isEqualTo("fuse-burnt g 1 late");
+        }
+    }
+
+    @Test
+    void aPollThatTimesOutInTheMiddleOfAnEventKeepsTheConnectionAndTheEvent() throws Exception {
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        TestingAgent.Script script = out -> {
+            TestingAgent.text("HTTP/1.1 200 OK\r\n\r\n" + event(1, "fuse-intact", 3) + "event: fuse-bu")
+                    .answer(out);
+            released.join();
+            TestingAgent.text("rnt\ndata: {\"group\":\"g\",\"epoch\":3}\n\n" + event(3, "fuse-intact", 4))
+                    .answer(out);
+        };
+        try (TestingAgent agent = new TestingAgent(TestingAgent.held(script));
+                Events events = agent.client().events(new Connections())) {
+            assertThat(events.poll(Duration.ZERO)).map(Event::name).contains("fuse-intact");
+            assertThat(events.poll(Duration.ZERO)).isEmpty();
+            assertThat(events.poll(Duration.ofMillis(1))).isEmpty();
+
+            released.complete(true);
+
+            assertThat(next(events)).isEqualTo("fuse-burnt g 3");
+            assertThat(events.poll(LONG)).map(Event::epoch).contains(4L);
+        }
+    }
+
+    @Test
+    void aPollThrowsAnErrorOnceAndTheNextEventFollows() throws Exception {
+        try (TestingAgent agent = new TestingAgent(TestingAgent.stream(
+                        event(1, "fuse-intact", 3), "event: fuse-burnt\ndata: {\n\n", event(2, "fuse-burnt", 3)));
+                Events events = agent.client().events(new Connections())) {
+            events.next();
+
+            assertThatExceptionOfType(AgentException.class)
+                    .isThrownBy(() -> events.poll(LONG))
+                    .withMessageStartingWith("malformed fuse-burnt");
+            assertThat(events.poll(LONG)).map(Event::name).contains("fuse-burnt");
+        }
+    }
+
+    @Test
+    void closingEndsTheReadThatAPollBegan() throws Exception {
+        try (TestingAgent agent =
+                new TestingAgent(TestingAgent.held(TestingAgent.stream(event(1, "fuse-intact", 3))))) {
+            Events events = agent.client().events(new Connections());
+            events.next();
+            assertThat(events.poll(Duration.ZERO)).isEmpty();
+
+            events.close();
+
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> events.poll(LONG))
+                    .withMessage("closed");
+            agent.awaitClosed();
         }
     }
 

@@ -45,6 +45,9 @@ class RealAgentIT {
                 assertThat(burn.data().field("cause").field("subjects").items())
                         .extracting(member -> member.field("id").text())
                         .containsExactly("b");
+                Cause cause = burn.cause().orElseThrow();
+                assertThat(cause.reason()).isEqualTo("ApplicationFailed");
+                assertThat(cause.members()).extracting(MemberName::id).containsExactly("b");
             }
         }
     }
