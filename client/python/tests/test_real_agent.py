@@ -30,6 +30,11 @@ class RealAgentTest(unittest.TestCase):
                 b.lifeline().close()
                 burn = next(event for event in events if event.name == "fuse-burnt")
                 self.assertEqual(["1"], [member["id"] for member in burn.data["cause"]["subjects"]])
+                assert burn.cause
+                self.assertEqual("ApplicationFailed", burn.cause.reason)
+                self.assertEqual([("1", "node1")], [(member.id, member.node) for member in burn.cause.members])
+            with a.events() as events:
+                self.assertEqual(burn.cause, next(event for event in events if event.late).cause)
 
     def test_who_takes_leave_burns_nothing_and_a_signal_does(self) -> None:
         with RealAgents(2) as agents:

@@ -14,7 +14,8 @@ import unittest
 from collections.abc import Iterator
 from pathlib import Path
 
-from fusebox.torch import _end_connections
+import fusebox
+from fusebox.torch import _end_connections, guard
 from tests import testing_agent as answers
 from tests.real_agents import free_port
 from tests.testing_agent import TestingAgent
@@ -53,6 +54,20 @@ def main():
     torch.distributed.all_reduce(ones)
 
 (fusebox.torch.guard()(main) if os.environ["RANK"] == "0" else main)()
+"""
+
+OPTIONAL = """
+import socket, sys
+import fusebox.torch
+
+peer = socket.create_connection(("127.0.0.1", int(sys.argv[1])))
+try:
+    with fusebox.torch.guard(optional=True):
+        print("guarded", flush=True)
+        peer.recv(1)
+        raise ValueError("the peer is gone")
+except fusebox.torch.FuseBurntError as error:
+    print(error.cause.reason, error.cause.members[0].node)
 """
 
 NCCL = """
@@ -98,6 +113,33 @@ class DescriptorsTest(unittest.TestCase):
             self.assertIn(b"BlockingIOError", other.stderr)
 
 
+class WithoutAgentTest(unittest.TestCase):
+    def setUp(self) -> None:
+        # Bound but not listening: connections are refused, and no other program can take the port.
+        reserved = socket.socket()
+        self.addCleanup(reserved.close)
+        reserved.bind(("127.0.0.1", 0))
+        self.absent = fusebox.Agent(f"http://127.0.0.1:{reserved.getsockname()[1]}")
+
+    def test_a_guard_raises_before_the_function_runs(self) -> None:
+        with self.assertRaises(fusebox.UnreachableError), guard(self.absent):
+            self.fail("ran unguarded")
+
+    def test_an_optional_guard_warns_and_runs_the_function(self) -> None:
+        with self.assertLogs("fusebox", "WARNING") as logged:
+            self.assertEqual(7, guard(self.absent, optional=True)(lambda: 7)())
+        self.assertRegex(logged.output[0], "running without the Fusebox guard: no agent at http://127.0.0.1:")
+
+    def test_an_optional_guard_lets_the_error_of_the_function_pass(self) -> None:
+        with self.assertRaisesRegex(ValueError, "a bad batch"), guard(self.absent, optional=True):
+            raise ValueError("a bad batch")
+
+    def test_an_optional_guard_still_raises_if_another_server_answers(self) -> None:
+        with TestingAgent(answers.json(200, "{}")) as other, self.assertRaises(fusebox.NotUnderstoodError):
+            with guard(fusebox.Agent(other.endpoint, answers.GUARD), optional=True):
+                self.fail("ran unguarded")
+
+
 class GuardTest(unittest.TestCase):
     def setUp(self) -> None:
         self.burn = threading.Event()
@@ -124,6 +166,13 @@ class GuardTest(unittest.TestCase):
         self.assertIn("ValueError: the peer is gone", said)
         burnt = "the fuse of trainer burnt in epoch 4: Unreachable trainer-1"
         self.assertEqual(f"fusebox.torch.FuseBurntError: {burnt}", said.strip().splitlines()[-1])
+
+    def test_an_optional_guard_guards_if_an_agent_answers_and_the_error_has_the_cause(self) -> None:
+        with socket.create_server(("127.0.0.1", 0)) as peer, self.agent() as agent:
+            with _python(sys.executable, OPTIONAL, agent, str(peer.getsockname()[1])) as caller:
+                self.assertEqual("guarded", _line(caller))
+                self.burn.set()
+                self.assertEqual("Unreachable n", caller.communicate(timeout=answers.GUARD)[0].strip())
 
     def errors_after_the_event(self, agent: TestingAgent, **environment: str) -> str:
         with socket.create_server(("127.0.0.1", 0)) as peer, agent:

@@ -4,6 +4,7 @@ Every call has a limit in time, since this exists to end hangs.
 """
 
 from fusebox.agent import Agent
+from fusebox.cause import Cause, MemberName
 from fusebox.errors import (
     AgentError,
     NoSuchGroupError,
@@ -19,11 +20,13 @@ from fusebox.lifeline import Lifeline
 __all__ = [
     "Agent",
     "AgentError",
+    "Cause",
     "Event",
     "Events",
     "Group",
     "Lifeline",
     "Member",
+    "MemberName",
     "NoSuchGroupError",
     "NotUnderstoodError",
     "NotWholeError",

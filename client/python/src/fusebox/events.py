@@ -8,6 +8,8 @@ from collections import deque
 from dataclasses import dataclass
 from typing import Any, Callable
 
+from fusebox.background import BackgroundCall
+from fusebox.cause import Cause, cause_of
 from fusebox.errors import NotUnderstoodError
 from fusebox.exchange import Exchange
 from fusebox.lines import ClosedError, Lines
@@ -38,6 +40,12 @@ class Event:
         """The epoch in which it happened."""
         return int(self.data.get("epoch", 0))
 
+    @property
+    def cause(self) -> Cause | None:
+        """Why the fuse burnt: for `fuse-burnt`, and for the snapshot of a burnt group."""
+        cause = self.data.get("cause")
+        return None if cause is None else cause_of(cause)
+
 
 class EventReader:
     """Reads the text/event-stream format (WHATWG HTML, "Server-sent events", section 9.2.6) line by line.
@@ -66,6 +74,8 @@ class Events:
 
     After a lost connection the stream resumes after the last event received. If the agent no longer has that position,
     or was restarted, it sends a snapshot. A missed change of a fuse, or a missed removal, follows as a separate event.
+
+    Works with `for`, `async for` and `poll`. A wait that is cancelled or times out loses no event.
     """
 
     def __init__(self, open_stream: Callable[[str], Exchange]) -> None:
@@ -76,6 +86,8 @@ class Events:
         self._heard: deque[Event] = deque()
         self._newest: dict[tuple[str, str], int] = {}
         self._removed: set[str] = set()
+        self._reading: BackgroundCall | None = None
+        """While it is set, only its thread touches the fields above."""
         self._read()  # Wait for the snapshot, so that no later event is missed.
 
     def __iter__(self) -> Events:
@@ -83,12 +95,38 @@ class Events:
 
     def __next__(self) -> Event:
         """Wait for the next one. Raises AgentError if the agent stays away for minutes; may be asked again."""
-        while not self._heard:
-            try:
-                self._read()
-            except ClosedError:
-                raise StopIteration from None
+        try:
+            self._finish_reading()
+            self._fill()
+        except ClosedError:
+            raise StopIteration from None
         return self._heard.popleft()
+
+    def __aiter__(self) -> Events:
+        return self
+
+    async def __anext__(self) -> Event:
+        """Wait like `next`, without blocking the event loop."""
+        reading = self._start_reading()
+        if reading:
+            await reading.ended()
+        try:
+            return next(self)
+        except StopIteration:
+            raise StopAsyncIteration from None
+
+    def poll(self, timeout: float) -> Event | None:
+        """Return the next event, or None if none comes within `timeout` seconds. With 0 it never waits.
+
+        Raises like `next`, and ValueError once the stream is closed.
+        """
+        reading = self._start_reading()
+        if reading and not reading.wait(timeout):
+            return None
+        try:
+            return next(self)
+        except StopIteration:
+            raise ValueError("the events are closed") from None
 
     def close(self) -> None:
         """Close the stream, even while another thread waits."""
@@ -103,6 +141,22 @@ class Events:
     def _open(self) -> Exchange:
         self._reader = EventReader()
         return self._open_stream(self._last_id)
+
+    def _start_reading(self) -> BackgroundCall | None:
+        """Return the call to wait for; None if an event is ready."""
+        if not self._reading and not self._heard:
+            self._reading = BackgroundCall(self._fill)
+        return self._reading
+
+    def _finish_reading(self) -> None:
+        if self._reading:
+            self._reading.wait(None)
+            reading, self._reading = self._reading, None
+            reading.raise_error()
+
+    def _fill(self) -> None:
+        while not self._heard:
+            self._read()
 
     def _read(self) -> None:
         fields = None

@@ -16,7 +16,8 @@ from pathlib import Path
 from typing import Any
 
 from fusebox.agent import Agent
-from fusebox.errors import AgentError
+from fusebox.cause import Cause
+from fusebox.errors import AgentError, UnreachableError
 from fusebox.events import Event
 from fusebox.groups import Group
 from fusebox.lifeline import Lifeline
@@ -35,6 +36,9 @@ _lifelines: dict[tuple[int, str], Lifeline] = {}
 class FuseBurntError(RuntimeError):
     """The group's fuse burnt, and its collectives were ended. The message says which member failed."""
 
+    cause: Cause | None = None
+    """Why it burnt; None for a removal."""
+
 
 class GroupRemovedError(FuseBurntError):
     """The pod was removed from its group, and its collectives were ended. The message says why."""
@@ -47,12 +51,22 @@ class guard(contextlib.ContextDecorator):  # noqa: N801 - used as a decorator
     raises, and leaves when it returns. Under `fusebox-run` it only ends collectives.
     """
 
-    def __init__(self, agent: Agent | None = None) -> None:
+    def __init__(self, agent: Agent | None = None, *, optional: bool = False) -> None:
+        """With `optional`, the function runs unguarded after a warning if no agent answers when it is called."""
         self._agent = agent or Agent()
+        self._optional = optional
+        self._watch: _Watch | None = None
 
     def __enter__(self) -> guard:
         _check_nccl()
-        self._watch = _Watch(self._agent)
+        try:
+            self._watch = _Watch(self._agent)
+        except UnreachableError as why:
+            if not self._optional:
+                raise
+            LOG.warning("running without the Fusebox guard: %s", why)
+            self._watch = None
+            return self
         self._key = (os.getpid(), self._agent.endpoint)
         supervised = "FUSEBOX_EPOCH" in os.environ
         self._lifeline = None if supervised else _lifelines.pop(self._key, None) or self._agent.lifeline()
@@ -60,6 +74,8 @@ class guard(contextlib.ContextDecorator):  # noqa: N801 - used as a decorator
         return self
 
     def __exit__(self, kind: Any, error: BaseException | None, traceback: Any) -> None:
+        if self._watch is None:
+            return
         if isinstance(error, Exception):
             # gloo may notice a peer's exit before the agent can say which member failed.
             self._watch.notified.wait(_NOTIFICATION_SECONDS)
@@ -68,7 +84,7 @@ class guard(contextlib.ContextDecorator):  # noqa: N801 - used as a decorator
         if self._lifeline:
             if error is None or (isinstance(error, SystemExit) and not error.code):
                 self._leave()
-            if isinstance(error, Exception) and self._signal(error):
+            if isinstance(error, Exception) and self._signal(error, self._watch.epochs.copy()):
                 _lifelines[self._key] = self._lifeline
             else:
                 self._lifeline.close()
@@ -81,10 +97,10 @@ class guard(contextlib.ContextDecorator):  # noqa: N801 - used as a decorator
         except AgentError as why:
             LOG.warning("the work is done, but the leave failed, and the group may see a failure: %s", why)
 
-    def _signal(self, error: Exception) -> bool:
+    def _signal(self, error: Exception, epochs: dict[str, int]) -> bool:
         """Burn the epochs that the function ran in. Returns False if only a closed lifeline can report the failure."""
         try:
-            for group, epoch in self._watch.epochs.copy().items():
+            for group, epoch in epochs.items():
                 self._agent.signal(group, f"{type(error).__name__}: {error}", epoch)
         except AgentError:
             return False
@@ -134,7 +150,7 @@ class _Watch(threading.Thread):
 
     def _cause_in(self, event: Event) -> FuseBurntError | None:
         if event.name == "fuse-burnt" and (event.group, event.epoch) not in self._burnt_before:
-            return FuseBurntError(_reason(event))
+            return _burnt(event)
         if event.name == "group-removed" and event.group in self.epochs:
             reason = event.data.get("reason")
             return GroupRemovedError(f"this pod was removed from {event.group} in epoch {event.epoch}: {reason}")
@@ -175,11 +191,10 @@ class _Watch(threading.Thread):
         return groups
 
 
-def _reason(event: Event) -> str:
-    cause = event.data.get("cause") or {}
-    who = ", ".join(str(member.get("name") or member.get("id")) for member in cause.get("subjects", []))
-    what = cause.get("verdict") or cause.get("kind", "")
-    return f"the fuse of {event.group} burnt in epoch {event.epoch}: {what} {who}".rstrip()
+def _burnt(event: Event) -> FuseBurntError:
+    error = FuseBurntError(f"the fuse of {event.group} burnt in epoch {event.epoch}: {event.cause or 'cause unknown'}")
+    error.cause = event.cause
+    return error
 
 
 def _backend() -> str:
