@@ -38,12 +38,11 @@ final class RemediationConditions {
     static ConditionDraft allowed(GroupState state) {
         RemediationView view = state.remediation();
         if (view.policy().mode() == Mode.OBSERVE) {
-            return not(ConditionReason.MODE_OBSERVE, "mode Observe: pods and nodes are left alone");
+            return not(ConditionReason.MODE_OBSERVE, Reason.MODE_OBSERVE.message());
         }
         if (!view.policy().pauseRequests().isEmpty()) {
-            return not(
-                    ConditionReason.PAUSED,
-                    "paused: " + String.join(", ", view.policy().pauseRequests()));
+            String requests = String.join(", ", view.policy().pauseRequests());
+            return not(ConditionReason.PAUSED, "repairs are paused (" + requests + "); remove the pauseRequests to go on");
         }
         Optional<RemediationView.Stall> stall =
                 view.stall().filter(s -> s.kind().stopsActions());
@@ -57,7 +56,7 @@ final class RemediationConditions {
 
     private static ConditionDraft willing(GroupState state) {
         return state.remediation().policy().mode() == Mode.DRY_RUN
-                ? not(ConditionReason.MODE_DRY_RUN, "mode DryRun: what would be done is told and not done")
+                ? not(ConditionReason.MODE_DRY_RUN, "mode DryRun only reports repairs; set Enforce to make them")
                 : ConditionDraft.yes(
                         ConditionReason.REMEDIATION_ALLOWED,
                         ConditionReason.ALLOWED,

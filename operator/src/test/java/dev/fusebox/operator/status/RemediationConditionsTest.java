@@ -53,7 +53,7 @@ class RemediationConditionsTest {
     void aPauseIsNamed() {
         Condition paused = allowed(view(policy(Mode.ENFORCE, "upgrade", "audit")));
         says(paused, "False", "Paused");
-        assertThat(paused.getMessage()).isEqualTo("paused: upgrade, audit");
+        assertThat(paused.getMessage()).isEqualTo("repairs are paused (upgrade, audit); remove the pauseRequests to go on");
     }
 
     @Test
