@@ -42,7 +42,8 @@ final class RemediationConditions {
         }
         if (!view.policy().pauseRequests().isEmpty()) {
             String requests = String.join(", ", view.policy().pauseRequests());
-            return not(ConditionReason.PAUSED, "repairs are paused (" + requests + "); remove the pauseRequests to go on");
+            return not(
+                    ConditionReason.PAUSED, "repairs are paused (" + requests + "); remove the pauseRequests to go on");
         }
         Optional<RemediationView.Stall> stall =
                 view.stall().filter(s -> s.kind().stopsActions());

@@ -53,7 +53,8 @@ class RemediationConditionsTest {
     void aPauseIsNamed() {
         Condition paused = allowed(view(policy(Mode.ENFORCE, "upgrade", "audit")));
         says(paused, "False", "Paused");
-        assertThat(paused.getMessage()).isEqualTo("repairs are paused (upgrade, audit); remove the pauseRequests to go on");
+        assertThat(paused.getMessage())
+                .isEqualTo("repairs are paused (upgrade, audit); remove the pauseRequests to go on");
     }
 
     @Test
