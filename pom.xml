@@ -523,14 +523,6 @@
       </build>
     </profile>
 
-    <!-- Benchmarks: mvn -Pbench -pl testing/bench -am package; docs/develop/figures.md has the command that runs them. -->
-    <profile>
-      <id>bench</id>
-      <modules>
-        <module>testing/bench</module>
-      </modules>
-    </profile>
-
     <profile>
       <id>arm64-host</id>
       <activation><os><arch>aarch64</arch></os></activation>

@@ -10,23 +10,16 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * Measures single observers: every detector under all conditions, and PhiAccrual at several intervals. Deterministic:
- * the same seed and durations give the same figures.
+ * Measures single observers: every detector that judges arrival times, and PhiAccrual at several intervals.
+ * Deterministic: the same seed and durations give the same figures.
  *
  * @param tried the conditions to measure under
- * @param traceNanos the length of a generated trace, for detectors that need only arrival times
- * @param networkNanos how long the {@link CounterNetwork} runs
- * @param crashes the number of crashes in that network, each in a separate run
+ * @param traceNanos the length of a generated trace
  * @param seed the random seed
  * @param progress called with the name of each stage before it starts
  */
-record PairExperiment(
-        List<ExperimentConditions> tried,
-        long traceNanos,
-        long networkNanos,
-        int crashes,
-        long seed,
-        Consumer<String> progress) {
+record PairExperiment(List<ExperimentConditions> tried, long traceNanos, long seed, Consumer<String> progress) {
+
     private static final long INTERVAL_NANOS = Nanos.ofMillis(200);
     private static final List<Long> INTERVALS_MILLIS = List.of(50L, 100L, 200L, 500L, 1_000L, 2_000L);
     private static final double USUAL_PHI = 8;
@@ -36,12 +29,8 @@ record PairExperiment(
         List<QosFigure> figures = new ArrayList<>();
         for (ExperimentConditions conditions : tried) {
             progress.accept(conditions.key());
-            List<QosCurve> curves = new ArrayList<>(curves(generated(conditions, INTERVAL_NANOS)));
-            for (NetworkSweep sweep : NetworkSweep.all()) {
-                progress.accept(conditions.key() + ", " + sweep.label());
-                curves.add(sweep.over(conditions, INTERVAL_NANOS, networkNanos, crashes, seed));
-            }
-            figures.add(new QosFigure(conditions.key(), conditions.title(), curves));
+            figures.add(
+                    new QosFigure(conditions.key(), conditions.title(), curves(generated(conditions, INTERVAL_NANOS))));
         }
         return figures;
     }

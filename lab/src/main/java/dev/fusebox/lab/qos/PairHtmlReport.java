@@ -22,11 +22,11 @@ final class PairHtmlReport {
                 A failure detector can be quick or it can be right; its threshold is the dial between the two. Each curve is one detector as
                 its dial is turned: to the left it is quicker, further down it errs less, so the curve nearest to the lower left corner is
                 the best one there. The large filled marker is what a group uses by default (Ping: five missed replies of 200 ms, which
-                waits as long as the default, one reply of 1000 ms). All detectors that judge arrivals saw the same arrivals; HeartbeatPath
-                and GossipCounter ran in a network of %d members whose clocks and links are made of the same conditions. The metrics are
+                waits as long as the default, one reply of 1000 ms). All detectors saw the same arrivals. HeartbeatPath and GossipCounter
+                need a whole group: <code>--level verdict</code> and <code>--level fuse</code> measure them. The metrics are
                 those of Chen, Toueg and Aguilera (2002): how long a crash at a random moment stays unnoticed; how often a live subject is
                 suspected; how long that lasts; how likely a question at a random moment is answered wrongly. This is what <em>one
-                observer</em> suspects: a verdict needs several of them.""".formatted(CounterNetwork.MEMBERS));
+                observer</em> suspects: a verdict needs several of them.""");
         page.madeBy(command, "qos.csv");
         for (QosFigure figure : figures) {
             page.heading(figure.title());

@@ -22,10 +22,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "qos",
         description = {
-            "Every detector over the same generated and given traces, over a sweep of thresholds: detection time, mistake rate,"
+            "Every detector that judges arrivals, over the same generated and given traces and a sweep of thresholds: detection time, mistake rate,"
                     + " mistake duration and query accuracy. Writes DIR/index.html with all charts, the tables DIR/qos.csv and"
                     + " DIR/intervals.csv, and each chart of mistake rate against detection time as DIR/CONDITIONS.svg.",
-            "The same of a group of eight in the simulator with --level verdict (what members conclude of each other) or fuse (what they"
+            "The same of a group of eight in the simulator, also with HeartbeatPath and GossipCounter, with --level verdict (what members conclude of each other) or fuse (what they"
                     + " are told): DIR/LEVEL.html, DIR/LEVEL.csv and DIR/LEVEL-CONDITIONS.svg."
         },
         mixinStandardHelpOptions = true)
@@ -98,10 +98,7 @@ public final class QosCommand implements Runnable {
         if (!detectors.isEmpty()) {
             throw new BadInput("--detector: goes with --level verdict or fuse");
         }
-        int crashes = between(4, watched * 4, 40);
-        return new PairReport(
-                new PairExperiment(conditions(), nanos(watched), nanos(watched / 24), crashes, seed, progress()),
-                traces);
+        return new PairReport(new PairExperiment(conditions(), nanos(watched), seed, progress()), traces);
     }
 
     private GroupReport group(QosLevel judged, GroupLevel group, double watched) {
@@ -116,10 +113,10 @@ public final class QosCommand implements Runnable {
                         conditions(),
                         detectors(),
                         nanos(watched),
-                        between(2, watched * 40, 40),
+                        (int) Math.clamp(watched * 40, 2, 40),
                         seed,
                         progress()),
-                new PairExperiment(conditions(), nanos(reference), 0, 0, seed, step -> {}));
+                new PairExperiment(conditions(), nanos(reference), seed, step -> {}));
     }
 
     private String command(QosLevel judged, double watched) {
@@ -151,10 +148,6 @@ public final class QosCommand implements Runnable {
         return names.isEmpty()
                 ? all
                 : all.stream().filter(one -> names.contains(name.apply(one))).toList();
-    }
-
-    private static int between(int least, double value, int most) {
-        return (int) Math.max(least, Math.min(most, value));
     }
 
     private static long nanos(double hours) {

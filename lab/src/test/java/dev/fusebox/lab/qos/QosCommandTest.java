@@ -70,12 +70,12 @@ class QosCommandTest {
         assertThat(detectors)
                 .containsOnly(
                         Map.entry("given.txt", 6L),
-                        Map.entry("quiet", 8L),
-                        Map.entry("lossy", 8L),
-                        Map.entry("bursty", 8L),
-                        Map.entry("pauses", 8L),
-                        Map.entry("throttled", 8L),
-                        Map.entry("outage", 8L));
+                        Map.entry("quiet", 6L),
+                        Map.entry("lossy", 6L),
+                        Map.entry("bursty", 6L),
+                        Map.entry("pauses", 6L),
+                        Map.entry("throttled", 6L),
+                        Map.entry("outage", 6L));
         assertThat(rows).allSatisfy(r -> assertThat(r).hasSize(13));
     }
 
@@ -102,7 +102,7 @@ class QosCommandTest {
         Map<String, Long> usual = rows("qos.csv").stream()
                 .filter(r -> r[4].equals("yes"))
                 .collect(Collectors.groupingBy(r -> r[1] + r[2], Collectors.counting()));
-        assertThat(usual).hasSize(6 + 6 * 8);
+        assertThat(usual).hasSize(7 * 6);
         assertThat(usual.values()).containsOnly(1L);
     }
 
