@@ -35,14 +35,9 @@ public final class CutCommand implements Runnable {
     @Override
     public void run() {
         PrintWriter out = spec.commandLine().getOut();
-        GlobalObserver observer = observer(out);
-        CutReader lines = new CutReader(new InputStreamReader(System.in, StandardCharsets.UTF_8), "<stdin>");
-        try {
-            for (Optional<CutLine> line = lines.next(); line.isPresent(); line = lines.next()) {
-                observer.read(line.get());
-                out.flush();
-            }
-        } finally {
+        CutReader lines =
+                new CutReader(new InputStreamReader(System.in, StandardCharsets.UTF_8), "<stdin>", observer(out));
+        while (lines.next()) {
             out.flush();
         }
     }

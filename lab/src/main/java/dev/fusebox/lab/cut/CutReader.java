@@ -1,5 +1,6 @@
 package dev.fusebox.lab.cut;
 
+import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.lab.text.InputLines;
@@ -13,11 +14,12 @@ import java.util.TreeSet;
  * Parses the input of {@code lab cut} line by line. Times must not decrease. A vote must name a subject and an observer
  * that earlier lines declared. Skips blank lines and lines that begin with {@code #}.
  */
-public final class CutReader {
+final class CutReader {
     private static final String EXPECTED =
             "'observers SUBJECT O1,O2,...', 'vote|vouch|withdraw O SUBJECT' or 'time MILLIS'";
 
     private final InputLines lines;
+    private final GlobalObserver global;
     private final Set<MemberId> subjects = new TreeSet<>();
     private final Set<MemberId> known = new TreeSet<>();
     private long lastMillis;
@@ -27,28 +29,31 @@ public final class CutReader {
      *
      * @param name the file name, for error messages
      */
-    public CutReader(Reader in, String name) {
+    CutReader(Reader in, String name, GlobalObserver global) {
+        this.global = global;
         this.lines = new InputLines(in, name);
     }
 
-    /** Returns the next line, or empty at the end of the input. */
-    public Optional<CutLine> next() {
-        return lines.next().map(this::parse);
+    /** Passes the next line to the global observer. Returns false at the end of the input. */
+    boolean next() {
+        Optional<String> line = lines.next();
+        line.ifPresent(this::parse);
+        return line.isPresent();
     }
 
-    private CutLine parse(String text) {
+    private void parse(String text) {
         String[] words = text.split("\\s+", -1);
-        return switch (words[0] + "/" + (words.length - 1)) {
+        switch (words[0] + "/" + (words.length - 1)) {
             case "observers/2" -> observers(words[1], words[2]);
-            case "vote/2" -> new CutLine.Vote(observer(words[1]), subject(words[2]));
-            case "vouch/2" -> new CutLine.Vouch(observer(words[1]), subject(words[2]));
-            case "withdraw/2" -> new CutLine.Withdraw(observer(words[1]), subject(words[2]));
+            case "vote/2" -> global.state(observer(words[1]), subject(words[2]), new Evidence.Vote(1, 0, 1));
+            case "vouch/2" -> global.state(observer(words[1]), subject(words[2]), new Evidence.Vouch());
+            case "withdraw/2" -> global.state(observer(words[1]), subject(words[2]), new Evidence.Withdrawal());
             case "time/1" -> time(words[1]);
             default -> throw lines.error("expected " + EXPECTED + ", not " + InputLines.quoted(text));
-        };
+        }
     }
 
-    private CutLine observers(String subjectName, String names) {
+    private void observers(String subjectName, String names) {
         MemberId subject = member(subjectName);
         Set<MemberId> observers = new LinkedHashSet<>();
         for (String observerName : names.split(",", -1)) {
@@ -63,7 +68,7 @@ public final class CutReader {
         subjects.add(subject);
         known.add(subject);
         known.addAll(observers);
-        return new CutLine.Observers(subject, observers);
+        global.setObservers(subject, observers);
     }
 
     private MemberId subject(String word) {
@@ -90,7 +95,7 @@ public final class CutReader {
         return new MemberId(word);
     }
 
-    private CutLine time(String word) {
+    private void time(String word) {
         if (!word.matches("\\d{1,13}") || Long.parseLong(word) > InputLines.MAX_MILLIS) {
             throw lines.error("expected a time in whole milliseconds, 0 to " + InputLines.MAX_MILLIS + ", not "
                     + InputLines.quoted(word));
@@ -100,6 +105,6 @@ public final class CutReader {
             throw lines.timeWentBackwards(Long.toString(lastMillis), Long.toString(millis));
         }
         lastMillis = millis;
-        return new CutLine.Time(Nanos.ofMillis(millis));
+        global.advance(Nanos.ofMillis(millis));
     }
 }

@@ -55,7 +55,7 @@ final class GlobalObserver {
 
     /** Creates an observer that uses the protocol's quorum. */
     GlobalObserver(Consumer<String> out) {
-        this.quorumOf = set -> Quorum.of(set, nodes());
+        this.quorumOf = set -> Quorum.of(set, nodes);
         this.out = out;
     }
 
@@ -65,34 +65,29 @@ final class GlobalObserver {
         this.out = out;
     }
 
-    void read(CutLine line) {
-        switch (line) {
-            case CutLine.Observers o -> {
-                subjects.computeIfAbsent(o.subject(), s -> new Subject()).observers = o.observers();
-                o.observers().forEach(observer -> nodes.put(observer, observer.value()));
-            }
-            case CutLine.Vote v -> state(v.observer(), v.subject(), new Evidence.Vote(1, 0, 1));
-            case CutLine.Vouch v -> state(v.observer(), v.subject(), new Evidence.Vouch());
-            case CutLine.Withdraw w -> state(w.observer(), w.subject(), new Evidence.Withdrawal());
-            case CutLine.Time t -> {
-                while (next.nanos() <= t.nanos()) {
-                    nowNanos = next.nanos();
-                    judge();
-                }
-                nowNanos = t.nanos();
-            }
-        }
+    /** Sets the observers of the subject. */
+    void setObservers(MemberId subject, Set<MemberId> observers) {
+        subjects.computeIfAbsent(subject, s -> new Subject()).observers = observers;
+        observers.forEach(observer -> nodes.put(observer, observer.value()));
         judge();
     }
 
-    private Map<MemberId, String> nodes() {
-        return nodes;
+    /** Advances the clock, and judges at each deadline on the way. */
+    void advance(long toNanos) {
+        while (next.nanos() <= toNanos) {
+            nowNanos = next.nanos();
+            judge();
+        }
+        nowNanos = toNanos;
+        judge();
     }
 
-    private void state(MemberId observer, MemberId about, Evidence.Statement statement) {
+    /** Records a vote, a vouch or a withdrawal. */
+    void state(MemberId observer, MemberId about, Evidence.Statement statement) {
         long lastSentNanos = nowNanos + (statement instanceof Evidence.Vouch ? VOUCH_REPEAT_NANOS : 0);
         Evidence evidence = new Evidence(GROUP, observer, about, ++sequence, 0, statement);
         Optional.ofNullable(subjects.get(about)).ifPresent(subject -> subject.votes.record(evidence, lastSentNanos));
+        judge();
     }
 
     private void judge() {

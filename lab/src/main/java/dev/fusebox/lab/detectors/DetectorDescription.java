@@ -14,15 +14,4 @@ public record DetectorDescription(String name, String source, String level, List
     public DetectorDescription {
         parameters = List.copyOf(parameters);
     }
-
-    /** Returns the numeric parameter with the given key. */
-    public DetectorParameter.Quantity quantity(String key) {
-        return parameters.stream()
-                .filter(p -> p.key().equals(key))
-                .flatMap(p -> p instanceof DetectorParameter.Quantity q
-                        ? java.util.stream.Stream.of(q)
-                        : java.util.stream.Stream.empty())
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(name + " has no " + key));
-    }
 }

@@ -1,5 +1,7 @@
 package dev.fusebox.lab.detectors;
 
+import static dev.fusebox.lab.text.NumberFormatter.plain;
+
 import java.util.List;
 
 /** A detector parameter that can be set on the command line. */
@@ -31,16 +33,10 @@ public sealed interface DetectorParameter {
         /** Returns the value, or throws {@link IllegalArgumentException} if it is out of range. */
         public double check(double value) {
             if (!(value >= min && value <= max)) {
-                throw new IllegalArgumentException(key + " must be " + text(min) + " to " + text(max) + ' ' + unit
-                        + ", not " + (Double.isFinite(value) ? text(value) : String.valueOf(value)));
+                throw new IllegalArgumentException(
+                        key + " must be " + plain(min) + " to " + plain(max) + ' ' + unit + ", not " + plain(value));
             }
             return value;
-        }
-
-        private static String text(double value) {
-            return value == Math.rint(value) && Math.abs(value) < 1e15
-                    ? Long.toString((long) value)
-                    : Double.toString(value);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.fusebox.lab.detectors;
 
+import static dev.fusebox.lab.text.NumberFormatter.plain;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -91,9 +93,5 @@ public final class DetectorsCommand implements Runnable {
                 plain(q.defaultValue()) + " (" + plain(q.min()) + " to " + plain(q.max()) + ") " + q.unit();
             case Choice c -> c.defaultValue() + " (" + String.join(", ", c.values()) + ")";
         };
-    }
-
-    private static String plain(double value) {
-        return value == Math.rint(value) ? Long.toString((long) value) : Double.toString(value);
     }
 }

@@ -43,7 +43,7 @@ final class ParameterValues {
     }
 
     double number(String key) {
-        Quantity quantity = detector.quantity(key);
+        Quantity quantity = parameter(key, Quantity.class).orElseThrow();
         String text = set.get(key);
         if (text == null) {
             return quantity.defaultValue();
@@ -74,11 +74,13 @@ final class ParameterValues {
     }
 
     String word(String key) {
-        return choice(key).map(c -> set.getOrDefault(key, c.defaultValue())).orElseThrow();
+        return parameter(key, Choice.class)
+                .map(c -> set.getOrDefault(key, c.defaultValue()))
+                .orElseThrow();
     }
 
     private void check(String key) {
-        choice(key)
+        parameter(key, Choice.class)
                 .ifPresentOrElse(
                         c -> {
                             if (!c.values().contains(word(key))) {
@@ -89,11 +91,10 @@ final class ParameterValues {
                         () -> number(key));
     }
 
-    private Optional<Choice> choice(String key) {
+    private <P extends DetectorParameter> Optional<P> parameter(String key, Class<P> kind) {
         return detector.parameters().stream()
-                .filter(Choice.class::isInstance)
-                .map(Choice.class::cast)
-                .filter(c -> c.key().equals(key))
+                .filter(p -> p.key().equals(key) && kind.isInstance(p))
+                .map(kind::cast)
                 .findFirst();
     }
 

@@ -7,6 +7,7 @@ import dev.fusebox.core.detect.PhiAccrual;
 import dev.fusebox.lab.text.BadInput;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
@@ -27,40 +28,30 @@ public record TraceDetector(double threshold, List<String> unused, LongFunction<
      * @throws BadInput if the name, a key or a value is invalid
      */
     public static TraceDetector of(String name, Map<String, String> set) {
-        ParameterValues values = new ParameterValues(description(name), set);
-        LongFunction<Detector> start =
-                switch (name) {
-                    case "phi" -> phi(values);
-                    case "deadline" -> {
-                        long interval = values.nanos("intervalMillis");
-                        long timeout = values.nanos("timeoutMillis");
-                        yield now -> FixedTimeout.deadline(interval, timeout, now);
-                    }
-                    case "ping" -> {
-                        long interval = values.nanos("intervalMillis");
-                        long timeout = values.nanos("timeoutMillis");
-                        yield now -> FixedTimeout.ping(interval, timeout, now);
-                    }
-                    default -> chen(values);
-                };
-        return new TraceDetector(values.number("threshold"), values.unused(), start);
+        return switch (name) {
+            case "phi" -> configured("PhiAccrual", set, TraceDetector::phi);
+            case "deadline" -> configured("HeartbeatDeadline", set, values -> fixed(values, false));
+            case "ping" -> configured("Ping", set, values -> fixed(values, true));
+            case "chen" -> configured("ChenEstimate", set, TraceDetector::chen);
+            default ->
+                throw new BadInput("--detector: expected " + String.join(" or ", NAMES) + ", not '" + name + "'");
+        };
     }
 
-    private static DetectorDescription description(String name) {
-        String full =
-                switch (name) {
-                    case "phi" -> "PhiAccrual";
-                    case "deadline" -> "HeartbeatDeadline";
-                    case "ping" -> "Ping";
-                    case "chen" -> "ChenEstimate";
-                    default ->
-                        throw new BadInput(
-                                "--detector: expected " + String.join(" or ", NAMES) + ", not '" + name + "'");
-                };
-        return DetectorCatalogue.all().stream()
-                .filter(d -> d.name().equals(full))
+    private static TraceDetector configured(
+            String name, Map<String, String> set, Function<ParameterValues, LongFunction<Detector>> start) {
+        DetectorDescription description = DetectorCatalogue.all().stream()
+                .filter(d -> d.name().equals(name))
                 .findFirst()
                 .orElseThrow();
+        ParameterValues values = new ParameterValues(description, set);
+        return new TraceDetector(values.number("threshold"), values.unused(), start.apply(values));
+    }
+
+    private static LongFunction<Detector> fixed(ParameterValues values, boolean ping) {
+        long interval = values.nanos("intervalMillis");
+        long timeout = values.nanos("timeoutMillis");
+        return now -> ping ? FixedTimeout.ping(interval, timeout, now) : FixedTimeout.deadline(interval, timeout, now);
     }
 
     /**

@@ -1,8 +1,5 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.qos.group.DetectionCount;
-import dev.fusebox.lab.qos.group.GroupCurve;
-import dev.fusebox.lab.qos.group.GroupFigure;
 import dev.fusebox.lab.qos.metrics.QosCurve;
 import dev.fusebox.lab.qos.metrics.QosFigure;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
@@ -17,36 +14,15 @@ final class Csv {
 
     private Csv() {}
 
-    /** Formats the results of single observers. */
-    static String pairs(List<QosFigure> figures) {
-        StringBuilder csv = new StringBuilder(HEADER).append('\n');
+    /** Formats the results. Groups have two more columns: the number of real failures, and of those detected. */
+    static String of(QosLevel level, List<QosFigure> figures) {
+        boolean groups = level.group().isPresent();
+        StringBuilder csv = new StringBuilder(HEADER).append(groups ? ",failures,found\n" : "\n");
         for (QosFigure figure : figures) {
             for (QosCurve curve : figure.curves()) {
                 for (QosMetrics q : curve.points()) {
-                    csv.append(line(QosLevel.PAIR, figure.key(), curve, q)).append('\n');
-                }
-            }
-        }
-        return csv.toString();
-    }
-
-    /** Formats the results of groups, with two more columns: the number of real failures, and of those detected. */
-    static String groups(QosLevel level, List<GroupFigure> figures) {
-        StringBuilder csv = new StringBuilder(HEADER).append(",failures,found\n");
-        for (GroupFigure figure : figures) {
-            for (GroupCurve curve : figure.curves()) {
-                for (int i = 0; i < curve.found().size(); i++) {
-                    DetectionCount found = curve.found().get(i);
-                    csv.append(line(
-                                    level,
-                                    figure.key(),
-                                    curve.curve(),
-                                    curve.curve().points().get(i)))
-                            .append(',')
-                            .append(found.causes())
-                            .append(',')
-                            .append(found.found())
-                            .append('\n');
+                    csv.append(line(level, figure.key(), curve, q));
+                    csv.append(groups ? "," + q.failures() + "," + q.found() + "\n" : "\n");
                 }
             }
         }

@@ -45,7 +45,9 @@ final class DetectorMeter {
                 detections.quantileNanos(0.99),
                 mistakes,
                 mistakeNanos,
-                upNanos);
+                upNanos,
+                0,
+                0);
     }
 
     private void between(Beat last, Beat next, long suspectedNanos) {

@@ -1,13 +1,9 @@
 package dev.fusebox.lab.qos;
 
-import dev.fusebox.lab.qos.group.DetectionCount;
-import dev.fusebox.lab.qos.group.GroupCurve;
-import dev.fusebox.lab.qos.group.GroupFigure;
 import dev.fusebox.lab.qos.metrics.QosCurve;
 import dev.fusebox.lab.qos.metrics.QosFigure;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** Renders the HTML page for the verdict level or the fuse level. */
@@ -22,7 +18,7 @@ final class GroupHtmlReport {
     private GroupHtmlReport() {}
 
     /** Renders the page. Each figure in {@code withReference} has the measured curves, then one reference curve. */
-    static String of(QosLevel level, List<GroupFigure> measured, List<QosFigure> withReference, String command) {
+    static String of(QosLevel level, List<QosFigure> measured, List<QosFigure> withReference, String command) {
         HtmlPage page = new HtmlPage(
                 level == QosLevel.VERDICT ? "Verdicts: efficiency and accuracy" : "The fuse: efficiency and accuracy");
         page.paragraph(COMMON);
@@ -35,27 +31,19 @@ final class GroupHtmlReport {
                           all its members are intact again, and how likely a healthy group is found without an intact fuse.""");
         page.madeBy(command, level.key() + ".csv");
         for (int i = 0; i < measured.size(); i++) {
-            QosFigure figure = withReference.get(i);
-            page.heading(figure.title());
-            page.legend(figure.curves().stream().map(QosCurve::label).toList());
-            page.charts(Arrays.stream(TradeoffCharts.values())
-                    .map(d -> d.thresholds(figure, level.labels()))
-                    .toList());
+            page.figure(withReference.get(i), level);
             table(page, level, measured.get(i));
         }
         return page.end();
     }
 
-    private static void table(HtmlPage page, QosLevel level, GroupFigure figure) {
+    private static void table(HtmlPage page, QosLevel level, QosFigure figure) {
         List<List<String>> rows = new ArrayList<>();
-        for (GroupCurve group : figure.curves()) {
-            for (int i = 0; i < group.found().size(); i++) {
-                QosMetrics q = group.curve().points().get(i);
-                DetectionCount found = group.found().get(i);
-                List<String> row =
-                        new ArrayList<>(PairHtmlReport.row(group.curve().label(), q));
-                row.add(found.found() + " of " + found.causes());
-                if (q.threshold() == group.curve().usual()) {
+        for (QosCurve curve : figure.curves()) {
+            for (QosMetrics q : curve.points()) {
+                if (q.threshold() == curve.usual()) {
+                    List<String> row = new ArrayList<>(PairHtmlReport.row(curve.label(), q));
+                    row.add(q.found() + " of " + q.failures());
                     rows.add(row);
                 }
             }

@@ -1,7 +1,6 @@
 package dev.fusebox.lab.qos;
 
 import dev.fusebox.lab.qos.group.GroupExperiment;
-import dev.fusebox.lab.qos.group.GroupFigure;
 import dev.fusebox.lab.qos.metrics.QosCurve;
 import dev.fusebox.lab.qos.metrics.QosFigure;
 import java.nio.file.Path;
@@ -16,22 +15,16 @@ import java.util.List;
 record GroupReport(QosLevel level, GroupExperiment experiment, PairExperiment pairs) {
     /** Runs the experiment, writes the files, and returns the path of the HTML page. */
     Path into(OutputFolder folder, String command) {
-        List<GroupFigure> measured = experiment.figures();
+        List<QosFigure> measured = experiment.figures();
         List<QosFigure> figures = new ArrayList<>();
         for (int i = 0; i < measured.size(); i++) {
-            QosFigure figure = measured.get(i).figure();
+            QosFigure figure = measured.get(i);
             List<QosCurve> curves = new ArrayList<>(figure.curves());
             curves.add(pairs.oneObserver(experiment.conditions().get(i)));
             figures.add(new QosFigure(figure.key(), figure.title(), curves));
         }
-        folder.write(level.key() + ".csv", Csv.groups(level, measured));
-        for (QosFigure figure : figures) {
-            folder.write(
-                    level.key() + "-" + figure.key() + ".svg",
-                    TradeoffCharts.RATE
-                            .thresholds(figure, level.labels(), figure.shortTitle())
-                            .file());
-        }
+        folder.write(level.key() + ".csv", Csv.of(level, measured));
+        folder.writeCharts(level.key() + "-", level, figures);
         return folder.write(level.key() + ".html", GroupHtmlReport.of(level, measured, figures, command));
     }
 }

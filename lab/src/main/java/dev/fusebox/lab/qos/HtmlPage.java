@@ -1,5 +1,8 @@
 package dev.fusebox.lab.qos;
 
+import dev.fusebox.lab.qos.metrics.QosCurve;
+import dev.fusebox.lab.qos.metrics.QosFigure;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -65,6 +68,15 @@ final class HtmlPage {
         html.append("<div class=\"charts\">\n");
         charts.forEach(chart -> html.append(chart.svg()));
         html.append("</div>\n");
+    }
+
+    /** Appends a figure's heading, legend and charts. */
+    void figure(QosFigure figure, QosLevel level) {
+        heading(figure.title());
+        legend(figure.curves().stream().map(QosCurve::label).toList());
+        charts(Arrays.stream(TradeoffCharts.values())
+                .map(kind -> kind.thresholds(figure, level.labels()))
+                .toList());
     }
 
     void table(List<String> header, List<List<String>> rows) {

@@ -6,7 +6,6 @@ import dev.fusebox.lab.qos.metrics.QosFigure;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
 import dev.fusebox.lab.text.NumberFormatter;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -29,11 +28,7 @@ final class PairHtmlReport {
                 observer</em> suspects: a verdict needs several of them.""");
         page.madeBy(command, "qos.csv");
         for (QosFigure figure : figures) {
-            page.heading(figure.title());
-            page.legend(figure.curves().stream().map(QosCurve::label).toList());
-            page.charts(Arrays.stream(TradeoffCharts.values())
-                    .map(d -> d.thresholds(figure, LABELS))
-                    .toList());
+            page.figure(figure, QosLevel.PAIR);
             table(page, figure);
         }
         intervals(page, intervals);

@@ -21,15 +21,9 @@ record PairReport(PairExperiment experiment, List<Path> traces) {
         }
         figures.addAll(experiment.detectors());
         List<QosFigure> intervals = experiment.intervals();
-        folder.write("qos.csv", Csv.pairs(figures));
-        folder.write("intervals.csv", Csv.pairs(intervals));
-        for (QosFigure figure : figures) {
-            folder.write(
-                    figure.key() + ".svg",
-                    TradeoffCharts.RATE
-                            .thresholds(figure, QosLevel.PAIR.labels(), figure.shortTitle())
-                            .file());
-        }
+        folder.write("qos.csv", Csv.of(QosLevel.PAIR, figures));
+        folder.write("intervals.csv", Csv.of(QosLevel.PAIR, intervals));
+        folder.writeCharts("", QosLevel.PAIR, figures);
         return folder.write("index.html", PairHtmlReport.of(figures, intervals, command));
     }
 

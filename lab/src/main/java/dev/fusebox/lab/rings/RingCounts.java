@@ -6,6 +6,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.RosterMember;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Set;
 
@@ -39,23 +40,15 @@ public record RingCounts(
         WatchGraph graph = new WatchGraph(GROUP, group, observers);
         Set<Edge> edges = edges(graph, group);
         Set<Edge> after = edges(new WatchGraph(GROUP, withJoiner, observers), withJoiner);
+        IntSummaryStatistics watching =
+                group.stream().mapToInt(m -> graph.observersOf(m.id()).size()).summaryStatistics();
+        IntSummaryStatistics watched =
+                group.stream().mapToInt(m -> graph.subjectsOf(m.id()).size()).summaryStatistics();
         return new RingCounts(
-                group.stream()
-                        .mapToInt(m -> graph.observersOf(m.id()).size())
-                        .min()
-                        .orElse(0),
-                group.stream()
-                        .mapToInt(m -> graph.observersOf(m.id()).size())
-                        .max()
-                        .orElse(0),
-                group.stream()
-                        .mapToInt(m -> graph.subjectsOf(m.id()).size())
-                        .min()
-                        .orElse(0),
-                group.stream()
-                        .mapToInt(m -> graph.subjectsOf(m.id()).size())
-                        .max()
-                        .orElse(0),
+                watching.getMin(),
+                watching.getMax(),
+                watched.getMin(),
+                watched.getMax(),
                 sameNode(graph, group),
                 without(edges, after) + without(after, edges));
     }

@@ -10,6 +10,8 @@ import dev.fusebox.lab.sim.scenario.ScenarioFile;
 import dev.fusebox.lab.text.BadInput;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -44,9 +46,6 @@ public final class SimCommand implements Callable<Integer> {
     @Option(names = "--timeline", description = "Prints every notice of the run as it happens.")
     private boolean timeline;
 
-    /** For picocli. */
-    public SimCommand() {}
-
     @Override
     public Integer call() {
         if (seed.isPresent() && seeds.isPresent()) {
@@ -57,7 +56,7 @@ public final class SimCommand implements Callable<Integer> {
         Scenario scenario = ScenarioFile.read(file);
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        ScenarioSummary summary = new ScenarioSummary();
+        List<RunReport> reports = new ArrayList<>();
         for (long s = chosen.from(); s <= chosen.to(); s++) {
             RunReport report = timeline ? ScenarioRun.of(scenario, s, new Timeline(out)) : ScenarioRun.of(scenario, s);
             out.print(json ? JsonReport.line(report) + "\n" : TextReport.of(report));
@@ -66,13 +65,14 @@ public final class SimCommand implements Callable<Integer> {
                 err.println(report.invariantsViolated().size() + " violations; to repeat: ./fusebox lab sim " + file
                         + " --seed " + s);
             }
-            summary.add(report);
+            reports.add(report);
         }
+        ScenarioSummary summary = ScenarioSummary.of(reports);
         if (seeds.isPresent()) {
-            out.print(json ? summary.json() + "\n" : summary.text());
+            out.print(json ? JsonReport.line(summary) + "\n" : summary.text());
             out.flush();
         }
         err.flush();
-        return summary.violated() ? VIOLATED : 0;
+        return summary.violated() > 0 ? VIOLATED : 0;
     }
 }

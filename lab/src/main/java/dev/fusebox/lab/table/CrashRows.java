@@ -25,20 +25,20 @@ final class CrashRows {
 
     static List<ResultTableRow> rows() {
         return List.of(
-                ResultTableRow.of(
+                new ResultTableRow(
                         "crash",
                         "crash, quiet LAN, n = 2, 3, 5, 8, 32, 128, 1000",
                         "first verdict p50 <= 650 ms, last notice p99 <= 1.0 s up to n = 128, 1.5 s at 1000; every crash noticed",
                         CrashRows::crash),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "kill", "kill (refused), n = 3..32", "p50 <= 300 ms", runner -> one(runner, "kill", 300)),
-                ResultTableRow.of("hang", "hang, n = 3..32", "p50 <= 700 ms", runner -> one(runner, "pause", 700)),
-                ResultTableRow.of(
+                new ResultTableRow("hang", "hang, n = 3..32", "p50 <= 700 ms", runner -> one(runner, "pause", 700)),
+                new ResultTableRow(
                         "together",
                         "2 and 4 at once at n = 8, 16; 16 of 50; 10 of 1000; subject and 4 of its 5 observers at n = 16, 32",
                         "exactly those, nobody healthy accused; union of the reported sets exact, >= 99 % report one set (not demanded with the observers)",
                         CrashRows::together),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "crash-and-join",
                         "5 of 32 crash while 10 join",
                         "exactly those, nobody healthy accused",

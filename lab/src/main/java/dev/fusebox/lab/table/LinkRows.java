@@ -12,27 +12,27 @@ final class LinkRows {
 
     static List<ResultTableRow> rows() {
         return List.of(
-                ResultTableRow.of(
+                new ResultTableRow(
                         "deaf",
                         "2 and 3 deaf observers of one healthy member, n = 8..128; 10 deaf of 1000",
                         "the deaf are Isolated, nobody healthy is convicted",
                         LinkRows::deaf),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "partition",
                         "every shape of n = 2..10, and 1/31, 2/30, 4/28, 16/16 of 32, both directions and one-way",
                         "every member told once, p99 <= 1.2 s",
                         LinkRows::partition),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "partition-heal",
                         "2/6, 4/4 of 8 and 4/28 of 32, healed after 20 s",
                         "whole again, nobody says Intact of what burnt",
                         LinkRows::heal),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "one-way",
                         "ingress loss 20 s on / 20 s off; 80 % egress loss; 80 % ingress loss; on 1 of 32 (on 10 of 1000 above)",
                         "exactly those (80 %: within 6 s), no oscillation, no healthy member accused",
                         LinkRows::oneWay),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "bad-links", "one and two bad links at n = 16", "no verdict, links named", LinkRows::badLinks));
     }
 

@@ -12,19 +12,19 @@ final class LossRows {
 
     static List<ResultTableRow> rows() {
         return List.of(
-                ResultTableRow.of(
+                new ResultTableRow(
                         "loss",
                         "10 % uniform loss of datagrams for 10 min, then a crash under that loss; 30 % for 3 min; n = 16",
                         "nobody removed; crash noticed p50 <= 1 s, p99 <= 2.5 s",
                         runner -> loss(runner, "datagram", true)),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "loss-stream", "the same losses on streams", "", runner -> loss(runner, "stream", false)),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "pair-stream",
                         "n = 2 over a stream that loses 10 %: burns per hour with suspicionTimeoutMilliseconds 250 and 1000",
                         "",
                         LossRows::pair),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "late",
                         "heartbeats arriving 15 s late, duplicated, overtaken, n = 8",
                         "detection within 1.5 x of the clean case",

@@ -14,32 +14,32 @@ final class MemberBehaviourRows {
 
     static List<ResultTableRow> rows() {
         return List.of(
-                ResultTableRow.of(
+                new ResultTableRow(
                         "blink",
                         "C of n members stopped and running in turn for D: n = 32 (128 above), C = 1, 4, 8 (16, 32), D = 0.128, 0.5, 1.5, 8, 33 s",
                         "healthy about healthy: 0 in every cell",
                         MemberBehaviourRows::blink),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "liars-accuse",
                         "one liar, and H-1 = 3 liars, accusing, n = 16",
                         "no healthy member removed",
                         MemberBehaviourRows::accuse),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "liars-vouch",
                         "liars vouching for a dead member, also as helpers: 1 of 6, 1 and 3 of 16",
                         "dead member found within 2 s",
                         MemberBehaviourRows::vouch),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "churn",
                         "joins and leaves every 500 ms for 5 min under 10 % loss",
                         "no burn by the churn",
                         MemberBehaviourRows::churn),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "dead-joiner",
                         "a joiner that dies after its acknowledgement, before its first heartbeat",
                         "noticed within 1.5 s",
                         MemberBehaviourRows::deadJoiner),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "traffic",
                         "messages, bytes and wake-ups per member and second, n = 8..1000, quiet and with one dead member",
                         "quiet: flat within 10 % from n = 16 on; after a death back to quiet + 10 % within 10 s",

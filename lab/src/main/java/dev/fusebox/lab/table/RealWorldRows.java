@@ -16,32 +16,32 @@ final class RealWorldRows {
 
     static List<ResultTableRow> rows() {
         return List.of(
-                ResultTableRow.of(
+                new ResultTableRow(
                         "switch-failover",
                         "no network between any two of 8 pods for 0.4, 0.5, ... 0.9 s; for 13 s",
                         "0 burns; 13 s: every member told once",
                         RealWorldRows::switchFailover),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "forgive-three-seconds",
                         "suspicionTimeoutMilliseconds: 5000, and one of 8 members stands still for 3 s",
                         "0 burns",
                         RealWorldRows::forgive),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "bad-node-again-and-again",
                         "one of 8 members stands still for a second every half minute, for 10 min",
                         "at most 2 burns in each run",
                         RealWorldRows::badNode),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "slow-start",
                         "8 agents start over five minutes",
                         "intact within 5 s of the last start, nobody told of a failure",
                         RealWorldRows::slowStart),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "busy",
                         "8 members on busy nodes for 5 min; there a host vanishes, a process is killed, a node is cut off",
                         "0 verdicts; then every survivor told once, last <= 2.5 s",
                         RealWorldRows::busy),
-                ResultTableRow.of(
+                new ResultTableRow(
                         "frozen",
                         "a frozen process whose host answers, n = 3..32",
                         "every other member told once, last <= 3 s",

@@ -10,9 +10,4 @@ import java.util.function.Function;
  * @param bound the required result; empty if the row only reports a figure
  * @param measured runs the row
  */
-record ResultTableRow(String name, String scenario, String bound, Function<ScenarioRunner, RowResult> measured) {
-    /** Creates a row that runs its scenarios sequentially. */
-    static ResultTableRow of(String name, String scenario, String bound, Function<ScenarioRunner, RowResult> measured) {
-        return new ResultTableRow(name, scenario, bound, measured);
-    }
-}
+record ResultTableRow(String name, String scenario, String bound, Function<ScenarioRunner, RowResult> measured) {}

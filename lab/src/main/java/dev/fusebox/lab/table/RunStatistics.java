@@ -1,5 +1,6 @@
 package dev.fusebox.lab.table;
 
+import dev.fusebox.lab.sim.report.FaultTimes;
 import dev.fusebox.lab.sim.report.RunReport;
 import dev.fusebox.lab.sim.report.RunReport.FaultReport;
 import dev.fusebox.lab.sim.watch.MemberNames;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,20 +100,15 @@ record RunStatistics(List<RunReport> reports) {
         return violated() == 0;
     }
 
-    double mean(ToDoubleFunction<RunReport> value) {
-        return reports.stream().mapToDouble(value).average().orElse(Double.NaN);
-    }
-
     int sum(ToIntFunction<RunReport> value) {
         return reports.stream().mapToInt(value).sum();
     }
 
     private double percentile(int fault, Function<FaultReport, Stream<Double>> value, double share) {
-        List<Double> sorted = reports.stream()
+        List<Double> values = reports.stream()
                 .flatMap(r -> value.apply(r.faults().get(fault)))
-                .sorted()
                 .toList();
-        return sorted.isEmpty() ? Double.NaN : sorted.get(Math.max(0, (int) Math.ceil(share * sorted.size()) - 1));
+        return FaultTimes.percentile(values, share).orElse(Double.NaN);
     }
 
     /** Formats milliseconds for the table. */

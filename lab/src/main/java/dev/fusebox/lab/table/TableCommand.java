@@ -44,9 +44,6 @@ public final class TableCommand implements Callable<Integer> {
     @Option(names = "--workers", paramLabel = "N", description = "Runs at a time; 2 if not given.")
     private int workers = 2;
 
-    /** For picocli. */
-    public TableCommand() {}
-
     @Override
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();

@@ -25,4 +25,11 @@ public final class NumberFormatter {
                 rounded.scaleByPowerOfTen(-exponent).stripTrailingZeros().toPlainString();
         return mantissa + (exponent < 0 ? "e-" : "e+") + (Math.abs(exponent) < 10 ? "0" : "") + Math.abs(exponent);
     }
+
+    /** Formats a whole number without a fraction, and any other with all its digits. */
+    public static String plain(double value) {
+        return value == Math.rint(value) && Math.abs(value) < 1e15
+                ? Long.toString((long) value)
+                : Double.toString(value);
+    }
 }

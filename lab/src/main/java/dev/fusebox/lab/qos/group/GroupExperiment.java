@@ -5,6 +5,7 @@ import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.lab.qos.conditions.ExperimentConditions;
 import dev.fusebox.lab.qos.metrics.DetectionTimes;
 import dev.fusebox.lab.qos.metrics.QosCurve;
+import dev.fusebox.lab.qos.metrics.QosFigure;
 import dev.fusebox.lab.qos.metrics.QosMetrics;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,30 +41,25 @@ public record GroupExperiment(
     private static final int LONGEST_INTERVALS = 40;
 
     /** Runs the experiment and returns one figure for each of the conditions. */
-    public List<GroupFigure> figures() {
-        List<GroupFigure> figures = new ArrayList<>();
+    public List<QosFigure> figures() {
+        List<QosFigure> figures = new ArrayList<>();
         for (ExperimentConditions each : conditions) {
-            List<GroupCurve> curves = new ArrayList<>();
+            List<QosCurve> curves = new ArrayList<>();
             for (GroupSweep sweep : GroupSweep.of(detectors)) {
                 progress.accept(each.key() + ", " + sweep.label());
-                curves.add(over(sweep, each));
+                curves.add(new QosCurve(
+                        sweep.label(),
+                        sweep.usual(),
+                        sweep.settings().stream()
+                                .map(setting -> measure(setting, each))
+                                .toList()));
             }
-            figures.add(new GroupFigure(each.key(), each.title(), curves));
+            figures.add(new QosFigure(each.key(), each.title(), curves));
         }
         return figures;
     }
 
-    private GroupCurve over(GroupSweep sweep, ExperimentConditions under) {
-        List<QosMetrics> points = new ArrayList<>();
-        List<DetectionCount> found = new ArrayList<>();
-        for (SweepPoint setting : sweep.settings()) {
-            measure(setting, under, points, found);
-        }
-        return new GroupCurve(new QosCurve(sweep.label(), sweep.usual(), points), found);
-    }
-
-    private void measure(
-            SweepPoint setting, ExperimentConditions under, List<QosMetrics> points, List<DetectionCount> found) {
+    private QosMetrics measure(SweepPoint setting, ExperimentConditions under) {
         List<LevelMeter> failures = new ArrayList<>();
         DetectionTimes times = new DetectionTimes();
         SplittableRandom random = new SplittableRandom(seed + 1);
@@ -75,17 +71,16 @@ public record GroupExperiment(
         GroupRun calm = GroupRun.calm(under, setting.detection(), level.fate(), calmNanos, seed);
         LevelMeter meter = run(calm);
         calm.cause().ifPresent(outage -> failures.add(meter));
-        points.add(new QosMetrics(
+        failures.removeIf(failure -> !failure.failureApplies());
+        return new QosMetrics(
                 setting.parameter(),
                 times.isEmpty() ? Double.NaN : times.meanNanos(),
                 times.isEmpty() ? Double.NaN : times.quantileNanos(0.99),
                 meter.mistakes(),
                 meter.mistakeNanos(),
-                meter.upNanos()));
-        List<LevelMeter> failureApplies =
-                failures.stream().filter(LevelMeter::failureApplies).toList();
-        found.add(new DetectionCount(failureApplies.size(), (int)
-                failureApplies.stream().filter(LevelMeter::detectedByAll).count()));
+                meter.upNanos(),
+                failures.size(),
+                (int) failures.stream().filter(LevelMeter::detectedByAll).count());
     }
 
     private LevelMeter crash(DetectionSettings detection, ExperimentConditions under, SplittableRandom random) {

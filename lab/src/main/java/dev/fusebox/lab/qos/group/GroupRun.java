@@ -3,11 +3,9 @@ package dev.fusebox.lab.qos.group;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.lab.qos.conditions.ExperimentConditions;
-import dev.fusebox.lab.qos.conditions.Link;
 import dev.fusebox.lab.qos.conditions.TimeSpan;
 import dev.fusebox.lab.sim.engine.RandomPurpose;
 import dev.fusebox.lab.sim.engine.RandomStream;
-import dev.fusebox.lab.sim.network.DirectionFault;
 import dev.fusebox.lab.sim.scenario.Fault;
 import dev.fusebox.lab.sim.scenario.NetworkSettings;
 import dev.fusebox.lab.sim.scenario.NetworkSettings.Links;
@@ -58,7 +56,7 @@ record GroupRun(
                         new GroundTruth(MEMBERS),
                         new TimeBounds(detection),
                         List.of(meter),
-                        (from, to) -> directionFault(conditions.link(stream(RandomStream.pair(from, to)))))
+                        (from, to) -> conditions.link(stream(RandomStream.pair(from, to))))
                 .run(meter::sawEnough);
     }
 
@@ -80,7 +78,8 @@ record GroupRun(
                 detection,
                 fate,
                 PERFECT_NETWORK,
-                faults);
+                faults,
+                Optional.empty());
     }
 
     private Fault fails(InjectedFailure c) {
@@ -95,19 +94,5 @@ record GroupRun(
 
     private RandomStream stream(long entity) {
         return new RandomStream(seed, entity, RandomPurpose.SCENARIO);
-    }
-
-    private static DirectionFault directionFault(Link link) {
-        return new DirectionFault() {
-            @Override
-            public boolean loses(long nowNanos) {
-                return link.loses(nowNanos);
-            }
-
-            @Override
-            public long addsNanos(long nowNanos) {
-                return link.delayNanos(nowNanos);
-            }
-        };
     }
 }

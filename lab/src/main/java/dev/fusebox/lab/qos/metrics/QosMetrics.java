@@ -9,6 +9,8 @@ package dev.fusebox.lab.qos.metrics;
  * @param mistakes the number of suspicions of a live subject
  * @param mistakeNanos the total duration of the mistakes
  * @param upNanos the total time for which a live subject was observed
+ * @param failures the number of real failures in a group; a crash while the fuse is already burnt does not count
+ * @param found the number of those that all live members eventually learnt of
  */
 public record QosMetrics(
         double threshold,
@@ -16,7 +18,9 @@ public record QosMetrics(
         double detectionP99Nanos,
         long mistakes,
         double mistakeNanos,
-        double upNanos) {
+        double upNanos,
+        int failures,
+        int found) {
     private static final double NANOS_PER_HOUR = 3_600e9;
 
     /** Returns lambda_M, the mistake rate, per hour. */

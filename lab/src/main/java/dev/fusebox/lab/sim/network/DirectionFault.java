@@ -10,7 +10,7 @@ public interface DirectionFault {
         }
 
         @Override
-        public long addsNanos(long nowNanos) {
+        public long delayNanos(long nowNanos) {
             return 0;
         }
     };
@@ -19,7 +19,7 @@ public interface DirectionFault {
     boolean loses(long nowNanos);
 
     /** Returns the extra delay of a message sent now. */
-    long addsNanos(long nowNanos);
+    long delayNanos(long nowNanos);
 
     /** Supplies the fault of each direction. */
     @FunctionalInterface

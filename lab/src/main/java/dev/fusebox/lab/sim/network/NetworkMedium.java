@@ -82,7 +82,7 @@ public final class NetworkMedium {
         link.refresh(impairments);
         long delay = settings.delayNanos()
                 + link.delayDraws.upTo(settings.jitterNanos())
-                + link.directionFault.addsNanos(events.atNanos())
+                + link.directionFault.delayNanos(events.atNanos())
                 + link.lateNanos;
         worstDelayNanos = Math.max(worstDelayNanos, delay);
         return delay;

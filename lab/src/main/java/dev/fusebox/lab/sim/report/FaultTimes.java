@@ -122,11 +122,10 @@ public final class FaultTimes implements RunListener {
         if (earlier || (when.isEmpty() && !mustBurn(record))) {
             return new RunReport.NoticeTimes(Optional.empty(), Optional.empty(), Optional.empty(), 0);
         }
-        long[] times = record.survivors.stream()
+        List<Double> times = record.survivors.stream()
                 .filter(when::containsKey)
-                .mapToLong(m -> when.getOrDefault(m, 0L) - record.fault.atNanos())
-                .sorted()
-                .toArray();
+                .map(m -> millis(when.getOrDefault(m, 0L) - record.fault.atNanos()))
+                .toList();
         int missing = (int) record.survivors.stream()
                 .filter(m -> !when.containsKey(m) && truth.live(m))
                 .count();
@@ -155,13 +154,10 @@ public final class FaultTimes implements RunListener {
                 || action instanceof Fault.Starve;
     }
 
-    /** Returns the nearest-rank percentile in milliseconds. */
-    static Optional<Double> percentile(long[] sortedNanos, double share) {
-        if (sortedNanos.length == 0) {
-            return Optional.empty();
-        }
-        int rank = (int) Math.ceil(share * sortedNanos.length);
-        return Optional.of(millis(sortedNanos[Math.max(0, rank - 1)]));
+    /** Returns the nearest-rank percentile, or empty if there are no values. */
+    public static Optional<Double> percentile(List<Double> values, double share) {
+        int rank = (int) Math.ceil(share * values.size());
+        return values.stream().sorted().skip(Math.max(0, rank - 1)).findFirst();
     }
 
     private static Optional<Double> since(long nanos, long at) {

@@ -1,5 +1,6 @@
 package dev.fusebox.lab.sim.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +21,7 @@ public record RunReport(
         List<Cut> cuts,
         List<BadLink> links,
         Traffic traffic,
-        Final outcome,
+        @JsonProperty("final") Final outcome,
         List<String> invariantsViolated) {
 
     /** The detection times of one fault. */

@@ -66,7 +66,7 @@ public final class TextReport {
         text.append(format.formatted(values)).append('\n');
     }
 
-    private static String number(Optional<Double> value) {
+    static String number(Optional<Double> value) {
         return value.map(v -> "%.0f".formatted(v)).orElse("-");
     }
 }

@@ -9,6 +9,7 @@ import dev.fusebox.lab.sim.watch.MemberNames;
 import dev.fusebox.lab.sim.watch.RunListener;
 import dev.fusebox.lab.sim.watch.TimeBounds;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,8 @@ public final class VerdictCounts implements RunListener {
     private final TimeBounds bounds;
     private final Map<Integer, Session> sessions = new HashMap<>();
     private final Set<VerdictKey> judged = new HashSet<>();
-    private final Map<List<String>, Set<Integer>> cuts = new TreeMap<>(VerdictCounts::compare);
+    private final Map<List<String>, Set<Integer>> cuts =
+            new TreeMap<>(Comparator.comparing(set -> String.join(",", set)));
     private final TreeSet<String> links = new TreeSet<>();
     private final Map<Integer, Long> latestEpoch = new HashMap<>();
     private int aboutFaulty;
@@ -111,9 +113,5 @@ public final class VerdictCounts implements RunListener {
                 .map(l -> l.split(" ", 2))
                 .map(l -> new RunReport.BadLink(l[0], l[1]))
                 .toList();
-    }
-
-    private static int compare(List<String> one, List<String> other) {
-        return String.join(",", one).compareTo(String.join(",", other));
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Parses the faults of a scenario one by one, and tracks which members exist. */
@@ -101,16 +102,17 @@ final class FaultReader {
             case "suspend" ->
                 new Fault.Suspend(
                         members(map, value, kind), map.word("clockStops", Map.of("true", true, "false", false), false));
-            case "blink" -> blink(value);
-            case "starve" -> starve(value);
-            case "busy" -> busy(value);
+            case "blink" -> nested(value, kind, (inner, members) -> blink(value, inner, members));
+            case "starve" -> nested(value, kind, (inner, members) -> new Fault.Starve(members, inner.duration("cost")));
+            case "busy" ->
+                nested(value, kind, (inner, members) -> new Fault.Busy(members, inner.number("scale", 1, 0.01, 100)));
             case "dropIngress" -> drop(map, value, kind, true);
             case "dropEgress" -> drop(map, value, kind, false);
             case "link" -> link(map, value);
             case "partition" -> partition(map, value);
-            case "delay" -> delay(value);
-            case "clock" -> clock(value);
-            case "lie" -> lie(value);
+            case "delay" -> nested(value, kind, (inner, members) -> new Fault.Delay(members, inner.duration("add")));
+            case "clock" -> nested(value, kind, this::clock);
+            case "lie" -> nested(value, kind, this::lie);
             case "signal" -> new Fault.Signal(members(map, value, kind));
             case "leave" -> new Fault.Leave(members(map, value, kind));
             case "application" -> new Fault.Application(members(map, value, kind));
@@ -123,32 +125,37 @@ final class FaultReader {
         };
     }
 
-    private Action blink(Node value) {
-        YamlMapping inner = new YamlMapping(source, value, "blink");
-        List<Integer> members = members(inner, inner.require("members"), "members");
-        long stopped = inner.duration(inner.require("stopped"), "stopped");
-        long running = inner.duration(inner.require("running"), "running");
+    /** Reads a fault whose value is a mapping with the key {@code members}. */
+    private Action nested(Node value, String kind, BiFunction<YamlMapping, List<Integer>, Action> rest) {
+        YamlMapping inner = new YamlMapping(source, value, kind);
+        Action action = rest.apply(inner, members(inner, inner.require("members"), "members"));
+        inner.end();
+        return action;
+    }
+
+    private Action blink(Node value, YamlMapping inner, List<Integer> members) {
+        long stopped = inner.duration("stopped");
+        long running = inner.duration("running");
         if (stopped == 0 || running == 0) {
             throw source.error(value, "stopped and running must be longer than 0");
         }
-        inner.end();
         return new Fault.Blink(members, stopped, running);
     }
 
-    private Action starve(Node value) {
-        YamlMapping inner = new YamlMapping(source, value, "starve");
-        Action action = new Fault.Starve(
-                members(inner, inner.require("members"), "members"), inner.duration(inner.require("cost"), "cost"));
-        inner.end();
-        return action;
+    private Action clock(YamlMapping inner, List<Integer> members) {
+        double rate = inner.number("rate", 1, 0.1, 10);
+        long jump = inner.find("jump")
+                .map(n -> Durations.signed(inner.text(n, "jump"))
+                        .orElseThrow(() -> source.error(n, "jump must be a duration such as 30s or -5s")))
+                .orElse(0L);
+        return new Fault.Clock(members, rate, jump);
     }
 
-    private Action busy(Node value) {
-        YamlMapping inner = new YamlMapping(source, value, "busy");
-        Action action = new Fault.Busy(
-                members(inner, inner.require("members"), "members"), inner.number("scale", 1, 0.01, 100));
-        inner.end();
-        return action;
+    private Action lie(YamlMapping inner, List<Integer> members) {
+        return new Fault.Lie(
+                members,
+                members(inner, inner.require("about"), "about"),
+                inner.word(inner.require("say"), "say", Map.of("accuse", true, "vouch", false)));
     }
 
     private Action drop(YamlMapping map, Node value, String kind, boolean incoming) {
@@ -190,36 +197,6 @@ final class FaultReader {
             throw source.error(value, "partition must name two sets or more, as in [[m0], [m1, m2]]");
         }
         return new Fault.Partition(sets);
-    }
-
-    private Action delay(Node value) {
-        YamlMapping inner = new YamlMapping(source, value, "delay");
-        Action action = new Fault.Delay(
-                members(inner, inner.require("members"), "members"), inner.duration(inner.require("add"), "add"));
-        inner.end();
-        return action;
-    }
-
-    private Action clock(Node value) {
-        YamlMapping inner = new YamlMapping(source, value, "clock");
-        List<Integer> members = members(inner, inner.require("members"), "members");
-        double rate = inner.number("rate", 1, 0.1, 10);
-        long jump = inner.find("jump")
-                .map(n -> Durations.signed(inner.text(n, "jump"))
-                        .orElseThrow(() -> source.error(n, "jump must be a duration such as 30s or -5s")))
-                .orElse(0L);
-        inner.end();
-        return new Fault.Clock(members, rate, jump);
-    }
-
-    private Action lie(Node value) {
-        YamlMapping inner = new YamlMapping(source, value, "lie");
-        Action action = new Fault.Lie(
-                members(inner, inner.require("members"), "members"),
-                members(inner, inner.require("about"), "about"),
-                inner.word(inner.require("say"), "say", Map.of("accuse", true, "vouch", false)));
-        inner.end();
-        return action;
     }
 
     private Action join(YamlMapping map, Node value) {

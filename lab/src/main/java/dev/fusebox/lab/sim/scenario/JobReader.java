@@ -37,7 +37,7 @@ record JobReader(YamlSource source, int members) {
     private Job.Pause pause(Node node) {
         YamlMapping map = new YamlMapping(source, node, "the pause");
         Job.Pause pause = new Job.Pause(
-                map.duration(map.require("at"), "at"),
+                map.duration("at"),
                 map.find("members")
                         .map(list -> map.list(list, "members", (member, key) -> member(member, map.text(member, key))))
                         .orElseGet(() -> IntStream.range(0, members).boxed().toList()),

@@ -36,32 +36,6 @@ public record Scenario(
         faults = List.copyOf(faults);
     }
 
-    /** Creates a scenario without a job. */
-    public Scenario(
-            String name,
-            int members,
-            int nodes,
-            int zones,
-            long durationNanos,
-            long startWithinNanos,
-            DetectionSettings detection,
-            Fate fate,
-            NetworkSettings network,
-            List<Fault> faults) {
-        this(
-                name,
-                members,
-                nodes,
-                zones,
-                durationNanos,
-                startWithinNanos,
-                detection,
-                fate,
-                network,
-                faults,
-                Optional.empty());
-    }
-
     /** Returns the number of members, including those that join later. */
     public int everyone() {
         return members

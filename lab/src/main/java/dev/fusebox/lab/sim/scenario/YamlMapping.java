@@ -1,5 +1,7 @@
 package dev.fusebox.lab.sim.scenario;
 
+import static dev.fusebox.lab.text.NumberFormatter.plain;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +51,10 @@ final class YamlMapping {
 
     Node require(String key) {
         return find(key).orElseThrow(() -> source.error(node, what + " needs \"" + key + "\""));
+    }
+
+    long duration(String key) {
+        return duration(require(key), key);
     }
 
     long duration(String key, long otherwise) {
@@ -137,9 +143,5 @@ final class YamlMapping {
             // Reported below, like a number out of range.
         }
         throw source.error(value, key + " must be " + expected + ", not " + YamlSource.shown(text));
-    }
-
-    private static String plain(double number) {
-        return number == Math.rint(number) ? Long.toString((long) number) : Double.toString(number);
     }
 }

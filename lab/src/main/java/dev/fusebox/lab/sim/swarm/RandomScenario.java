@@ -10,6 +10,7 @@ import dev.fusebox.lab.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -75,7 +76,8 @@ public final class RandomScenario {
                 DetectionSettings.DEFAULTS,
                 Fate.NOTIFY,
                 network,
-                faults);
+                faults,
+                Optional.empty());
     }
 
     private NetworkSettings network() {

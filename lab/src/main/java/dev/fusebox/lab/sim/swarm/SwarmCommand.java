@@ -54,9 +54,6 @@ public final class SwarmCommand implements Callable<Integer> {
     @Option(names = "--timeline", description = "Prints the scenario, and every notice as it happens; for one seed.")
     private boolean timeline;
 
-    /** For picocli. */
-    public SwarmCommand() {}
-
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         LongRange chosen = LongRange.parse("--seeds", seeds);

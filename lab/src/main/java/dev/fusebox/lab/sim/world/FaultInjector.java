@@ -11,7 +11,6 @@ import dev.fusebox.lab.sim.network.NetworkFaults;
 import dev.fusebox.lab.sim.scenario.Fault;
 import dev.fusebox.lab.sim.scenario.Scenario;
 import dev.fusebox.lab.sim.watch.GroundTruth;
-import dev.fusebox.lab.sim.watch.RunListener;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,6 @@ final class FaultInjector {
     private final SimOperator operator;
     private final OperatorStreams operatorStreams;
     private final Scenario scenario;
-    private final String group;
     private final FaultyMembers faultyMembers;
     private final long seed;
     private final Map<Integer, List<Integer>> faultyByFault = new HashMap<>();
@@ -52,7 +50,6 @@ final class FaultInjector {
             SimOperator operator,
             OperatorStreams operatorStreams,
             Scenario scenario,
-            String group,
             long seed) {
         this.world = world;
         this.transport = transport;
@@ -60,7 +57,6 @@ final class FaultInjector {
         this.operator = operator;
         this.operatorStreams = operatorStreams;
         this.scenario = scenario;
-        this.group = group;
         this.faultyMembers = new FaultyMembers(scenario, this::isThere);
         this.seed = seed;
     }
@@ -129,7 +125,7 @@ final class FaultInjector {
             world.truth.disturbed(world.now());
         }
         active.add(fault.index());
-        notifyListeners(w -> w.faultBegan(world.now(), fault));
+        world.listeners().forEach(w -> w.faultBegan(world.now(), fault));
         apply(fault);
         if (isDeath(fault.action())) {
             // Dead members stay faulty, but a burn of a later epoch without them needs its own cause.
@@ -183,7 +179,7 @@ final class FaultInjector {
         if (!(fault.action() instanceof Fault.Busy)) {
             world.truth.healed(world.now());
         }
-        notifyListeners(w -> w.faultEnded(world.now(), fault));
+        world.listeners().forEach(w -> w.faultEnded(world.now(), fault));
     }
 
     /** Removes the fault from the ground truth. */
@@ -224,7 +220,9 @@ final class FaultInjector {
             case Fault.Clock clock -> runAt(clock.members(), clock.rate());
             case Fault.Lie lie -> lie(fault, lie);
             case Fault.Signal signal ->
-                each(signal.members(), m -> world.deliver(m, new Input.Signalled(group, "the application says so")));
+                each(
+                        signal.members(),
+                        m -> world.deliver(m, new Input.Signalled(Simulation.GROUP, "the application says so")));
             case Fault.Leave leave -> each(leave.members(), this::leave);
             case Fault.Application application ->
                 each(application.members(), m -> {
@@ -281,7 +279,6 @@ final class FaultInjector {
         member.refuses = hostAnswers;
         transport.processGone(member, hostAnswers);
         world.stop(member, GroundTruth.Process.DEAD);
-        member.refuses = hostAnswers;
     }
 
     private void restart(SimMember member, boolean keepState) {
@@ -382,10 +379,6 @@ final class FaultInjector {
 
     private void each(List<Integer> members, java.util.function.Consumer<SimMember> action) {
         members.forEach(m -> action.accept(world.members.get(m)));
-    }
-
-    private void notifyListeners(java.util.function.Consumer<RunListener> what) {
-        world.listeners().forEach(what);
     }
 
     private static boolean isDeath(Fault.Action action) {

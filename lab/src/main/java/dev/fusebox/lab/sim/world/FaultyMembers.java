@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Decides which members a fault makes faulty. In a partition, these are the members outside the unique largest set.
@@ -130,18 +131,14 @@ final class FaultyMembers {
                 }
             }
         }
-        if (links / 2 >= present() - 1 && links > 0) {
+        if (links / 2 >= present().size() - 1 && links > 0) {
             faulty.addAll(outside(components()));
         }
         return faulty;
     }
 
-    private int present() {
-        int present = 0;
-        for (int member = 0; member < scenario.everyone(); member++) {
-            present += there.test(member) ? 1 : 0;
-        }
-        return present;
+    private List<Integer> present() {
+        return IntStream.range(0, scenario.everyone()).filter(there).boxed().toList();
     }
 
     private boolean bad(double there, double back) {
@@ -151,12 +148,7 @@ final class FaultyMembers {
 
     /** Returns the connected components of the present members, over links that are good in both directions. */
     private List<List<Integer>> components() {
-        TreeSet<Integer> left = new TreeSet<>();
-        for (int member = 0; member < scenario.everyone(); member++) {
-            if (there.test(member)) {
-                left.add(member);
-            }
-        }
+        TreeSet<Integer> left = new TreeSet<>(present());
         List<List<Integer>> components = new ArrayList<>();
         while (!left.isEmpty()) {
             List<Integer> component = new ArrayList<>(List.of(left.removeFirst()));
@@ -174,7 +166,8 @@ final class FaultyMembers {
 
     /** Returns the number of bad links at one member that can produce a verdict against it. */
     private int enough() {
-        int observers = Math.min(scenario.detection().observersPerMember(), present() - 1);
+        int observers =
+                Math.min(scenario.detection().observersPerMember(), present().size() - 1);
         return observers < 2 ? 1 : new Quorum(observers, false).high();
     }
 

@@ -25,7 +25,6 @@ final class OperatorStreams {
     private static final long FROZEN_RETRY_NANOS = 100_000_000L;
 
     private final World world;
-    private final String group;
     private final RandomStream[] draws;
     private final long[] lastArrivalNanos;
     private boolean down;
@@ -45,9 +44,8 @@ final class OperatorStreams {
         STATUS
     }
 
-    OperatorStreams(World world, String group, long seed) {
+    OperatorStreams(World world, long seed) {
         this.world = world;
-        this.group = group;
         this.draws = new RandomStream[world.members.size()];
         this.lastArrivalNanos = new long[draws.length];
         for (int i = 0; i < draws.length; i++) {
@@ -91,7 +89,7 @@ final class OperatorStreams {
         }
         member.machine.ifPresent(machine -> report(
                 member,
-                new AgentMessage.Attached(machine.view(group, member.clock.local(world.now())).stream()
+                new AgentMessage.Attached(machine.view(Simulation.GROUP, member.clock.local(world.now())).stream()
                         .toList())));
     }
 
@@ -107,17 +105,18 @@ final class OperatorStreams {
 
     /** Sends an input from the operator to an agent. */
     void order(int member, Input input) {
+        send(member, input);
+    }
+
+    private void send(int member, Object content) {
         if (!down) {
-            world.events.add(arrival(member), EventKind.ORDER, member, 0, world.members.get(member).start, input);
+            world.events.add(arrival(member), EventKind.ORDER, member, 0, world.members.get(member).start, content);
         }
     }
 
     /** Asks an agent to confirm that it is alive and to report its groups. */
     void ask(int member) {
-        if (!down) {
-            world.events.add(
-                    arrival(member), EventKind.ORDER, member, 0, world.members.get(member).start, OperatorQuery.STATUS);
-        }
+        send(member, OperatorQuery.STATUS);
     }
 
     private void report(SimMember member, AgentMessage agentMessage) {

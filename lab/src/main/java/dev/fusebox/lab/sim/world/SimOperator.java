@@ -43,7 +43,6 @@ final class SimOperator {
     private final World world;
     private final OperatorStreams operatorStreams;
     private final Scenario scenario;
-    private final String group;
 
     /** The members of the current roster, with the revision in which each joined. */
     private final TreeMap<Integer, Long> inRoster = new TreeMap<>();
@@ -74,11 +73,10 @@ final class SimOperator {
     private long checkAtNanos;
     private long pollAtNanos;
 
-    SimOperator(World world, OperatorStreams operatorStreams, Scenario scenario, String group) {
+    SimOperator(World world, OperatorStreams operatorStreams, Scenario scenario) {
         this.world = world;
         this.operatorStreams = operatorStreams;
         this.scenario = scenario;
-        this.group = group;
     }
 
     /** Returns the current roster, or empty before the first one. */
@@ -282,7 +280,12 @@ final class SimOperator {
         List<RosterMember> members = new ArrayList<>();
         inRoster.forEach((index, since) -> members.add(entry(index, since)));
         Roster made = new Roster(
-                new GroupEpoch(group, epoch), revision, members, scenario.detection(), scenario.fate(), false);
+                new GroupEpoch(Simulation.GROUP, epoch),
+                revision,
+                members,
+                scenario.detection(),
+                scenario.fate(),
+                false);
         roster = Optional.of(made);
         madeNanos = revision == 1 ? world.now() : madeNanos;
         if (revision == 1) {

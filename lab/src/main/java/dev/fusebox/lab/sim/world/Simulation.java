@@ -98,10 +98,9 @@ public final class Simulation {
         LinkModel links = streams ? new StreamLinks(medium) : new DatagramLinks(medium);
         this.transport = new SimTransport(
                 world, medium, links, streams ? STREAM_CONNECT_RETRY_NANOS : DATAGRAM_CONNECT_RETRY_NANOS);
-        this.operatorStreams = new OperatorStreams(world, GROUP, seed);
-        this.operator = new SimOperator(world, operatorStreams, scenario, GROUP);
-        this.faults =
-                new FaultInjector(world, transport, impairments, operator, operatorStreams, scenario, GROUP, seed);
+        this.operatorStreams = new OperatorStreams(world, seed);
+        this.operator = new SimOperator(world, operatorStreams, scenario);
+        this.faults = new FaultInjector(world, transport, impairments, operator, operatorStreams, scenario, seed);
         RandomStream jobRandom = new RandomStream(seed, 0, RandomPurpose.JOB);
         this.job = scenario.job().map(wanted -> new SimJob(wanted, scenario.members(), jobRandom, truth));
         world.connect(transport, operatorStreams);

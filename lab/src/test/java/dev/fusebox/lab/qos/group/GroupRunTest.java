@@ -6,6 +6,7 @@ import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.lab.qos.conditions.ExperimentConditions;
+import dev.fusebox.lab.qos.metrics.QosFigure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +68,7 @@ class GroupRunTest {
         assertThat(gossip(1)).isEqualTo(gossip(1)).isNotEqualTo(gossip(2));
     }
 
-    private static List<GroupFigure> gossip(long seed) {
+    private static List<QosFigure> gossip(long seed) {
         return new GroupExperiment(
                         GroupLevel.FUSE,
                         List.of(ExperimentConditions.LOSSY),

@@ -40,7 +40,7 @@ class SimProbesTest {
 
     @BeforeEach
     void start() {
-        world.connect(transport, new OperatorStreams(world, "g", 1));
+        world.connect(transport, new OperatorStreams(world, 1));
         world.start(asker, false);
         world.start(subject, false);
     }
