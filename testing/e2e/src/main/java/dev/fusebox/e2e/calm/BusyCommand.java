@@ -1,5 +1,7 @@
 package dev.fusebox.e2e.calm;
 
+import static dev.fusebox.e2e.command.CommandLines.within;
+
 import dev.fusebox.e2e.cluster.Neighbours;
 import dev.fusebox.e2e.cluster.SampleWorkload;
 import dev.fusebox.e2e.command.CommandFailure;
@@ -50,8 +52,8 @@ final class BusyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Setting.within("--minutes", minutes, 1, 600);
-        Setting.within("--neighbours", neighbours, 0, 32);
+        within("--minutes", minutes, 1, 600);
+        within("--neighbours", neighbours, 0, 32);
         agentCpu.stream().filter(cpu -> !cpu.isEmpty()).forEach(cpu -> Setting.cpu("--agent-cpu", cpu));
         List<BusyRow> rows = new ArrayList<>();
         try (Ground ground = setting.ground()) {

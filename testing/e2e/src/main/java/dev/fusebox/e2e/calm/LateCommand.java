@@ -1,5 +1,7 @@
 package dev.fusebox.e2e.calm;
 
+import static dev.fusebox.e2e.command.CommandLines.within;
+
 import dev.fusebox.e2e.cluster.Neighbours;
 import dev.fusebox.e2e.cluster.SampleWorkload;
 import dev.fusebox.e2e.command.Command;
@@ -51,7 +53,7 @@ final class LateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Setting.within("--minutes", minutes, 0, 60);
+        within("--minutes", minutes, 0, 60);
         Duration step = Duration.ofMinutes(minutes).dividedBy(setting.members() - 1L);
         return (standalone ? onLoopback(step) : inTheCluster(step)) ? 0 : 1;
     }

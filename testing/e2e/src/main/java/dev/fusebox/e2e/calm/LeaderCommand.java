@@ -1,5 +1,7 @@
 package dev.fusebox.e2e.calm;
 
+import static dev.fusebox.e2e.command.CommandLines.within;
+
 import dev.fusebox.e2e.cluster.EmbeddedCluster;
 import dev.fusebox.e2e.cluster.MemberPod;
 import dev.fusebox.e2e.cluster.SampleWorkload;
@@ -37,7 +39,7 @@ final class LeaderCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Setting.within("--runs", runs, 1, 1_000);
+        within("--runs", runs, 1, 1_000);
         List<LeaderCut> cuts = new ArrayList<>();
         try (Ground ground = setting.ground();
                 SampleGroup group = new SampleGroup(ground, SampleWorkload.Owner.DEPLOYMENT)) {
@@ -58,7 +60,7 @@ final class LeaderCommand implements Callable<Integer> {
         await("whole, with another operator on another node", () -> {
             String leader = ground.site().operatorNode();
             return !leader.isEmpty()
-                    && group.newest().filter(s -> s.isWhole(members)).isPresent()
+                    && group.watch().newest().filter(s -> s.isWhole(members)).isPresent()
                     && operators.without("").stream().anyMatch(o -> o.leads() && o.agents() == members)
                     && !operators.without(leader).isEmpty();
         });
@@ -76,8 +78,8 @@ final class LeaderCommand implements Callable<Integer> {
             await("attached to it: " + reachable + " agents", () -> operators.without(node).stream()
                     .anyMatch(o -> o.leads() && o.agents() >= reachable));
             long attachedMillis = millisSince(fromNanos);
-            GroupState next = group.first(
-                            state -> state.epoch() > epoch && state.fuse().equals(GroupState.INTACT), WHOLE)
+            GroupState next = group.watch()
+                    .first(state -> state.epoch() > epoch && state.fuse().equals(GroupState.INTACT), WHOLE)
                     .orElseThrow(() -> new CommandFailure("no epoch was intact after " + epoch));
             LeaderCut cut = new LeaderCut(
                     ledMillis,

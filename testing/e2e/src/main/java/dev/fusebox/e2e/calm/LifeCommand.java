@@ -1,5 +1,7 @@
 package dev.fusebox.e2e.calm;
 
+import static dev.fusebox.e2e.command.CommandLines.within;
+
 import dev.fusebox.e2e.cluster.EmbeddedCluster;
 import dev.fusebox.e2e.life.Evidence;
 import dev.fusebox.e2e.life.Life;
@@ -26,7 +28,7 @@ final class LifeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Setting.within("--minutes", minutes, 1, 600);
+        within("--minutes", minutes, 1, 600);
         try (Ground ground = setting.ground("podActions.enabled=true", "nodeActions.enabled=true")) {
             Evidence evidence = new Evidence(ground.site(), setting.logs());
             EmbeddedCluster cluster = new EmbeddedCluster(ground.root());

@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The sample's group in a namespace of its own, watched from before its first pod; the namespace goes when this is closed. */
@@ -114,13 +113,8 @@ final class SampleGroup implements AutoCloseable {
         return workload.pods();
     }
 
-    Optional<GroupState> newest() {
-        return watch.newest();
-    }
-
-    /** The first state that fits, of all that arrived or arrive in time. */
-    Optional<GroupState> first(Predicate<GroupState> wanted, Duration patience) {
-        return watch.first(wanted, patience);
+    GroupWatch watch() {
+        return watch;
     }
 
     /** The first state in which it is whole; empty if that does not come in time. */

@@ -1,6 +1,13 @@
 package dev.fusebox.e2e.calm;
 
+import static dev.fusebox.e2e.command.CommandLines.within;
+
+import dev.fusebox.e2e.cluster.EmbeddedCluster;
+import dev.fusebox.e2e.cluster.Neighbours;
+import dev.fusebox.e2e.cluster.Reservation;
+import dev.fusebox.e2e.cluster.Site;
 import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.e2e.command.Progress;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -34,7 +41,16 @@ final class Setting {
     Ground ground(String... values) {
         within("--members", members, 2, 16);
         within("--nodes", nodes, 1, 16);
-        return Ground.prepared(root(), nodes, values);
+        Progress progress = new Progress(System.nanoTime(), System.err);
+        Reservation reservation = Reservation.take();
+        EmbeddedCluster cluster = new EmbeddedCluster(root());
+        Site site = Site.prepared(root(), cluster, nodes, progress);
+        Neighbours.load(root(), cluster);
+        // What an earlier run left runs the images of then, under the same tag.
+        site.stopOperators();
+        progress.step("installing the chart");
+        site.chart().install(values);
+        return new Ground(reservation, root(), site, progress);
     }
 
     /** The checkout. */
@@ -48,12 +64,6 @@ final class Setting {
 
     Optional<Path> logs() {
         return logs.isEmpty() ? Optional.empty() : Optional.of(Path.of(logs));
-    }
-
-    static void within(String option, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new CommandFailure(option + ": " + value + " is not from " + least + " to " + most);
-        }
     }
 
     static void cpu(String option, String value) {

@@ -1,5 +1,7 @@
 package dev.fusebox.e2e.calm;
 
+import static dev.fusebox.e2e.command.CommandLines.within;
+
 import dev.fusebox.e2e.cluster.SampleWorkload;
 import dev.fusebox.e2e.command.Pause;
 import dev.fusebox.e2e.observe.GroupState;
@@ -42,8 +44,8 @@ final class StartsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Setting.within("--runs", runs, 1, 1_000);
-        Setting.within("--settle", settleSeconds, 0, 3_600);
+        within("--runs", runs, 1, 1_000);
+        within("--settle", settleSeconds, 0, 3_600);
         Setting.cpu("--cpu", cpu);
         int burns = 0;
         int whole = 0;

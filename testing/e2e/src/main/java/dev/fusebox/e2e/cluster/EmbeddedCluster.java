@@ -98,17 +98,13 @@ public final class EmbeddedCluster {
     public Path audit() {
         // It says where, also when the cluster is not healthy.
         String facts = command("status", "--json").end(FAULT).output();
-        try {
-            Path file = Path.of(JSON.readTree(facts).path("audit").asText());
-            if (!Files.exists(file)) {
-                // One that was started by an earlier version keeps no such list until it is started anew.
-                stopApi();
-                startApi();
-            }
-            return file;
-        } catch (JsonProcessingException malformed) {
-            throw new CommandFailure("not the JSON of a cluster command: " + facts.strip(), malformed);
+        Path file = Path.of(json(facts).path("audit").asText());
+        if (!Files.exists(file)) {
+            // One that was started by an earlier version keeps no such list until it is started anew.
+            stopApi();
+            startApi();
         }
+        return file;
     }
 
     private Effect fault(String kind, Target target, String... options) {
@@ -120,11 +116,14 @@ public final class EmbeddedCluster {
     }
 
     private static Effect effect(Command command) {
-        String output = command.run(FAULT);
+        JsonNode facts = json(command.run(FAULT));
+        return new Effect(
+                facts.path("atNanos").asLong(), facts.path("doneNanos").asLong());
+    }
+
+    private static JsonNode json(String output) {
         try {
-            JsonNode facts = JSON.readTree(output);
-            return new Effect(
-                    facts.path("atNanos").asLong(), facts.path("doneNanos").asLong());
+            return JSON.readTree(output);
         } catch (JsonProcessingException malformed) {
             throw new CommandFailure("not the JSON of a cluster command: " + output.strip(), malformed);
         }

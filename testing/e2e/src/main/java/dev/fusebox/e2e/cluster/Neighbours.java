@@ -3,7 +3,7 @@ package dev.fusebox.e2e.cluster;
 import dev.fusebox.e2e.command.Cleanup;
 import dev.fusebox.e2e.command.Command;
 import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
+import dev.fusebox.e2e.command.Patience;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -77,13 +77,9 @@ public final class Neighbours implements AutoCloseable {
     }
 
     private void awaitBusy(int count) {
-        long deadlineNanos = System.nanoTime() + STARTED.toNanos();
-        while (running() < count) {
-            if (System.nanoTime() - deadlineNanos > 0) {
-                throw new CommandFailure(running() + " of " + count + " neighbours run after " + STARTED.toSeconds()
-                        + " s: kubectl -n " + NAMESPACE + " describe pods");
-            }
-            Pause.sleep(POLL);
+        if (!Patience.within(STARTED, POLL, () -> running() >= count)) {
+            throw new CommandFailure(running() + " of " + count + " neighbours run after " + STARTED.toSeconds()
+                    + " s: kubectl -n " + NAMESPACE + " describe pods");
         }
     }
 

@@ -4,6 +4,7 @@ import dev.fusebox.e2e.command.CommandFailure;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerRestartRule;
 import io.fabric8.kubernetes.api.model.ContainerRestartRuleOnExitCodes;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -16,11 +17,16 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The sample application of deploy/samples in a namespace of its choice, with as many members as wanted. */
 public final class SampleWorkload {
@@ -34,6 +40,7 @@ public final class SampleWorkload {
     private static final int RESTART_RULES_SINCE = 36;
     private static final String RESTART_OPTION = "--restart-in-place";
     private static final int RESTART_EXIT_CODE = 88;
+    private static final int HANG_PORT = 7999;
 
     private final KubernetesClient client;
     private final Path manifest;
@@ -127,8 +134,13 @@ public final class SampleWorkload {
 
     /** The pods that are not being deleted, by node and name. */
     public List<MemberPod> pods() {
+        return pods(pod -> true);
+    }
+
+    /** Those of them that pass the test. */
+    public List<MemberPod> pods(Predicate<Pod> wanted) {
         return client.pods().inNamespace(namespace).withLabel("app", NAME).list().getItems().stream()
-                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null && wanted.test(pod))
                 .map(SampleWorkload::member)
                 .sorted(Comparator.comparing(MemberPod::node).thenComparing(MemberPod::name))
                 .toList();
@@ -142,6 +154,35 @@ public final class SampleWorkload {
     /** Deletes the pod's object by force, without waiting for its node. */
     public void forget(String name) {
         client.pods().inNamespace(namespace).withName(name).withGracePeriod(0).delete();
+    }
+
+    /** Sets a field of the spec, if the object is the FailureGroup. */
+    public static void setSpec(HasMetadata item, String field, Object value) {
+        if (item instanceof GenericKubernetesResource group) {
+            Map<String, Object> spec = new HashMap<>(group.get("spec"));
+            spec.put(field, value);
+            group.setAdditionalProperty("spec", spec);
+        }
+    }
+
+    /** Changes an object so that the applications can be told to {@link #hang}, and their progress is checked. */
+    public static void allowHang(HasMetadata item) {
+        setSpec(item, "detection", Map.of("application", Map.of("progress", Map.of())));
+        if (item instanceof Deployment deployment) {
+            Container application =
+                    deployment.getSpec().getTemplate().getSpec().getContainers().getFirst();
+            application.getEnv().add(new EnvVar("SAMPLE_HANG_PORT", Integer.toString(HANG_PORT), null));
+        }
+    }
+
+    /** Makes the pod's application stop its progress. */
+    public void hang(MemberPod member) {
+        Pod pod = client.pods().inNamespace(namespace).withName(member.name()).require();
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(pod.getStatus().getPodIP(), HANG_PORT), 3_000);
+        } catch (IOException unreachable) {
+            throw new CommandFailure("the application of " + member.name() + " cannot be told to hang", unreachable);
+        }
     }
 
     /** Deletes the namespace with all in it, and returns when it is gone. */

@@ -48,8 +48,12 @@ public record Command(List<String> words, Map<String, String> environment) {
      * @throws CommandFailure if it cannot be started or does not end in time; it is killed then
      */
     public Ending end(Duration deadline) {
+        return end(builder(), deadline);
+    }
+
+    private Ending end(ProcessBuilder builder, Duration deadline) {
         try {
-            Process process = start();
+            Process process = builder.start();
             process.getOutputStream().close();
             CompletableFuture<String> output = readAside(process.getInputStream());
             CompletableFuture<String> errors = readAside(process.getErrorStream());
@@ -66,27 +70,22 @@ public record Command(List<String> words, Map<String, String> environment) {
      * @throws CommandFailure if it ends with another status than 0, or not in time
      */
     public String runShown(Duration deadline) {
-        try {
-            ProcessBuilder builder = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT);
-            builder.environment().putAll(environment);
-            Process process = builder.start();
-            process.getOutputStream().close();
-            CompletableFuture<String> output = readAside(process.getInputStream());
-            waitFor(process, deadline);
-            if (process.exitValue() != 0) {
-                throw new CommandFailure(shown() + ": ended with status " + process.exitValue());
-            }
-            return output.join();
-        } catch (IOException failure) {
-            throw new CommandFailure(shown() + ": " + failure.getMessage(), failure);
+        Ending ending = end(builder().redirectError(ProcessBuilder.Redirect.INHERIT), deadline);
+        if (!ending.succeeded()) {
+            throw new CommandFailure(shown() + ": ended with status " + ending.status());
         }
+        return ending.output();
     }
 
     /** Starts it and leaves it running; the caller ends it. */
     public Process start() throws IOException {
+        return builder().start();
+    }
+
+    private ProcessBuilder builder() {
         ProcessBuilder builder = new ProcessBuilder(words);
         builder.environment().putAll(environment);
-        return builder.start();
+        return builder;
     }
 
     private void waitFor(Process process, Duration deadline) {

@@ -1,21 +1,28 @@
 package dev.fusebox.e2e.command;
 
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Runs a program by its command line: what is wrong is one line, and only a defect has a stack trace. */
 public final class CommandLines {
     private CommandLines() {}
 
     /**
-     * Runs it to the end.
+     * Runs it to the end. The program and its subcommands get the option {@code --help}.
      *
-     * @param name as people call it
      * @param program annotated for picocli
      * @return the exit code
      */
-    public static int run(String name, Object program, String... arguments) {
-        return new CommandLine(program)
-                .setParameterExceptionHandler((wrong, words) -> {
+    public static int run(Object program, String... arguments) {
+        CommandLine line = new CommandLine(program);
+        String name = line.getCommandName();
+        line.getCommandSpec()
+                .addOption(OptionSpec.builder("-h", "--help")
+                        .usageHelp(true)
+                        .scopeType(CommandLine.ScopeType.INHERIT)
+                        .description("print this")
+                        .build());
+        return line.setParameterExceptionHandler((wrong, words) -> {
                     System.err.println(name + ": " + wrong.getMessage() + "; see " + name + " --help");
                     return CommandLine.ExitCode.USAGE;
                 })
@@ -28,5 +35,12 @@ public final class CommandLines {
                     return CommandLine.ExitCode.SOFTWARE;
                 })
                 .execute(arguments);
+    }
+
+    /** Refuses an option's value that is out of range. */
+    public static void within(String option, int value, int least, int most) {
+        if (value < least || value > most) {
+            throw new CommandFailure(option + ": " + value + " is not from " + least + " to " + most);
+        }
     }
 }

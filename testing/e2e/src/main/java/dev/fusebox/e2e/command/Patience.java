@@ -15,12 +15,20 @@ public final class Patience {
      * @throws CommandFailure if it is not so in time
      */
     public static void until(String what, Duration deadline, Duration poll, BooleanSupplier so) {
+        if (!within(deadline, poll, so)) {
+            throw new CommandFailure("not " + what + " after " + deadline.toSeconds() + " s");
+        }
+    }
+
+    /** Returns whether it came true in time. */
+    public static boolean within(Duration deadline, Duration poll, BooleanSupplier so) {
         long deadlineNanos = System.nanoTime() + deadline.toNanos();
         while (!so.getAsBoolean()) {
             if (System.nanoTime() - deadlineNanos > 0) {
-                throw new CommandFailure("not " + what + " after " + deadline.toSeconds() + " s");
+                return false;
             }
             Pause.sleep(poll);
         }
+        return true;
     }
 }

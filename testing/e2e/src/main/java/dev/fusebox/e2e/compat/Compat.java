@@ -1,6 +1,5 @@
 package dev.fusebox.e2e.compat;
 
-import dev.fusebox.e2e.command.CommandFailure;
 import dev.fusebox.e2e.command.CommandLines;
 import dev.fusebox.e2e.command.Progress;
 import dev.fusebox.e2e.loopback.LoopbackGroup;
@@ -33,21 +32,13 @@ public final class Compat implements Callable<Integer> {
     @Option(names = "--new", paramLabel = "DIR", required = true, hidden = true)
     private String after = "";
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "print this")
-    private boolean help;
-
     public static void main(String[] arguments) {
-        System.exit(CommandLines.run("testing/compat/run", new Compat(), arguments));
+        System.exit(CommandLines.run(new Compat(), arguments));
     }
 
     @Override
     public Integer call() throws IOException {
-        if (members < 3 || members > 16) {
-            throw new CommandFailure("--members: " + members + " is not from 3 to 16");
-        }
+        CommandLines.within("--members", members, 3, 16);
         Path folder =
                 logs.isEmpty() ? Files.createTempDirectory("fusebox-compat") : Files.createDirectories(Path.of(logs));
         try (LoopbackGroup group = new LoopbackGroup(folder, members)) {

@@ -14,15 +14,11 @@ import dev.fusebox.e2e.command.Progress;
 import dev.fusebox.e2e.observe.GroupState;
 import dev.fusebox.e2e.observe.GroupWatch;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,8 +45,6 @@ final class EarlierRelease implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(500);
     /** An operator that has just begun to lead does nothing for a minute. */
     private static final Duration LEADING = Duration.ofSeconds(75);
-
-    private static final int HANG_PORT = 7999;
 
     private final Site site;
     private final Site old;
@@ -166,9 +160,9 @@ final class EarlierRelease implements AutoCloseable {
     void spendBudget() {
         progress.step("an application hangs, twice");
         long epoch = spender.newest().epoch();
-        hang(spender.workload().pods().getFirst());
+        spender.workload().hang(spender.workload().pods().getFirst());
         whole(spender, SPENDERS, epoch + 1);
-        hang(spender.workload().pods().getFirst());
+        spender.workload().hang(spender.workload().pods().getFirst());
         spender.watch().await("stalled", state -> stalled(state).equals("BudgetExhausted"), PATIENCE);
     }
 
@@ -214,25 +208,25 @@ final class EarlierRelease implements AutoCloseable {
                 leaderEpoch(),
                 "deadline",
                 Instant.now().plusSeconds(30).truncatedTo(ChronoUnit.SECONDS).toString()));
-        old.client()
+        resource(holder).editStatus(group -> {
+            Map<String, Object> status = new HashMap<>(group.get("status"));
+            status.put("intent", intent);
+            group.setAdditionalProperty("status", status);
+            return group;
+        });
+    }
+
+    /** The group's FailureGroup on the API server. */
+    Resource<GenericKubernetesResource> resource(Group group) {
+        return old.client()
                 .genericKubernetesResources(GroupWatch.FAILURE_GROUPS)
-                .inNamespace(holder.workload().namespace())
-                .withName(SampleWorkload.NAME)
-                .editStatus(group -> {
-                    Map<String, Object> status = new HashMap<>(group.get("status"));
-                    status.put("intent", intent);
-                    group.setAdditionalProperty("status", status);
-                    return group;
-                });
+                .inNamespace(group.workload().namespace())
+                .withName(SampleWorkload.NAME);
     }
 
     /** The object as it is now. */
     GenericKubernetesResource holdersObject() {
-        return old.client()
-                .genericKubernetesResources(GroupWatch.FAILURE_GROUPS)
-                .inNamespace(holder.workload().namespace())
-                .withName(SampleWorkload.NAME)
-                .require();
+        return resource(holder).require();
     }
 
     private Object leaderEpoch() {
@@ -248,39 +242,14 @@ final class EarlierRelease implements AutoCloseable {
                 .orElse("");
     }
 
-    private void hang(MemberPod pod) {
-        String address = old.client()
-                .pods()
-                .inNamespace(spender.workload().namespace())
-                .withName(pod.name())
-                .require()
-                .getStatus()
-                .getPodIP();
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address, HANG_PORT), 3_000);
-        } catch (IOException unreachable) {
-            throw new CommandFailure("the application of " + pod.name() + " cannot be told to hang", unreachable);
-        }
-    }
-
     private void change(HasMetadata item, Map<String, Object> remediation) {
-        if (item instanceof GenericKubernetesResource group) {
-            Map<String, Object> spec = new HashMap<>(group.get("spec"));
-            spec.put("remediation", remediation);
-            spec.put("detection", Map.of("application", Map.of("progress", Map.of())));
-            group.setAdditionalProperty("spec", spec);
-        }
+        SampleWorkload.setSpec(item, "remediation", remediation);
+        SampleWorkload.allowHang(item);
         if (item instanceof Deployment deployment) {
             PodSpec pod = deployment.getSpec().getTemplate().getSpec();
             Stream.concat(pod.getContainers().stream(), pod.getInitContainers().stream())
-                    .forEach(this::ofThisRelease);
-        }
-    }
-
-    private void ofThisRelease(Container container) {
-        container.setImage(container.getImage().replaceFirst(":[^:]*$", ":" + tag));
-        if (container.getName().equals(SampleWorkload.APPLICATION)) {
-            container.getEnv().add(new EnvVar("SAMPLE_HANG_PORT", Integer.toString(HANG_PORT), null));
+                    .forEach(
+                            container -> container.setImage(container.getImage().replaceFirst(":[^:]*$", ":" + tag)));
         }
     }
 

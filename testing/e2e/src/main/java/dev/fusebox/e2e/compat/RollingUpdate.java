@@ -11,8 +11,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Old agents give way to new ones, member by member; half way, one is killed. */
-final class RollingUpdate {
+/**
+ * Old agents give way to new ones, member by member; half way, one is killed.
+ *
+ * @param before home of the old agent
+ * @param after home of the new one
+ */
+record RollingUpdate(LoopbackGroup group, int members, Path before, Path after, Progress progress) {
     private static final Duration FORMED = Duration.ofSeconds(90);
     /** An epoch that did not form is followed by the next, as the operator does it. */
     private static final int MOST_EPOCHS = 5;
@@ -20,24 +25,6 @@ final class RollingUpdate {
     private static final Duration JOINED = Duration.ofSeconds(60);
     /** Longer than any verdict takes. */
     private static final Duration SETTLING = Duration.ofSeconds(4);
-
-    private final LoopbackGroup group;
-    private final int members;
-    private final Path before;
-    private final Path after;
-    private final Progress progress;
-
-    /**
-     * @param before home of the old agent
-     * @param after home of the new one
-     */
-    RollingUpdate(LoopbackGroup group, int members, Path before, Path after, Progress progress) {
-        this.group = group;
-        this.members = members;
-        this.before = before;
-        this.after = after;
-        this.progress = progress;
-    }
 
     /** Returns whether all went as promised. */
     boolean run(PrintStream out) {

@@ -85,14 +85,10 @@ final class Takeover {
     }
 
     private void resume() {
-        site.client()
-                .genericKubernetesResources("fusebox.dev/v1alpha1", "FailureGroup")
-                .inNamespace(earlier.spender().workload().namespace())
-                .withName(SampleWorkload.NAME)
-                .edit(group -> {
-                    group.getMetadata().setAnnotations(Map.of("fusebox.dev/resume", "after the upgrade"));
-                    return group;
-                });
+        earlier.resource(earlier.spender()).edit(group -> {
+            group.getMetadata().setAnnotations(Map.of("fusebox.dev/resume", "after the upgrade"));
+            return group;
+        });
     }
 
     private boolean unschedulable(String name) {

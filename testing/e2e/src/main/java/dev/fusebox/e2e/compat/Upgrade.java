@@ -33,14 +33,8 @@ public final class Upgrade implements Callable<Integer> {
     @Option(names = "--tag", required = true, hidden = true)
     private String tag = "";
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "print this")
-    private boolean help;
-
     public static void main(String[] arguments) {
-        System.exit(CommandLines.run("testing/compat/upgrade", new Upgrade(), arguments));
+        System.exit(CommandLines.run(new Upgrade(), arguments));
     }
 
     @Override

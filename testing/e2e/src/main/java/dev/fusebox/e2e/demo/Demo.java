@@ -73,14 +73,8 @@ public final class Demo implements Runnable {
     @Option(names = "--root", paramLabel = "DIR", required = true, hidden = true)
     private String root = EMPTY;
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "print this")
-    private boolean help;
-
     public static void main(String[] arguments) {
-        System.exit(CommandLines.run("./fusebox demo", new Demo(), arguments));
+        System.exit(CommandLines.run(new Demo(), arguments));
     }
 
     @Override

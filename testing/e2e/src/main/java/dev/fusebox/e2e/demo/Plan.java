@@ -1,5 +1,7 @@
 package dev.fusebox.e2e.demo;
 
+import static dev.fusebox.e2e.command.CommandLines.within;
+
 import dev.fusebox.e2e.cluster.FaultKind;
 import dev.fusebox.e2e.command.CommandFailure;
 import java.nio.file.Path;
@@ -55,11 +57,5 @@ record Plan(
 
     boolean isSeries() {
         return runs > 1 || faults.size() > 1;
-    }
-
-    private static void within(String option, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new CommandFailure(option + ": " + value + " is not from " + least + " to " + most);
-        }
     }
 }

@@ -7,20 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 
-/** A series of runs as a table, one row per fault. */
-final class Table {
+/**
+ * A series of runs as a table, one row per fault.
+ *
+ * @param stalledToo whether latencies are also those of runs in which an agent stood still, as on busy nodes all do
+ */
+record Table(List<Outcome> outcomes, boolean stalledToo) {
     private static final String ROW = "%-6s %5s %10s %11s %8s %8s %8s %11s %12s %11s%n";
-
-    private final List<Outcome> outcomes;
-    private final boolean stalledToo;
-
-    /**
-     * @param stalledToo whether latencies are also those of runs in which an agent stood still, as on busy nodes all do
-     */
-    Table(List<Outcome> outcomes, boolean stalledToo) {
-        this.outcomes = List.copyOf(outcomes);
-        this.stalledToo = stalledToo;
-    }
 
     String text() {
         StringBuilder text = new StringBuilder(String.format(

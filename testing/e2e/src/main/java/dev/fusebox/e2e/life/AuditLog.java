@@ -3,13 +3,11 @@ package dev.fusebox.e2e.life;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.fusebox.e2e.command.CommandFailure;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SeekableByteChannel;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** Follows the API server's list of what the operator changed. Not thread-safe. */
@@ -27,18 +25,14 @@ final class AuditLog {
 
     /** What was added since the last call. */
     List<Request> next() {
-        try (SeekableByteChannel channel = Files.newByteChannel(file)) {
-            channel.position(position);
-            byte[] bytes = new byte[Math.toIntExact(channel.size() - position)];
-            ByteBuffer buffer = ByteBuffer.wrap(bytes);
-            while (buffer.hasRemaining() && channel.read(buffer) >= 0) {
-                // A file is read in one or two steps.
-            }
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(position);
+            byte[] bytes = in.readAllBytes();
             // The last line may still be being written.
-            int whole = wholeLines(bytes, buffer.position());
+            int whole = wholeLines(bytes);
             position += whole;
             List<Request> requests = new ArrayList<>();
-            for (String line : new String(Arrays.copyOf(bytes, whole), StandardCharsets.UTF_8).split("\n")) {
+            for (String line : new String(bytes, 0, whole, StandardCharsets.UTF_8).split("\n")) {
                 if (!line.isBlank()) {
                     requests.add(new Request(JSON.readTree(line)));
                 }
@@ -49,8 +43,8 @@ final class AuditLog {
         }
     }
 
-    private static int wholeLines(byte[] bytes, int length) {
-        int end = length;
+    private static int wholeLines(byte[] bytes) {
+        int end = bytes.length;
         while (end > 0 && bytes[end - 1] != '\n') {
             end--;
         }

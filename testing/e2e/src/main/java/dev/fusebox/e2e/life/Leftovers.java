@@ -1,6 +1,6 @@
 package dev.fusebox.e2e.life;
 
-import dev.fusebox.e2e.command.Pause;
+import dev.fusebox.e2e.command.Patience;
 import dev.fusebox.e2e.observe.GroupWatch;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -15,13 +15,7 @@ record Leftovers(KubernetesClient client) {
 
     /** Polls until nothing is left or the timeout expires, and returns the leftovers. */
     List<String> after(Duration patience) {
-        long deadlineNanos = System.nanoTime() + patience.toNanos();
-        List<String> left = now();
-        while (!left.isEmpty() && deadlineNanos - System.nanoTime() > 0) {
-            Pause.sleep(POLL);
-            left = now();
-        }
-        return left;
+        return Patience.within(patience, POLL, () -> now().isEmpty()) ? List.of() : now();
     }
 
     private List<String> now() {

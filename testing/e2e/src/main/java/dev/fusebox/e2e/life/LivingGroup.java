@@ -7,18 +7,15 @@ import dev.fusebox.e2e.command.CommandFailure;
 import dev.fusebox.e2e.command.Patience;
 import dev.fusebox.e2e.observe.GroupState;
 import dev.fusebox.e2e.observe.GroupWatch;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** A workload in its own namespace, with a FailureGroup that allows repairs. */
 final class LivingGroup implements AutoCloseable {
@@ -66,11 +63,8 @@ final class LivingGroup implements AutoCloseable {
 
     /** Enables repairs and installs the worker application; all other settings keep their defaults. */
     private static void change(HasMetadata item) {
-        if (item instanceof GenericKubernetesResource group) {
-            Map<String, Object> spec = new HashMap<>(group.get("spec"));
-            spec.put("remediation", Map.of("mode", "Enforce", "nodeAction", "Cordon", "maxActions", 50));
-            group.setAdditionalProperty("spec", spec);
-        }
+        SampleWorkload.setSpec(
+                item, "remediation", Map.of("mode", "Enforce", "nodeAction", "Cordon", "maxActions", 50));
     }
 
     private static void runShell(HasMetadata item) {
@@ -79,26 +73,17 @@ final class LivingGroup implements AutoCloseable {
         }
     }
 
+    SampleWorkload workload() {
+        return workload;
+    }
+
     String namespace() {
         return workload.namespace();
     }
 
     /** Returns the running and pending pods, ordered by node and name. */
     List<MemberPod> pods() {
-        Set<String> finished = site
-                .client()
-                .pods()
-                .inNamespace(namespace())
-                .withLabel("app", SampleWorkload.NAME)
-                .list()
-                .getItems()
-                .stream()
-                .filter(pod -> FINISHED.contains(pod.getStatus().getPhase()))
-                .map(pod -> pod.getMetadata().getUid())
-                .collect(Collectors.toSet());
-        return workload.pods().stream()
-                .filter(pod -> !finished.contains(pod.uid()))
-                .toList();
+        return workload.pods(pod -> !FINISHED.contains(pod.getStatus().getPhase()));
     }
 
     GroupState newest() {

@@ -16,26 +16,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What happens to nodes: people work on them, and they lose their power. */
-final class NodeLife {
+record NodeLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup trainer, LivingGroup store) {
     private static final Duration KUBECTL = Duration.ofMinutes(4);
     /** Half of a Lease, and a minute more where the leader has just changed. */
     private static final Duration CORDONED = Duration.ofSeconds(120);
     /** Longer than a node must be well before the operator undoes its own cordon. */
     private static final Duration WORK = Duration.ofSeconds(45);
-
-    private final Site site;
-    private final EmbeddedCluster cluster;
-    private final Diary diary;
-    private final LivingGroup trainer;
-    private final LivingGroup store;
-
-    NodeLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup trainer, LivingGroup store) {
-        this.site = site;
-        this.cluster = cluster;
-        this.diary = diary;
-        this.trainer = trainer;
-        this.store = store;
-    }
 
     Happening drain() {
         return new Happening("node drained", this::drained);

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Instant;
 import java.util.List;
@@ -33,8 +32,9 @@ final class PodBook implements AutoCloseable {
     private final SharedIndexInformer<Pod> informer;
 
     PodBook(KubernetesClient client) {
-        this.informer =
-                Informers.start(client.pods().inAnyNamespace().withLabel("app", SampleWorkload.NAME), new Arrivals());
+        this.informer = Informers.start(
+                client.pods().inAnyNamespace().withLabel("app", SampleWorkload.NAME),
+                new Informers.Handler<>(this::arrive, this::arrive));
     }
 
     /** The node of the pod with that UID, empty if it never had any. */
@@ -74,22 +74,5 @@ final class PodBook implements AutoCloseable {
     @Override
     public void close() {
         informer.close();
-    }
-
-    private final class Arrivals implements ResourceEventHandler<Pod> {
-        @Override
-        public void onAdd(Pod pod) {
-            arrive(pod);
-        }
-
-        @Override
-        public void onUpdate(Pod before, Pod pod) {
-            arrive(pod);
-        }
-
-        @Override
-        public void onDelete(Pod pod, boolean finalStateUnknown) {
-            arrive(pod);
-        }
     }
 }

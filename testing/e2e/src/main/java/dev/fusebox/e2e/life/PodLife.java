@@ -10,27 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** What happens to pods. None of it calls for the operator. */
-final class PodLife {
+/**
+ * What happens to pods. None of it calls for the operator.
+ *
+ * @param trainer of a Deployment
+ * @param store of a StatefulSet
+ */
+record PodLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup trainer, LivingGroup store) {
     private static final int WORKERS = 3;
-
-    private final Site site;
-    private final EmbeddedCluster cluster;
-    private final Diary diary;
-    private final LivingGroup trainer;
-    private final LivingGroup store;
-
-    /**
-     * @param trainer of a Deployment
-     * @param store of a StatefulSet
-     */
-    PodLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup trainer, LivingGroup store) {
-        this.site = site;
-        this.cluster = cluster;
-        this.diary = diary;
-        this.trainer = trainer;
-        this.store = store;
-    }
 
     /** In an order in which nothing hides what might still be done about the one before: they take turns with the groups. */
     List<Happening> all() {

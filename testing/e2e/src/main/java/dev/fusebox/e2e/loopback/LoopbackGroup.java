@@ -2,7 +2,7 @@ package dev.fusebox.e2e.loopback;
 
 import dev.fusebox.e2e.command.Cleanup;
 import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
+import dev.fusebox.e2e.command.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,14 +92,7 @@ public final class LoopbackGroup implements AutoCloseable {
 
     /** Whether that came true in time. */
     public static boolean within(Duration patience, BooleanSupplier wanted) {
-        long deadlineNanos = System.nanoTime() + patience.toNanos();
-        while (!wanted.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNanos > 0) {
-                return false;
-            }
-            Pause.sleep(LOOK);
-        }
-        return true;
+        return Patience.within(patience, LOOK, wanted);
     }
 
     private void writeRoster() {

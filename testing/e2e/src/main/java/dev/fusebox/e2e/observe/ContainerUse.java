@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.fusebox.e2e.cluster.MemberPod;
 import dev.fusebox.e2e.command.CommandFailure;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -23,11 +22,7 @@ public record ContainerUse(String pod, long cpuNanos, long residentBytes, long a
 
     /** Readings for these pods, in their order. */
     public static List<ContainerUse> ofAgents(KubernetesClient client, String namespace, List<MemberPod> pods) {
-        List<ContainerUse> all = new ArrayList<>();
-        for (MemberPod pod : pods) {
-            all.add(ofAgent(client, namespace, pod));
-        }
-        return all;
+        return pods.stream().map(pod -> ofAgent(client, namespace, pod)).toList();
     }
 
     /** The share of one core that was used since an earlier reading. */

@@ -5,15 +5,12 @@ import dev.fusebox.e2e.command.CommandFailure;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
@@ -32,8 +29,6 @@ public final class GroupWatch implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final String name;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition arrived = lock.newCondition();
     private final List<GroupState> states = new ArrayList<>();
     private final SharedIndexInformer<GenericKubernetesResource> informer;
 
@@ -44,7 +39,7 @@ public final class GroupWatch implements AutoCloseable {
                 client.genericKubernetesResources(FAILURE_GROUPS)
                         .inNamespace(namespace)
                         .withName(name),
-                new Arrivals());
+                new Informers.Handler<>(this::arrive, gone -> {}));
     }
 
     /** {@code namespace/name}. */
@@ -53,13 +48,9 @@ public final class GroupWatch implements AutoCloseable {
     }
 
     /** Everything that arrived so far, oldest first. */
-    public List<GroupState> states() {
-        lock.lock();
-        try {
-            return List.copyOf(states);
-        } finally {
-            lock.unlock();
-        }
+    public synchronized List<GroupState> states() {
+
+        return List.copyOf(states);
     }
 
     public Optional<GroupState> newest() {
@@ -68,23 +59,19 @@ public final class GroupWatch implements AutoCloseable {
     }
 
     /** The first state that fits, of those that arrived or arrive in time; empty if none does. */
-    public Optional<GroupState> first(Predicate<GroupState> wanted, Duration patience) {
+    public synchronized Optional<GroupState> first(Predicate<GroupState> wanted, Duration patience) {
         long deadlineNanos = System.nanoTime() + patience.toNanos();
-        lock.lock();
-        try {
-            int seen = 0;
-            while (true) {
-                for (; seen < states.size(); seen++) {
-                    if (wanted.test(states.get(seen))) {
-                        return Optional.of(states.get(seen));
-                    }
-                }
-                if (!waitUntil(deadlineNanos)) {
-                    return Optional.empty();
+
+        int seen = 0;
+        while (true) {
+            for (; seen < states.size(); seen++) {
+                if (wanted.test(states.get(seen))) {
+                    return Optional.of(states.get(seen));
                 }
             }
-        } finally {
-            lock.unlock();
+            if (!waitUntil(deadlineNanos)) {
+                return Optional.empty();
+            }
         }
     }
 
@@ -93,20 +80,16 @@ public final class GroupWatch implements AutoCloseable {
      *
      * @throws CommandFailure that tells what was waited for and what the newest state is, if none does in time
      */
-    public GroupState await(String what, Predicate<GroupState> wanted, Duration patience) {
+    public synchronized GroupState await(String what, Predicate<GroupState> wanted, Duration patience) {
         long deadlineNanos = System.nanoTime() + patience.toNanos();
-        lock.lock();
-        try {
-            while (states.isEmpty() || !wanted.test(states.getLast())) {
-                if (!waitUntil(deadlineNanos)) {
-                    throw new CommandFailure("FailureGroup " + name + ": not " + what + " after " + patience.toSeconds()
-                            + " s; newest: " + (states.isEmpty() ? "nothing" : states.getLast()));
-                }
+
+        while (states.isEmpty() || !wanted.test(states.getLast())) {
+            if (!waitUntil(deadlineNanos)) {
+                throw new CommandFailure("FailureGroup " + name + ": not " + what + " after " + patience.toSeconds()
+                        + " s; newest: " + (states.isEmpty() ? "nothing" : states.getLast()));
             }
-            return states.getLast();
-        } finally {
-            lock.unlock();
         }
+        return states.getLast();
     }
 
     @Override
@@ -114,13 +97,14 @@ public final class GroupWatch implements AutoCloseable {
         informer.close();
     }
 
-    private boolean waitUntil(long deadlineNanos) {
+    private synchronized boolean waitUntil(long deadlineNanos) {
         long leftNanos = deadlineNanos - System.nanoTime();
         if (leftNanos <= 0) {
             return false;
         }
         try {
-            return arrived.await(leftNanos, TimeUnit.NANOSECONDS) || deadlineNanos - System.nanoTime() > 0;
+            TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
+            return true;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new CommandFailure("interrupted while waiting for FailureGroup " + name, interrupted);
@@ -129,29 +113,10 @@ public final class GroupWatch implements AutoCloseable {
 
     private void arrive(GenericKubernetesResource group) {
         GroupState state = GroupState.of(JSON.valueToTree(group), System.nanoTime());
-        lock.lock();
-        try {
+
+        synchronized (this) {
             states.add(state);
-            arrived.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private final class Arrivals implements ResourceEventHandler<GenericKubernetesResource> {
-        @Override
-        public void onAdd(GenericKubernetesResource group) {
-            arrive(group);
-        }
-
-        @Override
-        public void onUpdate(GenericKubernetesResource before, GenericKubernetesResource group) {
-            arrive(group);
-        }
-
-        @Override
-        public void onDelete(GenericKubernetesResource group, boolean finalStateUnknown) {
-            // A group that is gone has no more states.
+            notifyAll();
         }
     }
 }

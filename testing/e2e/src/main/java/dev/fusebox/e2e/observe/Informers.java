@@ -3,6 +3,7 @@ package dev.fusebox.e2e.observe;
 import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.util.function.Consumer;
 
 /** Watches that outlive every outage. */
 public final class Informers {
@@ -14,5 +15,23 @@ public final class Informers {
                 what.runnableInformer(0).addEventHandler(arrivals).exceptionHandler((started, fault) -> started);
         informer.run();
         return informer;
+    }
+
+    /** Passes on each object that is added or changed, and each that is deleted. */
+    public record Handler<T>(Consumer<T> changed, Consumer<T> deleted) implements ResourceEventHandler<T> {
+        @Override
+        public void onAdd(T object) {
+            changed.accept(object);
+        }
+
+        @Override
+        public void onUpdate(T before, T object) {
+            changed.accept(object);
+        }
+
+        @Override
+        public void onDelete(T object, boolean finalStateUnknown) {
+            deleted.accept(object);
+        }
     }
 }

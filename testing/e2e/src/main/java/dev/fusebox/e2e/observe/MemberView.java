@@ -61,17 +61,6 @@ public final class MemberView {
         return logs;
     }
 
-    /** What the pod's application printed before its container was started anew; empty if it never was. */
-    public Optional<SampleLog> previousLog(MemberPod pod) {
-        return reached(() -> client.pods()
-                        .inNamespace(namespace)
-                        .withName(pod.name())
-                        .inContainer(SampleWorkload.APPLICATION)
-                        .terminated()
-                        .getLog())
-                .map(text -> SampleLog.read(pod.name(), text));
-    }
-
     /** The metrics of a pod's agent, empty if it cannot be reached. */
     public Optional<Metrics> agentMetrics(MemberPod pod) {
         String path = "/api/v1/namespaces/" + namespace + "/pods/" + pod.name() + ":" + AGENT_PORT + "/proxy/metrics";
