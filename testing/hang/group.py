@@ -82,11 +82,11 @@ class Group:
         spec["nodeName"] = f"node{rank % 3 + 1}"
         return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": f"rank-{rank}", "labels": {"app": "job"}}, "spec": spec}
 
-    def kubectl(self, *words, text=None):
-        return kubectl("-n", self.namespace, *words, text=text)
+    def kubectl(self, *words):
+        return kubectl("-n", self.namespace, *words)
 
     def apply(self, *objects):
-        self.kubectl("apply", "-f", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+        cluster.apply(*objects, namespace=self.namespace)
 
     def follow(self, command, read):
         process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
@@ -131,10 +131,7 @@ class Group:
         return [event for event in self.events if event["name"] == name and event["at"] > after]
 
     def until(self, what, condition, seconds=180):
-        found = cluster.wait(condition, seconds)
-        if not found:
-            raise TimeoutError(f"{self.namespace}: waited {seconds} s for {what}; the condition is {self.conditions[-1]}")
-        return found
+        return cluster.until(what, condition, seconds, lambda: f"the condition in {self.namespace} is {self.conditions[-1]}")
 
     def until_progressing(self):
         """Waits for the condition True in an epoch that has not burnt."""

@@ -1,4 +1,4 @@
-/** {@code testing/calm/run}: what healthy groups go through unharmed, measured on the real thing. */
+/** {@code ./fusebox measure calm}: what healthy groups go through unharmed, measured on the real thing. */
 @NullMarked
 package dev.fusebox.e2e.calm;
 
