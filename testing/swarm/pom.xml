@@ -11,7 +11,7 @@
   </parent>
   <artifactId>fusebox-swarm</artifactId>
   <name>Fusebox swarm</name>
-  <description>Thousands of agents' streams in one process, and what they cost the operator; testing/swarm/run measures it.</description>
+  <description>Thousands of agents' streams in one process, and what they cost the operator; ./fusebox measure swarm measures it.</description>
 
   <dependencies>
     <dependency>

@@ -15,9 +15,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The command line of {@code testing/swarm/run}. */
+/** The command line of {@code ./fusebox measure swarm}. */
 @Command(
-        name = "testing/swarm/run",
+        name = "./fusebox measure swarm",
         sortOptions = false,
         usageHelpAutoWidth = true,
         description = {
@@ -151,12 +151,12 @@ public final class Main implements Callable<Integer> {
         OF_AGENTS.setLevel(Level.OFF);
         CommandLine line = new CommandLine(new Main())
                 .setParameterExceptionHandler((wrong, words) -> {
-                    System.err.println("testing/swarm/run: " + wrong.getMessage() + "; see testing/swarm/run --help");
+                    System.err.println("./fusebox measure swarm: " + wrong.getMessage() + "; see ./fusebox measure swarm --help");
                     return CommandLine.ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((failure, command, result) -> {
                     if (failure instanceof CommandFailure || failure instanceof IllegalArgumentException) {
-                        System.err.println("testing/swarm/run: " + failure.getMessage());
+                        System.err.println("./fusebox measure swarm: " + failure.getMessage());
                     } else {
                         failure.printStackTrace();
                     }
@@ -172,7 +172,7 @@ public final class Main implements Callable<Integer> {
             runner.interrupt();
             try {
                 if (!ended.await(CLEAN_UP_SECONDS, TimeUnit.SECONDS)) {
-                    System.err.println("testing/swarm/run: not everything was cleaned up");
+                    System.err.println("./fusebox measure swarm: not everything was cleaned up");
                 }
             } catch (InterruptedException hurry) {
                 Thread.currentThread().interrupt();
