@@ -102,14 +102,8 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         Optional<FailureGroup> current = groups.mustRead(copy)
                 ? Optional.ofNullable(context.getClient().resource(copy).get())
                 : Optional.of(copy);
-        current.ifPresent(group -> groups.compare(copy, group));
-        UpdateControl<FailureGroup> update = current.flatMap(
-                        group -> next(group, context).map(status -> update(group, status)))
+        return current.flatMap(group -> next(group, context).map(status -> update(group, status)))
                 .orElseGet(UpdateControl::noUpdate);
-        if (update.isPatchStatus()) {
-            groups.markOutdated(copy);
-        }
-        return update;
     }
 
     /** Passes the group to the hub and returns the desired status; empty if there is none to write. */

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -23,8 +24,8 @@ public final class GroupSync {
     private final Hub hub;
     private final Consumer<HubInput> inputs;
 
-    /** By key: the resource version of a cached copy that is known to be older than the stored group. */
-    private final Map<String, String> outdated = new ConcurrentHashMap<>();
+    /** By key: the fingerprint of the last desired status, which a cached copy has once it is up to date. */
+    private final Map<String, Integer> desired = new ConcurrentHashMap<>();
 
     /** Creates the steps for a hub. {@code inputs} queues an input for it. */
     public GroupSync(Hub hub, Consumer<HubInput> inputs) {
@@ -39,7 +40,7 @@ public final class GroupSync {
 
     /** Reports the group's deletion to the hub. */
     public void deleted(FailureGroup group) {
-        outdated.remove(key(group));
+        desired.remove(key(group));
         inputs.accept(new HubInput.GroupDeleted(key(group), group.getMetadata().getUid()));
     }
 
@@ -48,19 +49,9 @@ public final class GroupSync {
      * leader, or lacks one of this leader.
      */
     public boolean mustRead(FailureGroup copy) {
-        return published(copy).isEmpty() || version(copy).equals(outdated.get(key(copy)));
-    }
-
-    /** Records the cached copy as outdated if the API server has returned another version. */
-    public void compare(FailureGroup copy, FailureGroup stored) {
-        if (!version(copy).equals(version(stored))) {
-            markOutdated(copy);
-        }
-    }
-
-    /** Records the cached copy as outdated, because the status is about to be written. */
-    public void markOutdated(FailureGroup copy) {
-        outdated.put(key(copy), version(copy));
+        return published(copy).isEmpty()
+                || copy.getStatus() == null
+                || !Objects.equals(fingerprint(copy, copy.getStatus()), desired.get(key(copy)));
     }
 
     /** Tells the hub if the group's status has the epoch and fuse that the hub has published. */
@@ -88,7 +79,10 @@ public final class GroupSync {
                     wall));
         }
         confirmEpoch(group);
-        return published(group).map(state -> StatusComposer.compose(state, stored, wall));
+        Optional<FailureGroupStatus> status =
+                published(group).map(state -> StatusComposer.compose(state, stored, wall));
+        status.ifPresent(next -> desired.put(key(group), fingerprint(group, next)));
+        return status;
     }
 
     /** Returns whether writing that status would change nothing. */
@@ -109,7 +103,7 @@ public final class GroupSync {
         document.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(group.getMetadata().getNamespace())
                 .withName(group.getMetadata().getName())
-                .withResourceVersion(version(group))
+                .withResourceVersion(group.getMetadata().getResourceVersion())
                 .build());
         document.setStatus(StatusComposer.summary(status));
         return document;
@@ -124,7 +118,7 @@ public final class GroupSync {
         return hub.published(key(group), group.getMetadata().getUid());
     }
 
-    private static String version(FailureGroup group) {
-        return group.getMetadata().getResourceVersion();
+    private static int fingerprint(FailureGroup group, FailureGroupStatus status) {
+        return Objects.hash(group.getMetadata().getGeneration(), Serialization.asJson(StatusComposer.summary(status)));
     }
 }

@@ -72,15 +72,20 @@ class GroupSyncTest {
         for (long tick = 1; tick <= 10; tick++) {
             hub.advance(new Moment(tick * 200_000_000L, Instant.EPOCH, true, 0));
         }
-        sync.compare(version("7"), version("7"));
-        assertThat(sync.mustRead(version("7"))).isFalse();
+        FailureGroup written = version("8");
+        written.setStatus(sync.sync(version("7"), 0, Instant.EPOCH).orElseThrow());
+        assertThat(sync.mustRead(version("7")))
+                .as("before the watch has the write")
+                .isTrue();
+        assertThat(sync.mustRead(written)).isFalse();
 
-        sync.markOutdated(version("7"));
-        assertThat(sync.mustRead(version("7"))).as("after a write").isTrue();
-        assertThat(sync.mustRead(version("8"))).as("once the watch has it").isFalse();
-
-        sync.compare(version("8"), version("9"));
-        assertThat(sync.mustRead(version("8"))).as("behind the API server").isTrue();
+        written.getMetadata().setGeneration(2L);
+        assertThat(sync.mustRead(written)).as("with another spec").isTrue();
+        written.getMetadata().setGeneration(1L);
+        written.getStatus().epoch = 8L;
+        assertThat(sync.mustRead(written))
+                .as("with the status of another writer")
+                .isTrue();
     }
 
     private static FailureGroup version(String version) {

@@ -151,7 +151,8 @@ public final class Main implements Callable<Integer> {
         OF_AGENTS.setLevel(Level.OFF);
         CommandLine line = new CommandLine(new Main())
                 .setParameterExceptionHandler((wrong, words) -> {
-                    System.err.println("./fusebox measure swarm: " + wrong.getMessage() + "; see ./fusebox measure swarm --help");
+                    System.err.println(
+                            "./fusebox measure swarm: " + wrong.getMessage() + "; see ./fusebox measure swarm --help");
                     return CommandLine.ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((failure, command, result) -> {

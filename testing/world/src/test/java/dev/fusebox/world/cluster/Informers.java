@@ -125,19 +125,17 @@ final class Informers {
         if (!world.api.isUp() || world.operators.groupsDelayed) {
             enqueue(key, World.nanos(1));
         } else if (!sync.mustRead(copy)) {
-            reconcile(copy, copy, path);
+            reconcile(copy, path);
         } else if (world.api.has(path)) {
-            reconcile(copy, ApiServer.convert(world.api.model.stored(path), FailureGroup.class), path);
+            reconcile(ApiServer.convert(world.api.model.stored(path), FailureGroup.class), path);
         }
     }
 
-    private void reconcile(FailureGroup copy, FailureGroup group, String path) {
-        sync.compare(copy, group);
+    private void reconcile(FailureGroup group, String path) {
         sync.sync(group, replica.process.nowNanos(), world.wall())
                 .filter(status -> !GroupSync.hasStatus(group, status))
                 .map(status -> GroupSync.document(group, status))
                 .ifPresent(document -> replica.process.after(DELAY_NANOS, () -> {
-                    sync.markOutdated(copy);
                     boolean written = world.api
                             .patch(
                                     path + "/status?fieldManager=fusebox-operator&force=true",
