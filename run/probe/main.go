@@ -6,18 +6,34 @@ package main
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"net"
 	"os"
 	"strings"
+	"syscall"
 	"time"
 )
 
-const timeout = 4 * time.Second
+const (
+	timeout = 4 * time.Second
+	pause   = 20 * time.Millisecond
+)
 
-func check(address string) error {
-	deadline := time.Now().Add(timeout)
-	connection, err := net.DialTimeout("tcp", address, timeout)
+// connect waits for the agent to listen. The pod's other containers start when the probe passes, and the kubelet would ask again only a second later.
+func connect(address string, deadline time.Time) (net.Conn, error) {
+	dialer := net.Dialer{Deadline: deadline}
+	for {
+		connection, err := dialer.Dial("tcp", address)
+		if !errors.Is(err, syscall.ECONNREFUSED) || time.Until(deadline) < 2*pause {
+			return connection, err
+		}
+		time.Sleep(pause)
+	}
+}
+
+func check(address string, deadline time.Time) error {
+	connection, err := connect(address, deadline)
 	if err != nil {
 		return err
 	}
@@ -40,7 +56,7 @@ func main() {
 		fmt.Fprintln(os.Stderr, "usage: probe PORT")
 		os.Exit(2)
 	}
-	if err := check(net.JoinHostPort(os.Getenv("FUSEBOX_POD_IP"), os.Args[1])); err != nil {
+	if err := check(net.JoinHostPort(os.Getenv("FUSEBOX_POD_IP"), os.Args[1]), time.Now().Add(timeout)); err != nil {
 		fmt.Fprintf(os.Stderr, "the agent has not started yet: %v\n", err)
 		os.Exit(1)
 	}

@@ -62,6 +62,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private final ProgressReporter progress = new ProgressReporter();
     private @Nullable OperatorStream current;
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
+    private long attemptNanos;
     private boolean outageLogged;
     private boolean begun;
     private ApplicationState reportedApplication = ApplicationState.APPLICATION_UNKNOWN;
@@ -297,7 +298,8 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             LOG.warning("not attached to the operator " + operator + " (" + why.getCode() + " " + why.getDescription()
                     + "): detection goes on, it is tried again");
         }
-        attachAfter(operator, reconnect.nextMilliseconds());
+        long spentMilliseconds = TimeUnit.NANOSECONDS.toMillis(clock.getAsLong() - attemptNanos);
+        attachAfter(operator, reconnect.nextMilliseconds(spentMilliseconds));
     }
 
     /** Stays out of the group, or leaves it: with an outdated roster this member would watch the wrong peers. */
@@ -327,6 +329,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private void attach(String target) {
         OperatorStream stream = new OperatorStream(connect.apply(target), this);
         current = stream;
+        attemptNanos = clock.getAsLong();
         stream.start();
         scheduler.after(TimeUnit.SECONDS.toNanos(ATTACH_TIMEOUT_SECONDS), () -> {
             if (!stream.isOpen()) {

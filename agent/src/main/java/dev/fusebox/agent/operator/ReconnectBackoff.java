@@ -30,8 +30,12 @@ final class ReconnectBackoff {
         justLost = true;
     }
 
-    /** Returns the delay before the next attempt. */
-    long nextMilliseconds() {
+    /**
+     * Returns the delay before the next attempt.
+     *
+     * @param spentMilliseconds how long the failed attempt took; it counts toward the delay, as in gRPC's own backoff
+     */
+    long nextMilliseconds(long spentMilliseconds) {
         if (justLost) {
             justLost = false;
             return 0;
@@ -42,7 +46,7 @@ final class ReconnectBackoff {
         } else {
             limitMilliseconds = Math.min(MAX_MILLISECONDS, 2 * limitMilliseconds);
         }
-        return next;
+        return Math.max(0, next - spentMilliseconds);
     }
 
     /**

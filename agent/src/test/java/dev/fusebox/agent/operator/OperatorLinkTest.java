@@ -383,11 +383,11 @@ class OperatorLinkTest {
     void aNewAgentTriesOftenAndOneThatLostItsStreamOnceAtOnce() {
         ReconnectBackoff reconnect = new ReconnectBackoff(new SplittableRandom(7));
         for (long limit : new long[] {200, 400, 800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000}) {
-            assertThat(reconnect.nextMilliseconds()).isBetween(0L, limit);
+            assertThat(reconnect.nextMilliseconds(0)).isBetween(0L, limit);
         }
         reconnect.attached();
-        assertThat(reconnect.nextMilliseconds()).isZero();
-        assertThat(reconnect.nextMilliseconds()).isBetween(0L, ReconnectBackoff.MAX_MILLISECONDS);
+        assertThat(reconnect.nextMilliseconds(0)).isZero();
+        assertThat(reconnect.nextMilliseconds(0)).isBetween(0L, ReconnectBackoff.MAX_MILLISECONDS);
         assertThat(reconnect.nextMillisecondsAfter(5_000)).isBetween(5_000L, 6_000L);
     }
 

@@ -11,7 +11,7 @@ class ReconnectBackoffTest {
     private long longestOf(int tries) {
         long longest = 0;
         for (int i = 0; i < tries; i++) {
-            longest = Math.max(longest, reconnect.nextMilliseconds());
+            longest = Math.max(longest, reconnect.nextMilliseconds(0));
         }
         return longest;
     }
@@ -26,9 +26,17 @@ class ReconnectBackoffTest {
     void whoLostAStreamLooksForTheNextLeaderBeforeItBacksOff() {
         reconnect.attached();
 
-        assertThat(reconnect.nextMilliseconds()).isZero();
+        assertThat(reconnect.nextMilliseconds(0)).isZero();
         assertThat(longestOf(40)).isBetween(500L, 2_000L);
         assertThat(longestOf(100)).isBetween(15_000L, ReconnectBackoff.MAX_MILLISECONDS);
+    }
+
+    @Test
+    void theTimeOfAFailedAttemptCountsTowardTheDelay() {
+        ReconnectBackoff twin = new ReconnectBackoff(new SplittableRandom(1));
+        for (int i = 0; i < 20; i++) {
+            assertThat(reconnect.nextMilliseconds(1_000)).isEqualTo(Math.max(0, twin.nextMilliseconds(0) - 1_000));
+        }
     }
 
     @Test

@@ -405,7 +405,7 @@ public final class GroupController {
         List<PodFact> first = ready.stream().limit(GroupSpec.MAX_MEMBERS).toList();
         boolean tooFewOut = members.leavesTooFewOut(uids(candidates), uids(first), spec.minMembers());
         boolean burnIsQueued = persisted.includes(epoch) && otherStoredNanos - burntNanos > 0;
-        boolean mayBegin = isConfirmed() || burnIsQueued || (persisted.isAway(nowNanos) && tooFewOut);
+        boolean mayBegin = isConfirmed() || burnIsQueued || (persisted.isOverdue(nowNanos) && tooFewOut);
         if (ready.size() < spec.minMembers()) {
             waiting.onPods(selected, uids(ready), spec.minMembers());
         } else if (!mayBegin || !settled || isTooSoon(nowNanos)) {
@@ -447,7 +447,7 @@ public final class GroupController {
                         .toList()));
         // A burnt epoch still gets a roster if that cancels its restarts.
         boolean matters = fuse == Fuse.FORMING || fuse == Fuse.INTACT || (fuse == Fuse.BURNT && members.spared());
-        boolean maySend = persisted.includes(epoch) || (persisted.isAway(nowNanos) && leftTooFewOut);
+        boolean maySend = persisted.includes(epoch) || (persisted.isOverdue(nowNanos) && leftTooFewOut);
         if (matters && maySend && takeover.isDone()) {
             pushes.addAll(members.rostersDue(agentStates::isAttached));
         }

@@ -5,8 +5,11 @@ package dev.fusebox.operator.health;
  * thread-safe; time is an argument.
  */
 final class PersistedEpoch {
-    /** A status write takes milliseconds. After a write is pending this long, the API server counts as unavailable. */
-    private static final long WRITE_NANOS = 2_000_000_000L;
+    /** A status write takes a fraction of this. An epoch that is safe without the write waits no longer for it. */
+    private static final long WRITE_NANOS = 200_000_000L;
+
+    /** After a write is pending this long, the API server counts as unavailable. */
+    private static final long OUTAGE_NANOS = 2_000_000_000L;
 
     /** Watches reconnect within this time after an outage. */
     static final long WATCH_NANOS = 35_000_000_000L;
@@ -32,7 +35,7 @@ final class PersistedEpoch {
     void update(GroupState.EpochState now, long nowNanos) {
         if (matches(now)) {
             upToDateNanos = nowNanos;
-        } else if (isAway(nowNanos)) {
+        } else if (nowNanos - upToDateNanos >= OUTAGE_NANOS) {
             awayNanos = nowNanos;
         }
     }
@@ -45,7 +48,7 @@ final class PersistedEpoch {
         return life.epoch() == epoch;
     }
 
-    boolean isAway(long nowNanos) {
+    boolean isOverdue(long nowNanos) {
         return nowNanos - upToDateNanos >= WRITE_NANOS;
     }
 
