@@ -37,10 +37,10 @@ final class AgentOptionsParser {
         Optional<String> operator = arguments.value("operator");
         if (roster.isPresent() && arguments.has("tls") == arguments.has("insecure")) {
             throw new UsageException(
-                    "--roster needs either --tls DIR or --insecure: plain text, on a network that you trust");
+                    "--roster needs either --tls DIR or, for plain text on a network that you trust, --insecure");
         }
         if (roster.isEmpty() && arguments.has("tls")) {
-            throw new UsageException("--tls belongs to --roster: with --operator, the operator gives certificates");
+            throw new UsageException("--tls needs --roster: with --operator, the operator issues the certificates");
         }
         if (roster.isPresent() == operator.isPresent()) {
             throw new UsageException("either --operator HOST:PORT or --roster FILE is needed");
@@ -51,7 +51,7 @@ final class AgentOptionsParser {
     private AgentOptions fromFile(Path file) throws UsageException {
         Optional<String> self = arguments.value("self");
         if (self.isEmpty()) {
-            throw new UsageException("--roster needs --self ID: which member of the roster this is");
+            throw new UsageException("--roster needs --self ID, the id of this member in the roster");
         }
         MemberId id = memberId("--self", self.get());
         Roster roster;
@@ -85,7 +85,7 @@ final class AgentOptionsParser {
 
     private AgentOptions fromOperator(String operator, Map<String, String> environment) throws UsageException {
         if (arguments.has("self")) {
-            throw new UsageException("--self belongs to --roster: with --operator, FUSEBOX_POD_UID says who this is");
+            throw new UsageException("--self needs --roster: with --operator, FUSEBOX_POD_UID identifies this member");
         }
         String address = hostAndPort(operator);
         String uid = environment.getOrDefault("FUSEBOX_POD_UID", "");
@@ -126,7 +126,7 @@ final class AgentOptionsParser {
         try {
             return Optional.of(InetAddresses.forString(address));
         } catch (IllegalArgumentException wrong) {
-            throw new UsageException("FUSEBOX_POD_IP is no IP address: \"" + address + "\"");
+            throw new UsageException("FUSEBOX_POD_IP is not an IP address: \"" + address + "\"");
         }
     }
 
@@ -169,7 +169,7 @@ final class AgentOptionsParser {
         try {
             return Path.of(value);
         } catch (InvalidPathException wrong) {
-            throw new UsageException("no path: " + wrong.getMessage());
+            throw new UsageException("invalid path: " + wrong.getMessage());
         }
     }
 
@@ -182,7 +182,8 @@ final class AgentOptionsParser {
         try {
             Files.createDirectories(folder);
         } catch (IOException failure) {
-            throw new UsageException("--" + option + " " + folder + " cannot be made: mount a writable folder there");
+            throw new UsageException(
+                    "--" + option + " " + folder + " cannot be created: mount a writable folder there");
         }
         if (!Files.isWritable(folder)) {
             throw new UsageException("--" + option + " " + folder + " is not writable: mount a writable folder there");

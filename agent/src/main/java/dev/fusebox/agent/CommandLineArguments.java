@@ -21,29 +21,28 @@ final class CommandLineArguments {
     private static final Options OPTIONS = new Options()
             .addOption(withValue("operator", "HOST:PORT", "Get rosters from the operator."))
             .addOption(withValue("roster", "FILE", "Read the roster from a JSON file, and follow its changes."))
-            .addOption(withValue("self", "ID", "With --roster: which member this is."))
+            .addOption(withValue("self", "ID", "With --roster: the id of this member in the roster."))
             .addOption(flag(
                     "insecure",
-                    "Plain text, and everybody is believed, for ever. Without it, TLS with all that have a certificate"
-                            + " as well."))
-            .addOption(withValue(
-                    "identity-dir",
-                    "DIR",
-                    "With --operator: the pod's token and the authorities. Default: /var/run/secrets/fusebox.dev."))
-            .addOption(withValue(
-                    "tls", "DIR", "With --roster: this member's certificate, in tls.key, tls.crt and ca.crt."))
+                    "Use plain text and accept any peer. Default: TLS with every peer that has a certificate."))
+            .addOption(
+                    withValue(
+                            "identity-dir",
+                            "DIR",
+                            "With --operator: folder with the pod's token and the CA certificates. Default: /var/run/secrets/fusebox.dev."))
+            .addOption(withValue("tls", "DIR", "With --roster: folder with this member's tls.key, tls.crt and ca.crt."))
             .addOption(flag("events", "Print a line \"EV <nanoTime> <event> <member>\" for each notice."))
             .addOption(flag(
                     "restart-in-place",
-                    "The pod has a restart rule that restarts all its containers when this agent exits with"
-                            + " 88. Without, it never does."))
+                    "Allow restarts in place. The pod needs a rule that restarts all its containers when this agent"
+                            + " exits with 88."))
             .addOption(flag(
                     "local-prestop",
-                    "The pod's preStop hook runs \"fusebox-run --prestop\". /prestop on the health port, which any pod can"
-                            + " reach, changes nothing then."))
+                    "The pod's preStop hook runs \"fusebox-run --prestop\". Ignore /prestop on the health port, which any"
+                            + " pod can reach."))
             .addOption(flag(
                     "require-client-header",
-                    "Refuse requests to the local API that have effects and lack the header Fusebox-Client."))
+                    "Require the header Fusebox-Client on local API requests that change something."))
             .addOption(withValue(
                     "state-dir",
                     "DIR",
@@ -55,16 +54,16 @@ final class CommandLineArguments {
             .addOption(withValue(
                     "peer-port",
                     "PORT",
-                    "For other agents. Default: that of the own address in the roster file, or 7946."))
-            .addOption(withValue("local-port", "PORT", "For the application, on 127.0.0.1. Default: 7117."))
+                    "Port for other agents. Default: this member's port in the roster file, or 7946."))
+            .addOption(withValue("local-port", "PORT", "Port for the application, on 127.0.0.1. Default: 7117."))
             .addOption(flag(
                     "print-endpoint", "Print the local API's address once it listens. Useful with --local-port 0."))
-            .addOption(withValue("health-port", "PORT", "Health and metrics. Default: 7118."))
+            .addOption(withValue("health-port", "PORT", "Port for health and metrics. Default: 7118."))
             .addOption(new Option("h", "help", false, "Show this help message and exit."))
             .addOption(new Option("V", "version", false, "Print version information and exit."));
 
     private static final String PURPOSE =
-            "Watches the members of a group together with the agents beside them, and tells the application at once"
+            "Watches the members of a group together with their agents, and notifies the application at once"
                     + " when one fails.";
 
     private static final String EXAMPLES = """

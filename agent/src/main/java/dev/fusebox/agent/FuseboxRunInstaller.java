@@ -42,7 +42,8 @@ record FuseboxRunInstaller(Path file) {
             Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rwxr-xr-x"));
             Files.move(next, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException failure) {
-            LOG.warning(target + " is not there, or not of this version: " + failure);
+            LOG.warning(
+                    "cannot install " + target + " (" + failure + "): it is missing or outdated; check --files-dir");
         }
     }
 }

@@ -68,7 +68,7 @@ record HealthView(
     public Optional<String> healthProblem() {
         return store.healthy()
                 ? Optional.empty()
-                : Optional.of("state cannot be kept: see the log, and check the folder of --state-dir");
+                : Optional.of("the agent cannot save its state: see its log, and check the folder of --state-dir");
     }
 
     @Override

@@ -33,20 +33,20 @@ public final class AgentMetrics {
     /** Renders the current metrics. On the loop's thread. */
     String page(HealthApi.Agent agent) {
         MetricsText text = new MetricsText();
-        text.head("fusebox_build_info", "gauge", "Which version runs.");
+        text.head("fusebox_build_info", "gauge", "Version of this agent.");
         text.sample("fusebox_build_info", label("component", "agent") + "," + label("version", version), 1);
         counter(text, "heartbeats_sent", "Heartbeats sent.", MetricCounter.HEARTBEATS_SENT);
         counter(text, "heartbeats_received", "Heartbeats received.", MetricCounter.HEARTBEATS_RECEIVED);
-        text.head("fusebox_suspicions_total", "counter", "Suspicions by what became of them.");
+        text.head("fusebox_suspicions_total", "counter", "Suspicions, by outcome.");
         suspicions(text, "raised", MetricCounter.SUSPICIONS_RAISED);
         suspicions(text, "refuted", MetricCounter.SUSPICIONS_REFUTED);
         suspicions(text, "confirmed", MetricCounter.SUSPICIONS_CONFIRMED);
-        counter(text, "own_stalls", "Times that this agent itself stood still.", MetricCounter.OWN_STALLS);
+        counter(text, "own_stalls", "Stalls of this agent.", MetricCounter.OWN_STALLS);
         rare(text, "fusebox_probe_rounds_total", "Probe rounds begun.", counts.of(MetricCounter.PROBE_ROUNDS));
         rare(
                 text,
                 "fusebox_retransmissions_total",
-                "Messages sent again for want of an acknowledgement.",
+                "Messages sent again because they were not acknowledged.",
                 counts.of(MetricCounter.RETRANSMISSIONS));
         rare(
                 text,
@@ -54,7 +54,7 @@ public final class AgentMetrics {
                 "Streams dropped because they were silent.",
                 counts.of(MetricCounter.STREAMS_RENEWED));
         drops(text);
-        text.single("fusebox_local_health_score", "gauge", "Local health, 0 (well) to 8.", agent.localHealth());
+        text.single("fusebox_local_health_score", "gauge", "Local health, 0 (healthy) to 8.", agent.localHealth());
         text.single(
                 "fusebox_operator_attached",
                 "gauge",
@@ -64,16 +64,12 @@ public final class AgentMetrics {
                 .ifPresent(left -> text.single(
                         "fusebox_certificate_expiry_seconds",
                         "gauge",
-                        "Seconds until this agent's certificate ends. It is renewed when half of its day is over.",
+                        "Seconds until this agent's certificate expires. The operator's are renewed after half of their lifetime.",
                         left.toSeconds()));
-        rare(
-                text,
-                "fusebox_application_progress_total",
-                "Times that the application said it makes progress.",
-                agent.progress());
+        rare(text, "fusebox_application_progress_total", "Progress reports from the application.", agent.progress());
         restarts(text, agent);
         String checks = "fusebox_application_checks_total";
-        text.head(checks, "counter", "Looks at the application, from the first that found it well.");
+        text.head(checks, "counter", "Application checks, counted from the first success.");
         if (agent.checksSucceeded() + agent.checksMissed() > 0) {
             text.sample(checks, label("outcome", "well"), agent.checksSucceeded());
             text.sample(checks, label("outcome", "miss"), agent.checksMissed());
@@ -112,7 +108,7 @@ public final class AgentMetrics {
 
     private static void restarts(MetricsText text, HealthApi.Agent agent) {
         String name = "fusebox_restarts_total";
-        text.head(name, "counter", "Reasons to restart this pod's containers, by what became of them.");
+        text.head(name, "counter", "Reasons to restart this pod's containers, by outcome.");
         for (RestartOutcome outcome : RestartOutcome.values()) {
             // An alert on restarts that were carried out must see the first one.
             if (outcome == RestartOutcome.BURN || outcome == RestartOutcome.ORDER || agent.restarts(outcome) > 0) {

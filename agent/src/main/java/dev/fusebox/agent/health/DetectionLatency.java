@@ -26,7 +26,7 @@ public final class DetectionLatency implements NoticeListener {
 
     void writeTo(MetricsText text) {
         String name = "fusebox_detection_latency_seconds";
-        text.head(name, "histogram", "From the first suspicion of a subject of the cause to telling the application.");
+        text.head(name, "histogram", "Time from the first suspicion of a failed member to notifying the application.");
         for (int i = 0; i < BOUNDS_SECONDS.length; i++) {
             text.sample(name + "_bucket", "le=\"" + BOUNDS_SECONDS[i] + "\"", buckets[i]);
         }

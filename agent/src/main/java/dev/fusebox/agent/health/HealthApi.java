@@ -62,7 +62,7 @@ public final class HealthApi implements RequestHandler {
         } else if (request.is("GET", "prestop")) {
             prestop(responder);
         } else {
-            responder.error(404, "nothing is here: see /healthz and /metrics");
+            responder.error(404, "unknown path: use /healthz and /metrics");
         }
     }
 

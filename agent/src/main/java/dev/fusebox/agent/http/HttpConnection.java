@@ -58,7 +58,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
         Answer answer = new Answer(context, HttpUtil.isKeepAlive(message));
         if (message.decoderResult().isFailure()) {
-            answer.error(400, "this is no HTTP/1.1 request that is understood here");
+            answer.error(400, "the request is not valid HTTP/1.1, or uses a feature that the agent lacks");
             return;
         }
         if (message.content().readableBytes() > Request.MAX_BODY_BYTES) {
@@ -68,7 +68,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         Optional<List<String>> path = path(message.uri());
         Optional<Map<String, String>> query = query(message.uri());
         if (path.isEmpty() || query.isEmpty()) {
-            answer.error(400, "the path or query is not well encoded");
+            answer.error(400, "the path or query is not correctly URL-encoded");
             return;
         }
         handler.handle(

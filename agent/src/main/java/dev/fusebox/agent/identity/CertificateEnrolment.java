@@ -202,10 +202,9 @@ public final class CertificateEnrolment {
         if (mode != before) {
             LOG.info(
                     switch (mode) {
-                        case NONE ->
-                            "this installation gives certificates now: this agent calls the operator once it has one";
+                        case NONE -> "the operator issues certificates now: this agent connects once it has one";
                         case PLAIN_TEXT -> "this agent calls the operator in plain text: " + folder.whyPlainText();
-                        case CERTIFICATE -> "this agent has a certificate: it talks in TLS to all that have one";
+                        case CERTIFICATE -> "this agent has a certificate: it uses TLS with every peer that has one";
                     });
             missingSince = Instant.MAX;
             changed.run();
@@ -310,7 +309,7 @@ public final class CertificateEnrolment {
                 cause,
                 why
                         + own.map(credential -> ". This agent keeps its certificate until " + credential.end())
-                                .orElse(". This agent does not call the operator without one")
+                                .orElse(". This agent cannot attach to the operator without one")
                         + ", and asks again",
                 clock.instant());
         reconcileAfter(1 + random.nextLong(retryMilliseconds));

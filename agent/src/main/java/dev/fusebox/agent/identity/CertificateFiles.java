@@ -65,7 +65,7 @@ public final class CertificateFiles {
         try {
             load();
         } catch (IOException broken) {
-            LOG.warning("certificate not changed: " + broken.getMessage());
+            LOG.warning("keeping the current certificate: " + broken.getMessage());
         }
         credentials.own().ifPresent(this::warnOfExpiry);
     }

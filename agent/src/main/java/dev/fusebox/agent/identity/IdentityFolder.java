@@ -46,15 +46,15 @@ public final class IdentityFolder {
         return hasToken()
                 ? plainText + " says that this installation gives no certificates"
                 : "this pod has no " + token
-                        + ". For a certificate, give the pod the sidecar's present template, which mounts it";
+                        + ". For a certificate, recreate the pod with the current sidecar template, which mounts it";
     }
 
     /** Returns a message that says that the ConfigMap is missing, and what to do. */
     String missingAuthorities() {
         return "this agent waits for " + authorities
-                + ", and calls the operator once it has a certificate. The operator makes that file as the ConfigMap"
-                + " fusebox-authorities of this namespace, and the kubelet brings it within two minutes. If it does not come, see"
-                + " whether the operator runs";
+                + ", and calls the operator once it has a certificate. The operator writes that file to the ConfigMap"
+                + " fusebox-authorities of this namespace, and the kubelet mounts it within two minutes."
+                + " If it does not appear, check that the operator runs";
     }
 
     String token() throws IOException {

@@ -66,7 +66,7 @@ public final class CommandFailures {
     void serve(String group, long currentEpoch, HttpResponder responder) {
         FirstError first = byGroup.get(group);
         if (first == null || first.getEpoch() != currentEpoch - 1) {
-            responder.error(404, "no command's failure is known to have ended the previous epoch");
+            responder.error(404, "this agent knows of no failed command in the previous epoch");
             return;
         }
         responder.json(200, Json.object(json -> {

@@ -52,7 +52,7 @@ final class GroupBarrier {
         } else if (timeout.isEmpty()) {
             responder.error(400, "timeoutMilliseconds must be a whole number from 1 to " + MAX_MILLISECONDS);
         } else if (waiters.size() >= MAX_WAITING) {
-            responder.error(429, "there are " + MAX_WAITING + " that wait already: close one");
+            responder.error(429, MAX_WAITING + " requests are already waiting, which is the limit: close one");
         } else {
             Waiter waiter = new Waiter(name, epoch.getAsLong(), responder);
             if (!waiter.answered()) {
@@ -157,12 +157,12 @@ final class GroupBarrier {
             String now =
                     switch (lookup.apply(name)) {
                         case GroupLookup.Found found ->
-                            "it is " + GroupJson.apiName(found.view().fuse()) + " under epoch "
+                            "it is " + GroupJson.apiName(found.view().fuse()) + " in epoch "
                                     + found.view().groupEpoch().epoch();
                         case GroupLookup.Ambiguous several -> several.reason();
                         case GroupLookup.Unknown unknown -> unknown.reason();
                     };
-            responder.error(504, "the group did not become Intact under epoch " + epoch + " or later in time: " + now);
+            responder.error(504, "the group did not become Intact in epoch " + epoch + " or later in time: " + now);
         }
     }
 }

@@ -19,7 +19,7 @@ sealed interface GroupLookup {
     /** Several groups match. */
     record Ambiguous(String name) implements GroupLookup {
         String reason() {
-            return "several groups are called \"" + name + "\": use the whole name, URL-encoded";
+            return "several groups are called \"" + name + "\": use the full name, URL-encoded";
         }
     }
 

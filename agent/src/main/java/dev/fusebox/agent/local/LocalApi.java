@@ -185,7 +185,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         } else {
             responder.error(
                     404,
-                    "nothing is here: see /v1/groups, /v1/events, /v1/lifeline, /v1/progress, /v1/leave, /v1/terminating");
+                    "unknown path: use /v1/groups, /v1/events, /v1/lifeline, /v1/progress, /v1/leave, /v1/terminating");
         }
     }
 

@@ -108,7 +108,8 @@ public final class GroupStatusFiles implements NoticeListener {
             replace(group, "members.json", members + "\n");
             replace(group, "fuse", fuse + "\n");
         } catch (IOException failure) {
-            LOG.warning("files of " + groupEpoch + " are not up to date: " + failure);
+            LOG.warning("cannot write the files of " + groupEpoch + " (" + failure
+                    + "): they are out of date until the next change; check --files-dir");
         }
     }
 

@@ -105,7 +105,7 @@ public final class TransitionLog implements NoticeListener {
     private void summarize(EpochLog log, Notice notice) {
         switch (notice) {
             case Notice.MemberSuspected n -> add(log, Level.INFO, "suspected", n.subject());
-            case Notice.MemberRefuted n -> add(log, Level.INFO, "refuted", n.subject());
+            case Notice.MemberRefuted n -> add(log, Level.INFO, "suspicion refuted", n.subject());
             case Notice.MemberFailed n ->
                 add(
                         log,
@@ -121,7 +121,7 @@ public final class TransitionLog implements NoticeListener {
                 add(
                         log,
                         Level.WARNING,
-                        n.blindObservers().isEmpty() ? "links well again" : "bad links to",
+                        n.blindObservers().isEmpty() ? "links restored to" : "broken links to",
                         n.subject());
             case Notice.MembersReported n -> {}
             case Notice.RosterAcknowledged n -> {}
@@ -157,7 +157,7 @@ public final class TransitionLog implements NoticeListener {
         switch (notice) {
             case Notice.MemberSuspected n ->
                 log(Level.INFO, n, n.subject() + " suspected, " + n.votes() + " of " + n.observers() + " votes");
-            case Notice.MemberRefuted n -> log(Level.INFO, n, n.subject() + " refuted");
+            case Notice.MemberRefuted n -> log(Level.INFO, n, "suspicion of " + n.subject() + " refuted");
             case Notice.MemberFailed n ->
                 log(
                         Level.WARNING,
@@ -174,8 +174,8 @@ public final class TransitionLog implements NoticeListener {
                         Level.WARNING,
                         n,
                         n.blindObservers().isEmpty()
-                                ? "links to " + n.subject() + " well again"
-                                : n.subject() + " not seen by " + n.blindObservers());
+                                ? "links to " + n.subject() + " restored"
+                                : n.subject() + " cannot be reached by " + n.blindObservers());
             case Notice.RosterAcknowledged n -> log(Level.INFO, n, "roster revision " + n.revision() + " in force");
             case Notice.HangDetected n ->
                 log(Level.WARNING, n, "hang detected. " + n.hang().text());
@@ -213,7 +213,7 @@ public final class TransitionLog implements NoticeListener {
                         + member.map(RosterMember::address)
                                 .map(address -> ", TCP " + address.substring(address.lastIndexOf(':') + 1))
                                 .orElse("")
-                : name + " missing: never heard";
+                : name + " missing: it did not answer within the startup grace period; check its agent's log";
     }
 
     private void log(Level level, Notice notice, String what) {

@@ -109,7 +109,7 @@ final class PeerServer {
             ServerCall<Optional<PeerMessage>, Optional<PeerMessage>> call) {
         if (unidentified >= MAX_UNIDENTIFIED) {
             counts.count(DropReason.UNIDENTIFIED);
-            return refuse(call, "too many strangers at once");
+            return refuse(call, "too many streams from unidentified callers");
         }
         unidentified++;
         AcceptedStream stream = new AcceptedStream(call, peerStreams, () -> unidentified--);

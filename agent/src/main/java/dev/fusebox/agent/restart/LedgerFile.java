@@ -52,7 +52,10 @@ public final class LedgerFile {
             file.write(encode(ledger));
             return true;
         } catch (IOException failure) {
-            LOG.log(Level.SEVERE, "the ledger of restarts is not kept: {0}", failure.toString());
+            LOG.log(
+                    Level.SEVERE,
+                    "cannot write the ledger of restarts ({0}): this agent makes no restart that it cannot record; check --state-dir",
+                    failure.toString());
             return false;
         }
     }
@@ -95,7 +98,7 @@ public final class LedgerFile {
         RestartLedger ledger =
                 new RestartLedger(restarts, epochs, planned, orders, in.readLong(), in.readLong(), in.readLong());
         if (in.available() > 0) {
-            throw new IOException("it goes on behind its end");
+            throw new IOException("it has extra bytes at its end");
         }
         return ledger;
     }

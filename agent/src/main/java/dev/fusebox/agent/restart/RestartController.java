@@ -155,14 +155,15 @@ public final class RestartController implements NoticeListener {
         Optional<RestartLedger> ledger = store.ledger();
         Optional<BootTime> now = store.now();
         RestartOrderDecision decision = terminating
-                ? RestartOrderDecision.refused(RestartOutcome.REFUSED_ORDER, "the pod terminates")
+                ? RestartOrderDecision.refused(RestartOutcome.REFUSED_ORDER, "the pod is terminating")
                 : RestartOrderDecision.to(order, self, ruleOnPod, ledger, now.isPresent());
         if (decision.outcome() == OrderResult.Outcome.OBEYED) {
             RestartLedger obeyed = ending
                     ? ledger.orElseThrow().alsoObeyed(order.id())
                     : ledger.orElseThrow().obeyed(order.id(), now.orElseThrow());
             if (!store.save(obeyed.withLeaderEpoch(order.leaderEpoch()))) {
-                decision = RestartOrderDecision.refused(RestartOutcome.NO_LEDGER, "the restart cannot be kept on disk");
+                decision = RestartOrderDecision.refused(
+                        RestartOutcome.NO_LEDGER, "the restart cannot be recorded; check --state-dir");
             }
         }
         pod.answer(OrderResult.newBuilder()
@@ -226,10 +227,10 @@ public final class RestartController implements NoticeListener {
 
     private static String why(RestartOutcome refusal) {
         return switch (refusal) {
-            case NOT_ALLOWED -> "the operator did not allow it, as last heard";
+            case NOT_ALLOWED -> "the operator's last roster does not allow it; see the condition RemediationAllowed";
             case NO_RULE_ON_POD -> "the agent runs without --restart-in-place";
-            case NO_LEDGER -> "what was restarted before cannot be read; check --state-dir";
-            case BUDGET -> "spec.remediation.maxActions restarts were within windowSeconds";
+            case NO_LEDGER -> "the ledger of restarts cannot be read; check --state-dir";
+            case BUDGET -> "the restarts that spec.remediation.maxActions allows within windowSeconds are used up";
             case BURN, ORDER, REPEATED, SUPERSEDED, REFUSED_ORDER -> refusal.name();
         };
     }

@@ -28,7 +28,7 @@ record RestartOrderDecision(OrderResult.Outcome outcome, RestartOutcome counted,
         if (ledger.isEmpty() || !clock) {
             return refused(
                     RestartOutcome.NO_LEDGER,
-                    "what was restarted before cannot be read here: see the agent's log, and check --state-dir");
+                    "the ledger of restarts cannot be read: see the agent's log, and check --state-dir");
         }
         if (ledger.get().orders().contains(order.id())) {
             return new RestartOrderDecision(OrderResult.Outcome.REPEATED, RestartOutcome.REPEATED, "");
@@ -36,7 +36,7 @@ record RestartOrderDecision(OrderResult.Outcome outcome, RestartOutcome counted,
         if (!ruleOnPod) {
             return refused(
                     RestartOutcome.NO_RULE_ON_POD,
-                    "the pod has no restart rule for the agent's exit code, or the agent no --restart-in-place");
+                    "the pod has no restart rule for the agent's exit code, or the agent runs without --restart-in-place");
         }
         return new RestartOrderDecision(OrderResult.Outcome.OBEYED, RestartOutcome.ORDER, "");
     }

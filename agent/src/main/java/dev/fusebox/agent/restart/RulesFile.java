@@ -35,7 +35,8 @@ public final class RulesFile {
             Optional<byte[]> content = file.read();
             return content.isEmpty() ? List.of() : decode(content.get());
         } catch (IOException | IllegalArgumentException broken) {
-            LOG.warning("file " + file + " counts as none: " + broken.getMessage());
+            LOG.warning("ignoring the rules file " + file + " (" + broken.getMessage()
+                    + "): application checks and restarts in place wait for the next roster");
             return List.of();
         }
     }
@@ -44,7 +45,8 @@ public final class RulesFile {
         try {
             file.write(encode(rules));
         } catch (IOException failure) {
-            LOG.warning("what rosters say about this pod is not kept: " + failure);
+            LOG.warning("cannot write the rules file " + file + " (" + failure
+                    + "): if this agent restarts, it lacks the current rules until the next roster; check --state-dir");
         }
     }
 

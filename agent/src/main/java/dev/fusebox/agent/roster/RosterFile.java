@@ -36,10 +36,10 @@ public final class RosterFile {
             json.nextToken();
             fields.read(json);
             if (json.nextToken() != null) {
-                throw StrictJsonObject.wrong(json, "text behind the end of the object");
+                throw StrictJsonObject.wrong(json, "unexpected text after the JSON object");
             }
         } catch (JsonEOFException early) {
-            throw at(file, early.getLocation().getLineNr(), "it ends in the middle");
+            throw at(file, early.getLocation().getLineNr(), "unexpected end of file");
         } catch (JsonParseException broken) {
             throw at(file, broken.getLocation().getLineNr(), firstLine(broken.getOriginalMessage()));
         } catch (StrictJsonObject.InvalidJsonException wrong) {

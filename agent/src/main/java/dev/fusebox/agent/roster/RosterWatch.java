@@ -47,13 +47,13 @@ public final class RosterWatch {
                 current = read;
                 changed.accept(read);
             } else if (!read.equals(current)) {
-                LOG.warning(file + ": changed, but neither epoch nor revision rose: ignored");
+                LOG.warning("ignoring the change to " + file + ": raise its epoch or revision to apply it");
             }
         } catch (RosterFileException broken) {
-            LOG.warning("roster not changed: " + broken.getMessage());
+            LOG.warning("keeping the current roster: " + broken.getMessage());
         } catch (IOException gone) {
             if (!missing) {
-                LOG.warning("roster not changed: " + file + " cannot be read any more");
+                LOG.warning("keeping the current roster: " + file + " cannot be read any more");
             }
             missing = true;
         }

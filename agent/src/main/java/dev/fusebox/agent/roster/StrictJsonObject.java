@@ -114,7 +114,7 @@ final class StrictJsonObject {
 
     private static String text(JsonParser json, String key) throws IOException, InvalidJsonException {
         if (json.currentToken() != JsonToken.VALUE_STRING) {
-            throw wrong(json, key + " must be a text in quotes");
+            throw wrong(json, key + " must be a string");
         }
         return json.getText();
     }

@@ -53,7 +53,7 @@ public final class ChecksummedFile {
             return Optional.empty();
         }
         if (Files.size(file) > MAX_BYTES) {
-            throw new IOException("it is larger than any state");
+            throw new IOException("it is too large");
         }
         return Optional.of(content(Files.readAllBytes(file)));
     }
@@ -81,14 +81,14 @@ public final class ChecksummedFile {
     private byte[] content(byte[] bytes) throws IOException {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         if (bytes.length < HEADER_BYTES || in.getInt() != magic) {
-            throw new IOException("it is no state file");
+            throw new IOException("it has an unknown format");
         }
         int found = in.getInt();
         if (found != version) {
             throw new IOException("it has format version " + found + ", this agent reads " + version);
         }
         if (in.getInt() != bytes.length - HEADER_BYTES) {
-            throw new IOException("it is cut off");
+            throw new IOException("it is truncated");
         }
         int expected = in.getInt();
         CRC32C crc = new CRC32C();

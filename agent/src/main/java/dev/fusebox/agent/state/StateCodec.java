@@ -69,7 +69,7 @@ final class StateCodec {
             tombstones.add(GroupCodec.decode(present(dev.fusebox.proto.v1.GroupEpoch.parseDelimitedFrom(in))));
         }
         if (in.available() > 0) {
-            throw new IOException("it goes on behind its end");
+            throw new IOException("it has extra bytes at its end");
         }
         return new PersistedState(bootCounter, incarnation, new PersistedEpochs(groups, tombstones));
     }

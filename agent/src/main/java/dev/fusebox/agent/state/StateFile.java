@@ -33,7 +33,8 @@ public final class StateFile {
             Optional<byte[]> content = file.read();
             return content.isEmpty() ? PersistedState.NONE : StateCodec.decode(content.get());
         } catch (IOException | IllegalArgumentException broken) {
-            LOG.warning("state file " + file + " counts as no state: " + broken.getMessage());
+            LOG.warning("ignoring the state file " + file + " (" + broken.getMessage()
+                    + "): this agent starts without saved state, so its groups may burn");
             return PersistedState.NONE;
         }
     }
@@ -48,7 +49,10 @@ public final class StateFile {
             failing = false;
         } catch (IOException failure) {
             if (!failing) {
-                LOG.log(Level.SEVERE, "state is not kept, a restart of this agent will burn its epochs: {0}", failure);
+                LOG.log(
+                        Level.SEVERE,
+                        "cannot save the state ({0}): if this agent restarts, its groups will burn; check --state-dir",
+                        failure);
             }
             failing = true;
         }

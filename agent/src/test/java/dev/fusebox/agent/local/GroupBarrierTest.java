@@ -153,7 +153,7 @@ class GroupBarrierTest {
         loop.run(deadline.action());
 
         assertThat(answer.get(30, TimeUnit.SECONDS).statusCode()).isEqualTo(504);
-        assertThat(answer.get().body()).contains("it is Forming under epoch 4");
+        assertThat(answer.get().body()).contains("it is Forming in epoch 4");
         assertThat(waiting()).isZero();
     }
 

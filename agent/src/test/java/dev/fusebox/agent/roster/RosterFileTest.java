@@ -50,7 +50,7 @@ class RosterFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-                    {                                       | 1 | ends in the middle
+                    {                                       | 1 | unexpected end of file
                     []                                      | 1 | the roster must be an object
                     {"group":"g","epoch":1,"members":[]} x | 1 | Unrecognized token
                     {"group":"g"}                           | 1 | the roster has no "epoch"
@@ -58,7 +58,7 @@ class RosterFileTest {
                     {"epoch":1,@"epoch":2}                  | 2 | Duplicate
                     {"epoch":"1"}                           | 1 | epoch must be a whole number
                     {"epoch":99999999999}                   | 1 | epoch is too large
-                    {"group":7}                             | 1 | group must be a text in quotes
+                    {"group":7}                             | 1 | group must be a string
                     {"fate":@"Restart"}                     | 2 | fate must be None or Notify, not Restart
                     {"detection":@{"phi":1}}                | 2 | unknown key "phi" in detection
                     {"detection":@{"phiThresholdMilli":1}}  | 2 | phiThresholdMilli must be 1000 to 300000, not 1

@@ -122,7 +122,7 @@ class StateFileTest {
             log.clear();
 
             assertThat(new StateFile(folder).read()).as("byte %d", broken).isEqualTo(PersistedState.NONE);
-            assertThat(log).as("byte %d", broken).singleElement().asString().contains("counts as no state");
+            assertThat(log).as("byte %d", broken).singleElement().asString().contains("ignoring the state file");
         }
     }
 
