@@ -98,7 +98,7 @@ final class ControllerManager implements AutoCloseable {
             client.getKubernetesVersion();
             return true;
         } catch (KubernetesClientException absent) {
-            LOG.warn("the API server does not answer yet: {}", ErrorText.line(absent));
+            LOG.warn("the API server does not answer yet, trying again: {}", ErrorText.line(absent));
             return false;
         }
     }

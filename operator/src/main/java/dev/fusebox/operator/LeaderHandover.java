@@ -42,7 +42,7 @@ final class LeaderHandover implements LeadershipListener {
     public void suspended() {
         // Each writer checks the leadership itself. Agents stay attached, because no other replica would accept them.
         LOG.warn(
-                "term={} the Lease could not be renewed in time: nothing is written until it can be",
+                "term={} the Lease could not be renewed in time: status writes and repairs stop until it is; check the API server",
                 leadership.term());
     }
 

@@ -43,14 +43,15 @@ import picocli.CommandLine.Option;
         name = "fusebox-operator",
         mixinStandardHelpOptions = true,
         versionProvider = Main.Version.class,
-        description = "Turns FailureGroups into rosters for the agents, and what agents report into status.")
+        description =
+                "Sends each FailureGroup's roster to its agents, writes its status, and repairs failed members if allowed.")
 public final class Main implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);
 
     /** Time allowed for shutdown; shorter than the pod's grace period. */
     private static final long SHUTDOWN_MILLISECONDS = 10_000;
 
-    @Option(names = "--insecure", description = "Accept agents over plain text, and believe who they say they are.")
+    @Option(names = "--insecure", description = "Accept agents over plain text, without verifying their identity.")
     private boolean insecure;
 
     @Option(
@@ -67,9 +68,7 @@ public final class Main implements Callable<Integer> {
             description = "Port of /metrics (default ${DEFAULT-VALUE}).")
     private int metricsPort;
 
-    @Option(
-            names = "--metrics-authorization",
-            description = "Show /metrics to those alone whose token the API server lets GET /metrics.")
+    @Option(names = "--metrics-authorization", description = "Require a bearer token that is allowed to GET /metrics.")
     private boolean metricsAuthorization;
 
     @Option(
@@ -92,7 +91,7 @@ public final class Main implements Callable<Integer> {
 
     @Option(
             names = "--no-leader-election",
-            description = "Lead without asking: for a single replica that has no right to Leases.")
+            description = "Lead without an election. Only for a single replica that may not use Leases.")
     private boolean noLeaderElection;
 
     // These components depend on each other in a cycle, so each is empty until it has been created.
@@ -117,7 +116,8 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!insecure && trustDomain.isEmpty()) {
-            System.err.println("fusebox-operator: say --trust-domain DOMAIN, or --insecure for plain text, or both");
+            System.err.println(
+                    "fusebox-operator: pass --trust-domain DOMAIN for TLS, --insecure for plain text, or both");
             return 2;
         }
         CountDownLatch stop = new CountDownLatch(1);
@@ -209,7 +209,7 @@ public final class Main implements Callable<Integer> {
                 }
                 stop.await();
             } catch (InterruptedException ended) {
-                LOG.info("ending");
+                LOG.info("shutting down");
             }
             handover.ending();
         }

@@ -314,7 +314,7 @@ class ControllerManagerTest {
         burnt(3);
         lead();
         await(() -> stored("conditions").isPresent());
-        assertThat(stored("conditions").toString()).contains("set the annotation");
+        assertThat(stored("conditions").toString()).contains("then give the annotation");
         long before = writes();
         burnt(8);
         await(() -> storedEpoch() == 3);

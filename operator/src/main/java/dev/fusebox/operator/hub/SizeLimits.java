@@ -37,9 +37,9 @@ final class SizeLimits {
         if (group.selected().size() > GroupSpec.MAX_MEMBERS) {
             return Optional.of(new Stall(
                     Stall.Kind.TOO_MANY_MEMBERS,
-                    "the selector matches more than the " + GroupSpec.MAX_MEMBERS
-                            + " pods that a group can have, so the others are not watched:"
-                            + " narrow the selector, or split the group"));
+                    "The selector matches more than the " + GroupSpec.MAX_MEMBERS
+                            + " pods that a group can have, so the others are not watched."
+                            + " Narrow the selector, or split the group."));
         }
         List<String> names = group.selected().stream()
                 .filter(pod -> refused.contains(pod.uid()))
@@ -50,8 +50,8 @@ final class SizeLimits {
         }
         return Optional.of(new Stall(
                 Stall.Kind.AGENT_LIMIT_REACHED,
-                "the operator has reached its limit of " + maxAgents + " agents and refuses those of "
-                        + NameList.of(names) + ", which keep trying: raise the chart's resources.limits.memory;"
-                        + " each 384Mi allows 5000 agents"));
+                "The operator has reached its limit of " + maxAgents + " agents and refuses those of "
+                        + NameList.of(names) + ", which keep trying. Raise the chart's resources.limits.memory:"
+                        + " each 384Mi allows 5000 agents."));
     }
 }

@@ -67,7 +67,7 @@ final class AuthorityStore {
         if (stored.isEmpty()) {
             Optional<String> wrong = clockDifference(now);
             if (wrong.isPresent()) {
-                throw new GeneralSecurityException("no authority is made: " + wrong.get());
+                throw new GeneralSecurityException("cannot create a certificate authority: " + wrong.get());
             }
             create(CertificateAuthorities.first(trustDomain, now));
             stored = read();

@@ -116,7 +116,7 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
         } catch (RejectedExecutionException full) {
             limits.end(caller, false);
             answer.onError(Status.RESOURCE_EXHAUSTED
-                    .withDescription("too many at once")
+                    .withDescription("the operator is busy with other certificate requests")
                     .asRuntimeException());
         }
     }
@@ -151,10 +151,10 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
         }
         SpiffeId.Pod pod = tokens.pod(request.getToken());
         if (!mayHaveAnother(pod.uid())) {
-            throw new TokenCheck.InvalidTokenException("this pod had one a moment ago");
+            throw new TokenCheck.InvalidTokenException("this pod was given a certificate a moment ago");
         }
-        X509Certificate certificate =
-                issuer.issue(pod, key).orElseThrow(() -> new KubernetesClientException("no authority yet"));
+        X509Certificate certificate = issuer.issue(pod, key)
+                .orElseThrow(() -> new KubernetesClientException("the operator has no certificate authority yet"));
         CertificateReply.Builder reply = CertificateReply.newBuilder().setCertificate(der(certificate));
         for (X509Certificate authority : issuer.own().orElseThrow().authorities()) {
             reply.addAuthorities(der(authority));

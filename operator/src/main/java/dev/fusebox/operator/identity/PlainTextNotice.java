@@ -44,9 +44,9 @@ public final class PlainTextNotice implements AutoCloseable {
             if (!line.equals(lastError)) {
                 lastError = line;
                 LOG.warn(
-                        "agents with a token wait for certificates, which this operator does not give, for the ConfigMap {}"
-                                + " cannot be written, trying again: {}. Call these agents with --insecure, or let the"
-                                + " operator write it",
+                        "cannot write the ConfigMap {}, trying again: {}. Until then, agents with a token wait for"
+                                + " certificates, which this operator does not issue. Let the operator write it, or start"
+                                + " these agents with --insecure",
                         AuthorityStore.NAME,
                         line);
             }

@@ -73,7 +73,7 @@ final class TokenCheck {
         }
         // An authenticator that ignores audiences does not echo ours, and the token may be meant for another service.
         if (status.getAudiences() == null || !status.getAudiences().contains(AUDIENCE)) {
-            throw new InvalidTokenException("the token is for another audience than " + AUDIENCE);
+            throw new InvalidTokenException("the token's audience is not " + AUDIENCE);
         }
         UserInfo user = status.getUser();
         Matcher account = ACCOUNT.matcher(String.valueOf(user.getUsername()));

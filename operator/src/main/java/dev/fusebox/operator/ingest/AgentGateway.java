@@ -172,7 +172,10 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
         if (!quarantine.strike(uid, reason.weight(), clock.getAsLong())) {
             return;
         }
-        LOG.warn("agent={} sent too much that had to be refused, last {}: it is sent away", uid, reason.text());
+        LOG.warn(
+                "agent={} is disconnected for 1 to 16 minutes: too many of its messages were refused, the last as {}",
+                uid,
+                reason.text());
         quarantined.accept(uid);
         AgentSession session = sessions.get(uid);
         if (session != null) {
@@ -212,7 +215,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
 
     private static Refusal certificateNeeded() {
         return Refusal.newBuilder()
-                .setReason("this pod's agent can get a certificate, so it is not taken in plain text")
+                .setReason("this pod's agent can get a certificate, so the operator refuses it in plain text")
                 .setRetryAfterMilliseconds(
                         ThreadLocalRandom.current().nextInt(MIN_CERTIFICATE_MILLISECONDS, MAX_CERTIFICATE_MILLISECONDS))
                 .build();
@@ -229,7 +232,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     @Override
     public Refusal noRoom() {
         return Refusal.newBuilder()
-                .setReason("no room")
+                .setReason("the operator is overloaded, or at its limit of agents")
                 .setRetryAfterMilliseconds(ThreadLocalRandom.current().nextInt(OVERLOAD_MILLISECONDS))
                 .build();
     }

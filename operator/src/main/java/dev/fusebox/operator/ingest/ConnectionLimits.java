@@ -91,7 +91,7 @@ final class ConnectionLimits {
             connection.channel.eventLoop().schedule(this::resetWarning, WARNING_INTERVAL_SECONDS, TimeUnit.SECONDS);
             LOG.warn(
                     "address={} opens too many connections or sends too much before an agent attaches: the operator closes connections from"
-                            + " there, so agents at that address attach later; look at the pods that have it",
+                            + " there, so agents at that address attach later; check the pods with that address",
                     connection.address);
         }
     }

@@ -30,7 +30,10 @@ public final class DeniedPermissions {
     /** Records that the API server denied the right. */
     public void denied(RbacPermission right, String without) {
         if (missing.add(right)) {
-            LOG.error("right missing: the operator's service account may not {}; without it {}", right.text(), without);
+            LOG.error(
+                    "right missing: the operator's service account may not {}; until that is granted, {}",
+                    right.text(),
+                    without);
             changed.accept(missing());
         }
     }
@@ -38,7 +41,7 @@ public final class DeniedPermissions {
     /** Records that the API server granted the right. */
     public void granted(RbacPermission right) {
         if (missing.remove(right)) {
-            LOG.info("right given: {}", right.text());
+            LOG.info("right granted: {}", right.text());
             changed.accept(missing());
         }
     }

@@ -56,7 +56,7 @@ public final class EventQueue implements AutoCloseable {
     public void offer(String namespace, String name, String uid, GroupEvent event) {
         if (!waiting.offer(new EventBacklog.Entry(namespace, name, uid, event, wall.instant(), Optional.empty()))) {
             LOG.warn(
-                    "group={}/{} too many events, not written: {} {}",
+                    "group={}/{} has too many events, so this one is only logged: {} {}",
                     namespace,
                     name,
                     event.reason(),
@@ -115,7 +115,7 @@ public final class EventQueue implements AutoCloseable {
             waiting.putBack(entry, failedIn);
         } else {
             LOG.warn(
-                    "group={}/{} the API server still fails in namespace {}, event not written: {} {}",
+                    "group={}/{} the API server still fails in namespace {}, so this event is only logged: {} {}",
                     entry.namespace(),
                     entry.name(),
                     failedIn,
@@ -158,7 +158,7 @@ public final class EventQueue implements AutoCloseable {
                 && reply.answer() != Answer.THROTTLED;
         if (refused) {
             LOG.warn(
-                    "{}/{} event {} refused: {} {}",
+                    "{}/{}: the API server refused the event {}, so it is dropped: {} {}",
                     event.getMetadata().getNamespace(),
                     event.getRegarding().getName(),
                     event.getReason(),

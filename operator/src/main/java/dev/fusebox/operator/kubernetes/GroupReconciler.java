@@ -157,7 +157,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     @Override
     public ErrorStatusUpdateControl<FailureGroup> updateErrorStatus(
             FailureGroup group, Context<FailureGroup> context, Exception fault) {
-        LOG.warn("group={} not written, trying again: {}", GroupSync.key(group), ErrorText.line(fault));
+        LOG.warn("group={} could not be updated, trying again: {}", GroupSync.key(group), ErrorText.line(fault));
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 }

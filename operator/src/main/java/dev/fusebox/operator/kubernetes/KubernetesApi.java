@@ -117,7 +117,7 @@ public final class KubernetesApi {
                 "type", "DisruptionTarget",
                 "status", "True",
                 "reason", "FuseboxRemediation",
-                "message", "deleted by fusebox: its group has found it failed",
+                "message", "Deleted by Fusebox as a repair. See the events of its FailureGroup.",
                 // Without a time, the disruption controller treats the condition as stale and resets it at once.
                 "lastTransitionTime", wall.get().truncatedTo(ChronoUnit.SECONDS).toString());
         Reply marked = requests.patch(

@@ -54,7 +54,7 @@ record LegacyCleanup(KubernetesClient client, Cache<FailureGroup> groups, Boolea
             }
         } catch (KubernetesClientException fault) {
             LOG.warn(
-                    "group={} keeps what version 0.1.0 left, trying again: {}",
+                    "group={} still has the finalizer or status.intent of version 0.1.0, trying again to remove it: {}",
                     GroupSync.key(group),
                     ErrorText.line(fault));
         }

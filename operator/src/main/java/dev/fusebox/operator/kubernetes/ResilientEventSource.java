@@ -108,7 +108,9 @@ final class ResilientEventSource<T extends HasMetadata> extends AbstractEventSou
         checks.start();
         try {
             if (!answered.await(FIRST_LIST_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("watch of {}: no list yet; going on without", name());
+                LOG.warn(
+                        "watch of {}: the API server has not sent the list yet; the operator starts without it, and keeps trying",
+                        name());
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();

@@ -144,7 +144,10 @@ public final class HubLoop implements AgentListener, AutoCloseable {
             case HubEffect.OrderAnswered answer -> orders.result(answer.uid(), answer.result());
             case HubEffect.RunJob(Job job) ->
                 Thread.ofVirtual().name("remediation").start(() -> submit(new HubInput.JobEnded(job, runJob(job))));
-            case HubEffect.Defect defect -> LOG.error("a defect: one step is lost", defect.cause());
+            case HubEffect.Defect defect ->
+                LOG.error(
+                        "internal error: the operator skips one step and continues; please report this",
+                        defect.cause());
         }
     }
 
@@ -152,7 +155,7 @@ public final class HubLoop implements AgentListener, AutoCloseable {
         try {
             return worker.apply(job);
         } catch (RuntimeException defect) {
-            LOG.error("a defect in {}: it is left as it is, and looked at again", job, defect);
+            LOG.error("internal error in {}: the operator checks this repair again; please report this", job, defect);
             return Result.blocked(Reason.READ_NOT_FRESH);
         }
     }

@@ -68,10 +68,10 @@ final class MissingRights {
             return Optional.empty();
         }
         String message = ofWatches.isEmpty()
-                ? "the operator may not " + list(missing, ", ", ask -> ask.verb() + " " + ask.resource())
-                        + ": upgrade its chart with --set " + list(missing, ",", Job.Ask::value)
-                : "the operator's service account may not " + String.join(", ", ofWatches)
-                        + ": grant it, as the chart's roles do";
+                ? "The operator may not " + list(missing, ", ", ask -> ask.verb() + " " + ask.resource())
+                        + ". Upgrade its chart with --set " + list(missing, ",", Job.Ask::value)
+                : "The operator's service account may not " + String.join(", ", ofWatches)
+                        + ". Grant that right, as the chart's roles do.";
         return Optional.of(new Stall(Stall.Kind.RIGHTS_MISSING, message));
     }
 

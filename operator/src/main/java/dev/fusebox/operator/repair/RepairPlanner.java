@@ -158,7 +158,7 @@ public final class RepairPlanner {
                     result.blockedBy().map(Reason::message).orElse("")));
         }
         if (result.equals(Result.DONE) && action.isOnNode() && action.kind() != Action.Kind.REMEDIATION_TEMPLATE) {
-            String why = planned.why() + "; repair the node, and Fusebox gives it back";
+            String why = planned.why() + ". Repair the node, and Fusebox releases it";
             emit.accept(new HealthEvent.NodeCordoned(action.node(), action.uid(), why));
         }
     }
@@ -171,7 +171,7 @@ public final class RepairPlanner {
                         node.name(),
                         node.uid(),
                         "it is being drained, so it stays cordoned; run kubectl uncordon after the work")
-                : new HealthEvent.NodeUncordoned(node.name(), node.uid(), "it has been well for long enough");
+                : new HealthEvent.NodeUncordoned(node.name(), node.uid(), "it has been healthy for long enough");
         group(release.group())
                 .filter(group -> result.equals(Result.DONE))
                 .ifPresent(group -> events.accept(group.spec(), event));

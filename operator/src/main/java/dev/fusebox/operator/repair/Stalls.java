@@ -25,28 +25,28 @@ final class Stalls {
         if (group.state().fuse() == Fuse.BURNT && !spec.reformsAutomatically()) {
             return stall(
                     Kind.REFORM_MANUAL,
-                    "reform is Manual; find the cause, then set the annotation " + GroupSpec.RESUME
-                            + " to a new value");
+                    "The fuse burnt, and reform is Manual. Find the cause, then give the annotation " + GroupSpec.RESUME
+                            + " a new value.");
         }
         if (group.planner()
                 .history()
                 .filter(stored -> stored.current(spec, cluster.now().wall()).exhausted())
                 .isPresent()) {
-            return stall(Kind.BUDGET_EXHAUSTED, Reason.BUDGET_EXHAUSTED.message());
+            return stall(Kind.BUDGET_EXHAUSTED, "No repair is made: " + Reason.BUDGET_EXHAUSTED.message() + ".");
         }
         for (Decision decision : decisions) {
             if (decision.blockedBy().equals(Optional.of(Reason.PDB_BLOCKED))) {
                 return stall(
                         Kind.PDB_BLOCKED,
-                        "a PodDisruptionBudget refuses the eviction of " + decision.podName()
-                                + ", so Fusebox keeps asking;"
-                                + " check that it has unhealthyPodEvictionPolicy AlwaysAllow, and is the pod's only one");
+                        "A PodDisruptionBudget refuses the eviction of " + decision.podName()
+                                + ", so Fusebox keeps asking. Check that it has"
+                                + " unhealthyPodEvictionPolicy AlwaysAllow, and that no other one selects the pod.");
             }
         }
         if (policy.mode() == RemediationPolicy.Mode.ENFORCE
                 && policy.nodeAction() != RemediationPolicy.NodeAction.NONE
                 && !cluster.figures().allowsNodeActions(spec.namespace())) {
-            return stall(Kind.RIGHTS_MISSING, Reason.NODE_ACTIONS_NOT_ALLOWED.message());
+            return stall(Kind.RIGHTS_MISSING, "No repair is made: " + Reason.NODE_ACTIONS_NOT_ALLOWED.message() + ".");
         }
         return group.pods().get().stream()
                 .filter(pod -> pod.ending() && !pod.finished() && spec.selects(pod))
@@ -55,10 +55,10 @@ final class Stalls {
                 .findFirst()
                 .flatMap(pod -> stall(
                         Kind.REPLACEMENTS_CANNOT_START,
-                        "pod " + pod.name() + " is ending on node " + pod.node() + ", which does not answer: "
+                        "Pod " + pod.name() + " is terminating on node " + pod.node() + ", which does not answer. "
                                 + pod.owner().kind() + " " + pod.owner().name()
-                                + " may make no other until it is gone; fence the node, then delete the pod by force"
-                                + " or taint the node node.kubernetes.io/out-of-service"));
+                                + " may not replace it until it is gone. Power the node off, then force-delete"
+                                + " the pod, or taint the node with node.kubernetes.io/out-of-service."));
     }
 
     private static Optional<Stall> stall(Kind kind, String message) {

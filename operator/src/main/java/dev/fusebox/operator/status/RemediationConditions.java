@@ -20,7 +20,7 @@ final class RemediationConditions {
                 .map(stall ->
                         ConditionDraft.yes(ConditionReason.STALLED, ConditionReason.of(stall.kind()), stall.message()))
                 .orElseGet(() -> ConditionDraft.no(
-                        ConditionReason.STALLED, ConditionReason.NOT_STALLED, "nothing waits for a person"));
+                        ConditionReason.STALLED, ConditionReason.NOT_STALLED, "The group needs no manual action."));
     }
 
     static ConditionDraft storm(GroupState state) {
@@ -28,8 +28,8 @@ final class RemediationConditions {
                 ? ConditionDraft.yes(
                         ConditionReason.STORM_ACTIVE,
                         ConditionReason.MANY_FAILURES,
-                        "many failures at once: no action begins until stormCooldownSeconds after the last")
-                : ConditionDraft.no(ConditionReason.STORM_ACTIVE, ConditionReason.NO_STORM, "no storm of failures");
+                        "Many members failed at once. No repair begins until stormCooldownSeconds after the last.")
+                : ConditionDraft.no(ConditionReason.STORM_ACTIVE, ConditionReason.NO_STORM, "There is no storm.");
     }
 
     /**
@@ -38,31 +38,31 @@ final class RemediationConditions {
     static ConditionDraft allowed(GroupState state) {
         RemediationView view = state.remediation();
         if (view.policy().mode() == Mode.OBSERVE) {
-            return not(ConditionReason.MODE_OBSERVE, Reason.MODE_OBSERVE.message());
+            return not(ConditionReason.MODE_OBSERVE, "Mode Observe repairs nothing. Set Enforce to allow repairs.");
         }
         if (!view.policy().pauseRequests().isEmpty()) {
             String requests = String.join(", ", view.policy().pauseRequests());
-            return not(
-                    ConditionReason.PAUSED, "repairs are paused (" + requests + "); remove the pauseRequests to go on");
+            return not(ConditionReason.PAUSED, "Repairs are paused (" + requests + ") until kubectl fusebox resume.");
         }
         Optional<RemediationView.Stall> stall =
                 view.stall().filter(s -> s.kind().stopsActions());
         if (stall.isPresent()) {
             return not(ConditionReason.of(stall.get().kind()), stall.get().message());
         }
+        Optional<Reason> forAll = view.against().stream().findFirst();
         return blocked(state)
-                .or(() -> view.against().stream().findFirst().map(reason -> not(reason.text(), reason.message())))
+                .or(() -> forAll.map(r -> not(r.text(), "No repair is made: " + r.message() + ".")))
                 .orElseGet(() -> willing(state));
     }
 
     private static ConditionDraft willing(GroupState state) {
         return state.remediation().policy().mode() == Mode.DRY_RUN
-                ? not(ConditionReason.MODE_DRY_RUN, "mode DryRun only reports repairs; set Enforce to make them")
+                ? not(ConditionReason.MODE_DRY_RUN, "Mode DryRun only reports repairs. Set Enforce to make them.")
                 : ConditionDraft.yes(
                         ConditionReason.REMEDIATION_ALLOWED,
                         ConditionReason.ALLOWED,
-                        "mode Enforce; the rules are asked when a member fails"
-                                + DiagnosisText.of(state.selected(), PodDiagnosis.Kind.COUNTED_RESTARTS));
+                        "Fusebox may repair a failed member if all safety rules allow it"
+                                + DiagnosisText.of(state.selected(), PodDiagnosis.Kind.COUNTED_RESTARTS) + ".");
     }
 
     /** Returns the first rule that blocks the first case with an action; empty if any case may be acted on. */
@@ -78,9 +78,9 @@ final class RemediationConditions {
                                         == due.getFirst().action().isOnNode())) {
             return Optional.empty();
         }
-        return due.getFirst()
-                .blockedBy()
-                .map(reason -> not(reason.text(), due.getFirst().podName() + ": " + reason.message()));
+        Decision first = due.getFirst();
+        return first.blockedBy()
+                .map(r -> not(r.text(), "The repair for " + first.podName() + " is blocked: " + r.message() + "."));
     }
 
     private static ConditionDraft not(String reason, String message) {

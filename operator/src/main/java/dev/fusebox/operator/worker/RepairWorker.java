@@ -194,7 +194,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                 : spec(group).remediation();
         require(node.equals(job.node()) && (job.drained() || job.rule().allows(node, policy)), Reason.READ_NOT_FRESH);
         Result result = result(api.release(node.name(), node.uid(), read.version(), job.drained()));
-        LOG.info("the mark {} is off node {}, drained={}", node.marker(), node.name(), job.drained());
+        LOG.info("removed the mark {} from node {}, drained={}", node.marker(), node.name(), job.drained());
         return result;
     }
 

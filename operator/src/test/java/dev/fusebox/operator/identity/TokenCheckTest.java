@@ -66,8 +66,8 @@ class TokenCheckTest {
     void aTokenThatProvesNothingGetsNothing() {
         refuses(good().withAuthenticated(false).build(), "not valid");
         refuses(good().withError("the webhook is away").build(), "could not check");
-        refuses(good().withAudiences("https://kubernetes.default.svc").build(), "another audience");
-        refuses(good().withAudiences(List.of()).build(), "another audience");
+        refuses(good().withAudiences("https://kubernetes.default.svc").build(), "audience is not");
+        refuses(good().withAudiences(List.of()).build(), "audience is not");
         refuses(good().editUser().withExtra(Map.of()).endUser().build(), "not bound to a pod");
         refuses(good().editUser().withUsername("alice").endUser().build(), "not bound to a pod");
     }

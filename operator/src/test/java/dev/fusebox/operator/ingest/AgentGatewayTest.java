@@ -352,7 +352,7 @@ class AgentGatewayTest {
             assertThat(listener.next()).isEqualTo("attached a");
             listener.full = true;
             agent.send(FakeAgent.report(GROUP, 1, FuseState.BURNT));
-            assertThat(agent.hears().getRefusal().getReason()).isEqualTo("no room");
+            assertThat(agent.hears().getRefusal().getReason()).contains("at its limit of agents");
             assertThat(agent.isClosed().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
             assertThat(listener.next()).isEqualTo("dropped NO_ROOM");
             assertThat(listener.next()).isEqualTo("detached a");

@@ -77,7 +77,7 @@ class MissingRightsTest {
                                 .template("fence.example/v1/FenceTemplate/fence")
                                 .policy())
                         .spec()))
-                .contains("the operator may not get fencetemplates.fence.example: upgrade its chart with --set"
+                .contains("The operator may not get fencetemplates.fence.example. Upgrade its chart with --set"
                         + " nodeActions.templates={fencetemplates.fence.example}");
     }
 
@@ -85,7 +85,7 @@ class MissingRightsTest {
     void itIsSaidInOneLineAndGoesOnceTheRightIsGiven() {
         GroupSpec spec = group(Mode.ENFORCE, PodAction.EVICT, NodeAction.NONE, Fate.NOTIFY);
         assertThat(told(spec))
-                .contains("the operator may not " + EVICT + ": upgrade its chart with --set podActions.enabled=true");
+                .contains("The operator may not " + EVICT + ". Upgrade its chart with --set podActions.enabled=true");
         given.add(EVICT);
         nowNanos += MINUTE;
         assertThat(told(spec)).isEmpty();
@@ -110,8 +110,8 @@ class MissingRightsTest {
         assertThat(rights.stall("b", Stream.empty()))
                 .contains(new Stall(
                         Stall.Kind.RIGHTS_MISSING,
-                        "the operator's service account may not list nodes, watch pods in namespace b: grant it, as the"
-                                + " chart's roles do"));
+                        "The operator's service account may not list nodes, watch pods in namespace b. Grant that right,"
+                                + " as the chart's roles do."));
         rights.watches(Map.of());
         assertThat(rights.stall("b", Stream.empty())).isEmpty();
     }

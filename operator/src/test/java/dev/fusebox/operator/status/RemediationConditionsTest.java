@@ -53,8 +53,7 @@ class RemediationConditionsTest {
     void aPauseIsNamed() {
         Condition paused = allowed(view(policy(Mode.ENFORCE, "upgrade", "audit")));
         says(paused, "False", "Paused");
-        assertThat(paused.getMessage())
-                .isEqualTo("repairs are paused (upgrade, audit); remove the pauseRequests to go on");
+        assertThat(paused.getMessage()).isEqualTo("Repairs are paused (upgrade, audit) until kubectl fusebox resume.");
     }
 
     @Test
@@ -72,8 +71,8 @@ class RemediationConditionsTest {
     @Test
     void theMessageNamesThePodAndWhatToDo() {
         assertThat(allowed(Groups.view(Mode.ENFORCE, blocks("a", "NoQuorum"))).getMessage())
-                .startsWith("pod-a: fewer than two")
-                .endsWith("spread the group over three nodes");
+                .startsWith("The repair for pod-a is blocked: fewer than two")
+                .endsWith("spread the group over three nodes.");
     }
 
     @Test
