@@ -82,7 +82,7 @@ class AgentTest(unittest.TestCase):
     def test_an_older_agent_is_called_that(self) -> None:
         unknown = answers.json(404, '{"error":"nothing is here"}')
         with TestingAgent(unknown, unknown) as agent:
-            older = "an agent older than this client, or none"
+            older = "not a Fusebox agent, or one older than this client"
             self.assertEqual(
                 f"NotUnderstoodError status 404 for /v1/progress: {older}", self.failure(agent.client().progress)
             )
@@ -95,7 +95,7 @@ class AgentTest(unittest.TestCase):
         with socket.socket() as silent:
             silent.bind(("127.0.0.1", 0))  # So that no other process of this machine can listen there.
             endpoint = f"http://127.0.0.1:{silent.getsockname()[1]}"
-            expected = f"UnreachableError no agent at {endpoint}: Connection refused"
+            expected = f"UnreachableError cannot reach the agent at {endpoint}: Connection refused"
             self.assertEqual(expected, self.failure(fusebox.Agent(endpoint).groups))
 
     def test_rubbish_is_called_that(self) -> None:
@@ -136,7 +136,7 @@ class AgentTest(unittest.TestCase):
         for wrong in ("", "127.0.0.1:7117", "https://127.0.0.1:7117", "http:///x", "http://a b", "http://a:x"):
             with self.subTest(wrong), self.assertRaises(ValueError) as raised:
                 fusebox.Agent(wrong)
-            expected = f'FUSEBOX_ENDPOINT: "{wrong}" is no http address; set it to one like http://127.0.0.1:7117'
+            expected = f'FUSEBOX_ENDPOINT: "{wrong}" is not an http address; set it to one like http://127.0.0.1:7117'
             self.assertEqual(expected, str(raised.exception))
 
 

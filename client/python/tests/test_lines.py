@@ -30,7 +30,7 @@ class LinesTest(unittest.TestCase):
         with self.assertLogs("fusebox", "WARNING") as log, self.assertRaisesRegex(UnreachableError, "try 7"):
             lines.next()
         self.assertEqual([0.05, 0.1, 0.2, 0.4, 0.8, 1.6], self.pauses)
-        self.assertEqual(["WARNING:fusebox:no agent: try 1; trying again"], log.output)
+        self.assertEqual(["WARNING:fusebox:cannot reach the agent: try 1; trying again"], log.output)
         with self.assertRaisesRegex(UnreachableError, "try 14"):
             lines.next()
 

@@ -24,7 +24,7 @@ class RealAgentTest(unittest.TestCase):
             a.progress()
             with self.assertRaisesRegex(fusebox.NoSuchGroupError, '^no group "nobody"'):
                 a.group("nobody")
-            with self.assertRaisesRegex(fusebox.NotWholeError, "it is Intact under epoch 1$"):
+            with self.assertRaisesRegex(fusebox.NotWholeError, "it is Intact in epoch 1$"):
                 a.await_("trainer", epoch=2, timeout=0.2)
             with a.events() as events:
                 b.lifeline().close()

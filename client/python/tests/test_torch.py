@@ -128,7 +128,7 @@ class WithoutAgentTest(unittest.TestCase):
     def test_an_optional_guard_warns_and_runs_the_function(self) -> None:
         with self.assertLogs("fusebox", "WARNING") as logged:
             self.assertEqual(7, guard(self.absent, optional=True)(lambda: 7)())
-        self.assertRegex(logged.output[0], "running without the Fusebox guard: no agent at http://127.0.0.1:")
+        self.assertRegex(logged.output[0], "running without the Fusebox guard: cannot reach the agent at http:")
 
     def test_an_optional_guard_lets_the_error_of_the_function_pass(self) -> None:
         with self.assertRaisesRegex(ValueError, "a bad batch"), guard(self.absent, optional=True):

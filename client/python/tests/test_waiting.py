@@ -58,7 +58,7 @@ class WaitingTest(unittest.IsolatedAsyncioTestCase):
 
         events.close()
 
-        with self.assertRaisesRegex(ValueError, "the events are closed"):
+        with self.assertRaisesRegex(ValueError, "the event stream is closed"):
             events.poll(GUARD)
 
     async def test_the_event_loop_runs_during_async_for_and_closing_ends_it(self) -> None:

@@ -44,7 +44,7 @@ class Agent:
         try:
             return [group_of(group) for group in answer["groups"]]
         except (LookupError, TypeError) as wrong:
-            raise NotUnderstoodError(f"what answers is no agent: {wrong!r}") from wrong
+            raise NotUnderstoodError(f"the server is not a Fusebox agent: {wrong!r}") from wrong
 
     def group(self, name: str) -> Group:
         """Return the current state of one group, given its full name or the last part of it."""
@@ -121,7 +121,7 @@ class Agent:
         try:
             return json.loads(answer) if answer else None
         except (RecursionError, ValueError) as wrong:
-            raise NotUnderstoodError(f"what answers at {self.endpoint} is no agent: {wrong}") from wrong
+            raise NotUnderstoodError(f"the server at {self.endpoint} is not a Fusebox agent: {wrong}") from wrong
 
     def _exchange(self, method: str, path: str, headers: dict[str, str], body: str, limit: float) -> Exchange:
         try:
@@ -144,7 +144,7 @@ def _refusal(path: str, status: int, body: str) -> AgentError:
     about_group = path.startswith("/v1/groups/") and "/await?" not in path
     if not said or (status == 404 and not about_group):
         asked = path.partition("?")[0]
-        return NotUnderstoodError(f"status {status} for {asked}: an agent older than this client, or none")
+        return NotUnderstoodError(f"status {status} for {asked}: not a Fusebox agent, or one older than this client")
     return {404: NoSuchGroupError, 504: NotWholeError}.get(status, RefusedError)(said)
 
 
@@ -163,4 +163,4 @@ def _parse(endpoint: str) -> tuple[str, int]:
             return url.hostname, 80 if url.port is None else url.port
     except ValueError:
         pass  # Said below, in the same words as for any other unusable address.
-    raise ValueError(f'FUSEBOX_ENDPOINT: "{endpoint}" is no http address; set it to one like {DEFAULT_ENDPOINT}')
+    raise ValueError(f'FUSEBOX_ENDPOINT: "{endpoint}" is not an http address; set it to one like {DEFAULT_ENDPOINT}')

@@ -126,7 +126,7 @@ class Events:
         try:
             return next(self)
         except StopIteration:
-            raise ValueError("the events are closed") from None
+            raise ValueError("the event stream is closed") from None
 
     def close(self) -> None:
         """Close the stream, even while another thread waits."""

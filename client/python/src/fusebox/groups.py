@@ -65,4 +65,4 @@ def group_of(data: Any) -> Group:
         )
         return Group(str(data["group"]), int(data["epoch"]), str(data["fuse"]), members)
     except (LookupError, TypeError, ValueError) as wrong:
-        raise NotUnderstoodError(f"the answer is about no group: {wrong!r}") from wrong
+        raise NotUnderstoodError(f"the answer does not describe a group: {wrong!r}") from wrong

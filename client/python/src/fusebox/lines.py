@@ -108,5 +108,5 @@ def explained(at: str, broken: Exception) -> AgentError:
     if isinstance(broken, (http.client.IncompleteRead, http.client.RemoteDisconnected, ConnectionResetError)):
         return UnreachableError(f"lost the agent{at}: it closed the connection")
     if isinstance(broken, OSError):
-        return UnreachableError(f"no agent{at}: {broken.strerror or broken}")
-    return NotUnderstoodError(f"what answers{at} is no agent: {broken!r}")
+        return UnreachableError(f"cannot reach the agent{at}: {broken.strerror or broken}")
+    return NotUnderstoodError(f"the server{at} is not a Fusebox agent: {broken!r}")

@@ -196,7 +196,7 @@ public final class Agent {
             String asked = path.replaceFirst("\\?.*", "");
             return new AgentException(
                     Reason.NOT_UNDERSTOOD,
-                    "status " + status + " for " + asked + ": an agent older than this client, or none");
+                    "status " + status + " for " + asked + ": not a Fusebox agent, or one older than this client");
         }
         Reason reason =
                 switch (status) {
@@ -211,7 +211,7 @@ public final class Agent {
         try {
             return Json.read(answer);
         } catch (IllegalArgumentException wrong) {
-            throw new AgentException(Reason.NOT_UNDERSTOOD, "what answers is no agent: " + wrong.getMessage());
+            throw new AgentException(Reason.NOT_UNDERSTOOD, "the server is not a Fusebox agent: " + wrong.getMessage());
         }
     }
 
@@ -234,7 +234,7 @@ public final class Agent {
         } catch (IllegalArgumentException malformed) {
             // Falls through to the same message as for any other unusable address.
         }
-        throw new IllegalArgumentException(
-                "FUSEBOX_ENDPOINT: \"" + endpoint + "\" is no http address; set it to one like " + DEFAULT_ENDPOINT);
+        throw new IllegalArgumentException("FUSEBOX_ENDPOINT: \"" + endpoint
+                + "\" is not an http address; set it to one like " + DEFAULT_ENDPOINT);
     }
 }

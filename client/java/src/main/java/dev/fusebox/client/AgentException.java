@@ -44,12 +44,16 @@ public final class AgentException extends IOException {
             case AgentException known -> known;
             case Exchange.NotHttpException other ->
                 new AgentException(
-                        Reason.NOT_UNDERSTOOD, "what answers" + at + " is no agent: " + other.getMessage(), other);
+                        Reason.NOT_UNDERSTOOD,
+                        "the server" + at + " is not a Fusebox agent: " + other.getMessage(),
+                        other);
             case SocketTimeoutException late ->
                 new AgentException(Reason.UNREACHABLE, "the agent" + at + " did not answer in time", late);
             case EOFException early ->
                 new AgentException(Reason.UNREACHABLE, "lost the agent" + at + ": it closed the connection", early);
-            default -> new AgentException(Reason.UNREACHABLE, "no agent" + at + ": " + broken.getMessage(), broken);
+            default ->
+                new AgentException(
+                        Reason.UNREACHABLE, "cannot reach the agent" + at + ": " + broken.getMessage(), broken);
         };
     }
 

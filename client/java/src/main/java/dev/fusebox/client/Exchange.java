@@ -126,7 +126,7 @@ final class Exchange implements Closeable {
         for (int count = 0; !header.isEmpty(); count++) {
             String[] field = header.toLowerCase(Locale.ROOT).split(":", 2);
             if (field.length < 2 || count == MAX_HEADERS) {
-                throw new NotHttpException("its headers make no sense");
+                throw new NotHttpException("its headers are malformed");
             } else if (field[0].equals("content-length")) {
                 leftBytes = number(field[1].strip(), 10);
             } else if (field[0].equals("transfer-encoding")) {
@@ -177,13 +177,13 @@ final class Exchange implements Closeable {
         try {
             return Long.parseUnsignedLong(text, radix) & Long.MAX_VALUE;
         } catch (NumberFormatException none) {
-            throw new NotHttpException("its lengths make no sense");
+            throw new NotHttpException("it sends an invalid length");
         }
     }
 
     private static void add(ByteArrayOutputStream bytes, int next) throws NotHttpException {
         if (bytes.size() == MAX_BYTES) {
-            throw new NotHttpException("it says more than " + MAX_BYTES + " bytes at once");
+            throw new NotHttpException("it sends more than " + MAX_BYTES + " bytes at once");
         }
         bytes.write(next);
     }

@@ -18,7 +18,7 @@ public record Group(String name, long epoch, String fuse, List<Member> members) 
     static Group of(Json json) throws AgentException {
         String name = json.field("group").text();
         if (name.isEmpty()) {
-            throw new AgentException(AgentException.Reason.NOT_UNDERSTOOD, "the answer is about no group");
+            throw new AgentException(AgentException.Reason.NOT_UNDERSTOOD, "the answer does not describe a group");
         }
         return new Group(
                 name,

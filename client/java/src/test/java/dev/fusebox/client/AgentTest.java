@@ -140,10 +140,11 @@ class AgentTest {
         TestingAgent.Script unknown = TestingAgent.json(404, "{\"error\":\"nothing is here\"}");
         try (TestingAgent agent = new TestingAgent(unknown, unknown)) {
             assertThat(failure(() -> agent.client().progress()))
-                    .isEqualTo("NOT_UNDERSTOOD status 404 for /v1/progress: an agent older than this client, or none");
+                    .isEqualTo(
+                            "NOT_UNDERSTOOD status 404 for /v1/progress: not a Fusebox agent, or one older than this client");
             assertThat(failure(() -> agent.client().await("x")))
                     .isEqualTo(
-                            "NOT_UNDERSTOOD status 404 for /v1/groups/x/await: an agent older than this client, or none");
+                            "NOT_UNDERSTOOD status 404 for /v1/groups/x/await: not a Fusebox agent, or one older than this client");
         }
     }
 
@@ -155,7 +156,7 @@ class AgentTest {
             Agent client = new Agent("http://127.0.0.1:" + silent.getLocalPort(), Duration.ofMillis(500));
 
             assertThat(failure(client::groups))
-                    .startsWith("UNREACHABLE no agent at http://127.0.0.1:")
+                    .startsWith("UNREACHABLE cannot reach the agent at http://127.0.0.1:")
                     .endsWith(": Connection refused");
         }
     }
@@ -209,7 +210,7 @@ class AgentTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Agent(text, Duration.ofSeconds(1)))
                 .withMessage("FUSEBOX_ENDPOINT: \"" + text
-                        + "\" is no http address; set it to one like http://127.0.0.1:7117");
+                        + "\" is not an http address; set it to one like http://127.0.0.1:7117");
     }
 
     private static String failure(ThrowingCallable call) {

@@ -35,7 +35,7 @@ class RealAgentIT {
                     .matches(no -> no.reason() == Reason.NO_SUCH_GROUP);
             assertThatExceptionOfType(AgentException.class)
                     .isThrownBy(() -> a.await("pair", 2, Duration.ofMillis(200)))
-                    .withMessageEndingWith("it is Intact under epoch 1")
+                    .withMessageEndingWith("it is Intact in epoch 1")
                     .matches(no -> no.reason() == Reason.NOT_WHOLE);
 
             try (Events events = a.events(new Connections())) {

@@ -22,9 +22,11 @@ class ReconnectingTest {
     void pausesDoubleAndAnAgentThatNeverWasIsGivenUpSoon() {
         Reconnecting lines = new Reconnecting(this::fail, connections, VirtualTime.longest(), time);
 
-        assertThatExceptionOfType(AgentException.class).isThrownBy(lines::line).withMessage("no agent: try 7");
+        assertThatExceptionOfType(AgentException.class)
+                .isThrownBy(lines::line)
+                .withMessage("cannot reach the agent: try 7");
         assertThat(time.pausesMillis).containsExactly(50L, 100L, 200L, 400L, 800L, 1600L);
-        assertThat(connections.heard).containsExactly("lost: no agent: try 1");
+        assertThat(connections.heard).containsExactly("lost: cannot reach the agent: try 1");
     }
 
     @Test

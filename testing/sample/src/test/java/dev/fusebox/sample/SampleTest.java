@@ -128,7 +128,7 @@ class SampleTest {
     void anUnusableEndpointStopsItWithOneLine() throws Exception {
         try (RunningSample sample = new RunningSample("agent:7117")) {
             assertThat(sample.nextLine("FUSEBOX_ENDPOINT"))
-                    .isEqualTo("FUSEBOX_ENDPOINT: \"agent:7117\" is no http address;"
+                    .isEqualTo("FUSEBOX_ENDPOINT: \"agent:7117\" is not an http address;"
                             + " set it to one like http://127.0.0.1:7117");
             assertThat(sample.status()).isEqualTo(2);
         }
