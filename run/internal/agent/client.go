@@ -98,7 +98,7 @@ func (c Client) Await(ctx context.Context, group string, epoch int64, patience t
 	err = c.ask(ctx, "GET", path, "", patience+c.patience, &whole)
 	var refusal Refusal
 	if errors.As(err, &refusal) && refusal.Status == 404 {
-		return whole, fmt.Errorf("%w that knows await, but an older one: bring it up to date", errRubbish)
+		return whole, fmt.Errorf("%w that knows /await: upgrade the agent", errRubbish)
 	}
 	if err == nil && (whole.Name == "" || whole.Epoch < epoch || len(whole.Members) == 0) {
 		err = fmt.Errorf("%w: it answers without a group", errRubbish)

@@ -80,7 +80,7 @@ func TestAnAgentOfBeforeAwaitIsNamedAsTheReason(t *testing.T) {
 
 	_, err := client(t, endpoint).Await(t.Context(), "g", 1, time.Second)
 
-	if !agent.IsFinal(err) || !strings.Contains(err.Error(), "older") {
+	if !agent.IsFinal(err) || !strings.Contains(err.Error(), "upgrade the agent") {
 		t.Fatal(err)
 	}
 }

@@ -20,7 +20,7 @@ const (
 )
 
 // errRubbish marks a response that cannot come from an agent. A retry does not help.
-var errRubbish = errors.New("this is no Fusebox agent")
+var errRubbish = errors.New("the server is not a Fusebox agent")
 
 // answer is an HTTP/1.1 response whose body is still to be read.
 type answer struct {
@@ -93,7 +93,7 @@ func (a *answer) readHead(in *bufio.Reader) error {
 		switch strings.ToLower(name) {
 		case "content-length":
 			if length, err = strconv.ParseInt(value, 10, 64); err != nil || length < 0 || length > maxBodyBytes {
-				return fmt.Errorf("%w: its answer has %.20q bytes", errRubbish, value)
+				return fmt.Errorf("%w: its answer has the invalid length %.20q", errRubbish, value)
 			}
 		case "transfer-encoding":
 			chunked = strings.EqualFold(value, "chunked")
@@ -106,7 +106,7 @@ func (a *answer) readHead(in *bufio.Reader) error {
 func line(in *bufio.Reader) (string, error) {
 	text, err := in.ReadSlice('\n')
 	if errors.Is(err, bufio.ErrBufferFull) {
-		return "", fmt.Errorf("%w: its lines do not end", errRubbish)
+		return "", fmt.Errorf("%w: a line of its answer is too long", errRubbish)
 	}
 	if err != nil {
 		return "", unexpected(err)
@@ -134,7 +134,7 @@ func (c *chunks) Read(into []byte) (int, error) {
 		}
 		c.left, err = strconv.ParseInt(size, 16, 64)
 		if err != nil || c.left < 0 {
-			return 0, fmt.Errorf("%w: a chunk has %.20q bytes", errRubbish, size)
+			return 0, fmt.Errorf("%w: a chunk has the invalid length %.20q", errRubbish, size)
 		}
 		if c.left == 0 {
 			return 0, io.EOF

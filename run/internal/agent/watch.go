@@ -43,7 +43,7 @@ func (c Client) Watch(ctx context.Context, group string, epoch int64, log func(s
 		}
 		if !away {
 			away = true
-			log(fmt.Sprintf("the agent is away, the command goes on: %v", err))
+			log(fmt.Sprintf("lost the agent; the command keeps running while fusebox-run reconnects: %v", err))
 		}
 	}
 }

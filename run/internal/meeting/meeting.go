@@ -104,7 +104,7 @@ func (g *Group) Meet(ctx context.Context, epoch int64) (ranks.World, error) {
 		case ctx.Err() != nil:
 			return ranks.World{}, context.Cause(ctx)
 		case err == nil && whole.Epoch != settled && g.isLate(whole):
-			g.Log(fmt.Sprintf("epoch %d began without this pod: all begin again", whole.Epoch))
+			g.Log(fmt.Sprintf("epoch %d began without this pod: burning the fuse, so that all members start again with it", whole.Epoch))
 			if _, err := g.Burn(ctx, whole.Epoch, "a member joined"); err != nil {
 				return ranks.World{}, err
 			}
@@ -142,7 +142,7 @@ func (g *Group) isLate(whole agent.Group) bool {
 
 // Burn burns the fuse of the epoch, unless the group's fate is None. first is false if the fuse had burnt before.
 func (g *Group) Burn(ctx context.Context, epoch int64, reason string) (first bool, err error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, g.Patience, errors.New("the agent stays away"))
+	ctx, cancel := context.WithTimeoutCause(ctx, g.Patience, errors.New("the agent did not answer the request to burn the fuse within --wait"))
 	defer cancel()
 	for pause := asking(); ; {
 		cause, err := g.Client.Burn(ctx, g.Name, epoch, reason)

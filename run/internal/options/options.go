@@ -54,22 +54,22 @@ Starts the command when its group is whole, ends it when the group's fuse burns,
   --torchrun         set RANK, WORLD_SIZE, MASTER_ADDR, MASTER_PORT too, and what torchrun itself reads
   --master-port N    the MASTER_PORT (29500)
   --openmpi          set OMPI_COMM_WORLD_RANK, _SIZE and so on too
-  --restarts N       how many failures of the command itself are followed by another try (5)
+  --restarts N       how often to start the command again after it has failed itself (5)
   --give-up-after N  end the job with exit code 123 when it has failed N times in a row with one exit code at one step (never)
-  --grace TIME       between SIGTERM and SIGKILL when the fuse burns (5s)
-  --wait TIME        for the group to be whole, each time (10m)
+  --grace TIME       time between SIGTERM and SIGKILL when the fuse burns (5s)
+  --wait TIME        how long to wait for the group to be whole, in each epoch (10m)
   --wait-for-all     when the command is done, wait up to --wait for all others, and start again with them if one fails
   --warm             keep a second Python process with the same libraries imported, which takes over after a burn
-  --on-join WHAT     a member that joins later: burn, all begin again with it (default); continue, the others go on
+  --on-join WHAT     when a member joins late: burn, to start all again with it (default), or continue, to leave the others running
   --on-hang COMMAND  run this shell command when the group waits for this pod; $FUSEBOX_PID is the process that hangs
   --error-lines N    how many of the last lines of standard error go into the report of a hang or failure; 0 for none (10, at most 1 KiB)
-  --agent-wait TIME  for the agent's first answer (5s)
-  --agent-optional   without an agent run the command alone
+  --agent-wait TIME  how long to wait for the agent's first answer (5s)
+  --agent-optional   if no agent answers, run the command alone
   --members HOSTS    outside Kubernetes: the job's hosts by rank, with commas; starts fusebox-agent from PATH, or FUSEBOX_AGENT
-  --self HOST        which of them this is, if several are addresses of this machine
-  --members-port N   for the agents of --members; the first host also listens on N + 1 (7946)
-  --version          print the version, and end
-  --prestop          tell the agent that this pod terminates, and end: the preStop hook of the agent's container
+  --self HOST        which of --members this host is, if several are addresses of this machine
+  --members-port N   port for the agents of --members; the first host also listens on N + 1 (7946)
+  --version          print the version and exit
+  --prestop          tell the agent that this pod terminates, and exit; for the preStop hook of the agent's container
 
 The command gets FUSEBOX_EPOCH, FUSEBOX_RANK, FUSEBOX_WORLD_SIZE, FUSEBOX_MEMBERS (addresses by rank) and FUSEBOX_LEADER_ADDRESS.
 The agent is at FUSEBOX_ENDPOINT, or http://127.0.0.1:7117. Exit codes are the command's; 125 is a failure of fusebox-run.
@@ -151,7 +151,7 @@ func checkMembers(o Options) error {
 	case m.Hosts == nil:
 		return nil
 	case slices.Contains(m.Hosts, "") || len(m.Hosts) > standalone.MaxHosts:
-		return fmt.Errorf("--members must be 1 to %d hosts with one comma between each two", standalone.MaxHosts)
+		return fmt.Errorf("--members must be 1 to %d hosts, separated by commas", standalone.MaxHosts)
 	case m.Self != "" && !slices.Contains(m.Hosts, m.Self):
 		return fmt.Errorf("--self must be one of --members, not %q", m.Self)
 	case m.Port < 1 || m.Port > 65534:

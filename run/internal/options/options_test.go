@@ -70,7 +70,7 @@ func TestTheUsageNamesEveryOptionWithItsDefault(t *testing.T) {
 	if o.Restarts != 5 || o.Grace != 5*time.Second || o.Wait != 10*time.Minute || o.Dialects.MasterPort != 29500 || o.TakesJoiners {
 		t.Errorf("%+v", o)
 	}
-	for _, said := range []string{"try (5)", "burns (5s)", "each time (10m)", "MASTER_PORT (29500)"} {
+	for _, said := range []string{"itself (5)", "burns (5s)", "each epoch (10m)", "MASTER_PORT (29500)"} {
 		if !strings.Contains(out.String(), said) {
 			t.Errorf("no %q", said)
 		}

@@ -36,7 +36,7 @@ func (h *Host) Capture(script string, environment []string, timeout time.Duratio
 	output, err := io.ReadAll(io.LimitReader(from, maxCapturedBytes))
 	if err != nil || len(output) == maxCapturedBytes {
 		syscall.Kill(-pid, syscall.SIGKILL)
-		return string(output), fmt.Errorf("it was killed, because it may take %v and print %d KiB", timeout, maxCapturedBytes>>10)
+		return string(output), fmt.Errorf("it was killed, because it took over %v or printed over %d KiB", timeout, maxCapturedBytes>>10)
 	}
 	return string(output), nil
 }

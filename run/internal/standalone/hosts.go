@@ -86,7 +86,7 @@ func (h hosts) findSelf(named string) (int, error) {
 	case len(local) > 1:
 		return 0, fmt.Errorf("--members: %s are all this machine: say which one this is with --self", h.list(local))
 	case named != "":
-		return 0, fmt.Errorf("--self %s is no address of this machine", named)
+		return 0, fmt.Errorf("--self %s is not an address of this machine", named)
 	}
 	return 0, fmt.Errorf("--members: none of %s is an address of this machine", ranks.FewNames(h.names))
 }

@@ -79,7 +79,7 @@ func (l *link) receive(state any) error {
 	l.conn.SetReadDeadline(time.Now().Add(silenceLimit))
 	if l.lines.Scan() {
 		if json.Unmarshal(l.lines.Bytes(), state) != nil {
-			return errors.New("what answers there is no fusebox-run")
+			return errors.New("the server there is not fusebox-run")
 		}
 		return nil
 	}

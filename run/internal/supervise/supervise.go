@@ -244,7 +244,7 @@ func (s *Supervisor) leave() {
 	ctx, cancel := context.WithTimeout(context.Background(), leavePatience)
 	defer cancel()
 	if err := s.Group.Leave(ctx); err != nil {
-		s.Log(fmt.Sprintf("the work is done, but the agent was not told, and will call it a failure: %v", err))
+		s.Log(fmt.Sprintf("the work is done, but the leave failed, so the agent will report a failure: %v", err))
 	}
 }
 
@@ -262,7 +262,7 @@ func (s *Supervisor) fail(world ranks.World, code int) (own bool, err error) {
 		s.failures++
 		s.Log(fmt.Sprintf("the command ended with exit code %d: restart %d of %d, with the group", code, s.failures, s.Restarts))
 	} else {
-		s.Log(fmt.Sprintf("the command ended with exit code %d after the fuse had burnt: it begins again with the group", code))
+		s.Log(fmt.Sprintf("the command ended with exit code %d after the fuse had burnt: it starts again with the group", code))
 	}
 	s.Lifeline.Restarting()
 	return own, s.Command.End()

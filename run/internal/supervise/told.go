@@ -10,7 +10,7 @@ import (
 // toldToEnd is a signal that came while no command ran.
 type toldToEnd struct{ signal syscall.Signal }
 
-func (t toldToEnd) Error() string { return "told to end: " + t.signal.String() }
+func (t toldToEnd) Error() string { return "ending on a signal: " + t.signal.String() }
 
 // isEnd is whether a signal asks for the end, as most programs take it.
 func isEnd(received os.Signal) bool {
