@@ -28,7 +28,7 @@ type server struct {
 func listen(h hosts, job string) (*server, error) {
 	listener, err := net.Listen("tcp", h.serverAddress())
 	if err != nil {
-		return nil, fmt.Errorf("this is the first host, but it cannot begin epochs (%v): end what listens there, or choose another --members-port", err)
+		return nil, fmt.Errorf("this is the first host, but it cannot begin epochs (%v): stop the process that uses the port, or choose another --members-port", err)
 	}
 	s := &server{job: job, hosts: h, listener: listener, closed: make(chan struct{}, 1), epochs: newEpochs(h), links: map[int]*link{}}
 	go s.accept()

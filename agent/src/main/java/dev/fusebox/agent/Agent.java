@@ -319,7 +319,7 @@ final class Agent {
         } catch (IOException failure) {
             Throwable cause = Optional.ofNullable(failure.getCause()).orElse(failure);
             throw new IOException("cannot listen on " + address.getAddress().getHostAddress() + ":" + port + " ("
-                    + cause.getMessage() + "): end what listens there, or choose another " + option);
+                    + cause.getMessage() + "): stop the process that uses the port, or choose another " + option);
         }
     }
 }

@@ -158,7 +158,7 @@ public final class ProtocolLoop {
             execute(to, member.receive(input, nowNanos), nowNanos);
         } catch (RuntimeException defect) {
             // A bug in handling one input must not stop failure detection.
-            defect("taking " + input.getClass().getSimpleName(), defect);
+            defect("handling " + input.getClass().getSimpleName(), defect);
         }
     }
 
@@ -169,7 +169,7 @@ public final class ProtocolLoop {
         try {
             execute(to, member.advance(nowNanos), nowNanos);
         } catch (RuntimeException defect) {
-            defect("looking at deadlines", defect);
+            defect("checking deadlines", defect);
             pauseUntilNanos = nowNanos + PAUSE_AFTER_DEFECT_NANOS;
         } finally {
             busy = false;
@@ -213,12 +213,12 @@ public final class ProtocolLoop {
         try {
             listener.onNotice(notice, nowNanos);
         } catch (RuntimeException defect) {
-            defect("telling " + notice.getClass().getSimpleName(), defect);
+            defect("delivering " + notice.getClass().getSimpleName(), defect);
         }
     }
 
     private static void defect(String where, RuntimeException defect) {
-        LOG.log(Level.SEVERE, "defect while " + where, defect);
+        LOG.log(Level.SEVERE, "internal error while " + where + "; the agent goes on, please report this", defect);
     }
 
     private void setTimer() {

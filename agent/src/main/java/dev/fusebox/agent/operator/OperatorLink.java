@@ -295,8 +295,8 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         }
         if (!outageLogged) {
             outageLogged = true;
-            LOG.warning("not attached to the operator " + operator + " (" + why.getCode() + " " + why.getDescription()
-                    + "): detection goes on, it is tried again");
+            LOG.warning("cannot reach the operator at " + operator + " (" + why.getCode() + " " + why.getDescription()
+                    + "): trying again; failure detection still works");
         }
         long spentMilliseconds = TimeUnit.NANOSECONDS.toMillis(clock.getAsLong() - attemptNanos);
         attachAfter(operator, reconnect.nextMilliseconds(spentMilliseconds));

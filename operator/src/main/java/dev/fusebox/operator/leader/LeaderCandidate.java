@@ -70,7 +70,7 @@ public final class LeaderCandidate implements AutoCloseable {
         } catch (LeaseStore.Unavailable fault) {
             LOG.debug("the Lease: {}", fault.getMessage());
         } catch (RuntimeException defect) {
-            LOG.error("a defect in the election; the next round tries again", defect);
+            LOG.error("internal error in the election, trying again; please report this", defect);
         }
         conclude();
     }
@@ -80,7 +80,7 @@ public final class LeaderCandidate implements AutoCloseable {
         thread.interrupt();
         try {
             if (thread.isAlive() && !thread.join(Duration.ofMillis(CLOSE_MILLISECONDS))) {
-                LOG.warn("the Lease was not given back: the election hangs");
+                LOG.warn("cannot release the Lease, because the election hangs: another replica leads once it expires");
                 return;
             }
         } catch (InterruptedException stop) {
@@ -98,9 +98,9 @@ public final class LeaderCandidate implements AutoCloseable {
         leadership.follows(Optional.empty());
         try {
             store.write(election.release(mine.get()), election.versionToReplace());
-            LOG.info("term={} the Lease is given back", mine.get().term());
+            LOG.info("term={} the Lease is released", mine.get().term());
         } catch (LeaseStore.Unavailable fault) {
-            LOG.warn("term={} the Lease was not given back: {}", mine.get().term(), fault.getMessage());
+            LOG.warn("term={} the Lease could not be released: {}", mine.get().term(), fault.getMessage());
         }
     }
 

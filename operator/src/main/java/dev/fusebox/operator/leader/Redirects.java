@@ -24,7 +24,7 @@ public record Redirects(Leadership leadership, String ownAddress, RandomGenerato
 
     /** Returns the refusal for one of that many agents when this replica shuts down. */
     public Refusal ending(int agents) {
-        return refusal("this replica ends", "", UNDECIDED_MILLISECONDS, agents);
+        return refusal("this replica is shutting down", "", UNDECIDED_MILLISECONDS, agents);
     }
 
     /** Returns the refusal for an agent that attaches now; empty if this replica accepts agents. */
