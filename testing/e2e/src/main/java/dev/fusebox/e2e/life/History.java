@@ -33,6 +33,15 @@ public record History(List<Span> lost, List<Span> taken, List<Span> without) {
         return is(lost, node, at) || is(lost, node, at.minus(ON_ITS_WAY));
     }
 
+    /** Returns whether the pod or its node had a new failure between a restart in place and that time. */
+    boolean failedAgain(OperatorAction.ToPod earlier, Instant at) {
+        return earlier.kind() == OperatorAction.Kind.RESTARTED
+                && lost.stream()
+                        .filter(span -> List.of(earlier.uid(), earlier.node()).contains(span.name()))
+                        .anyMatch(span ->
+                                span.from().isAfter(earlier.at()) && span.from().isBefore(at));
+    }
+
     /** Returns whether the node was lost then, and still a moment later. */
     boolean staysLost(String node, Instant at) {
         return is(lost, node, at) && is(lost, node, at.plus(ON_ITS_WAY));

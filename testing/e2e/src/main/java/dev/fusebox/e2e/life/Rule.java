@@ -45,7 +45,8 @@ enum Rule {
                 case OperatorAction.ToPod pod ->
                     earlier.stream()
                             .anyMatch(e -> e instanceof OperatorAction.ToPod before
-                                    && before.uid().equals(pod.uid()));
+                                    && before.uid().equals(pod.uid())
+                                    && !history.failedAgain(before, pod.at()));
                 case OperatorAction.ToNode node ->
                     earlier.stream()
                             .filter(OperatorAction.ToNode.class::isInstance)

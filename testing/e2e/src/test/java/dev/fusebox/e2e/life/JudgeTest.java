@@ -65,6 +65,27 @@ class JudgeTest {
                 .isEmpty();
     }
 
+    @Test
+    void aRestartedPodMayBeRepairedAgainOnlyForANewFailure() {
+        History twice = new History(
+                List.of(new Span("uid of x", at(10), at(50)), new Span("node1", at(100), at(200))),
+                List.of(),
+                List.of());
+
+        assertThat(new Judge().judge(List.of(restart(20), pod(150, "a", "node1")), twice, ""))
+                .isEmpty();
+        assertThat(new Judge().judge(List.of(restart(20), restart(30)), twice, ""))
+                .hasSize(1);
+        assertThat(new Judge().judge(List.of(restart(110), pod(150, "a", "node1")), twice, ""))
+                .hasSize(1);
+        assertThat(new Judge().judge(List.of(pod(20, "a", "node1"), pod(150, "a", "node1")), twice, ""))
+                .hasSize(1);
+    }
+
+    private static OperatorAction restart(long second) {
+        return new OperatorAction.ToPod(at(second), OperatorAction.Kind.RESTARTED, "a", "x", "uid of x", "node1");
+    }
+
     private static OperatorAction pod(long second, String namespace, String node) {
         return new OperatorAction.ToPod(at(second), OperatorAction.Kind.EVICTED, namespace, "x", "uid of x", node);
     }
