@@ -17,8 +17,8 @@ from .preload import Preloader
 
 # fusebox-run spares processes of this name when it ends the command.
 _WAITING_NAME = "fusebox-warm"
-# Imports begin when the program has imported nothing for this long, so that they do not slow down its start.
-_QUIET_SECONDS = 2
+# Imports begin when the program has imported nothing for this long, so that they slow down neither its start nor a rank that starts cold.
+_QUIET_SECONDS = 5
 # An unprivileged process cannot get its priority back. Instead, the successor rests this many times as long as it works.
 _REST_FACTOR = 3
 _SLICE_SECONDS = 0.05
