@@ -207,6 +207,23 @@ class ReformTest {
     }
 
     @Test
+    void anEpochThatIsSafeWithoutItsWriteWaitsBrieflyForIt() {
+        VirtualCluster cluster = VirtualCluster.intact(3);
+        for (int i = 0; i < 3; i++) {
+            cluster.report(i, 1, FuseState.BURNT);
+        }
+        cluster.run(10);
+        cluster.apiServer = false;
+        assertThat(cluster.run(1_000).life()).isEqualTo(new GroupState.EpochState(2, Fuse.FORMING));
+        cluster.pushes.clear();
+
+        cluster.run(190);
+        assertThat(cluster.rosters(0)).isEmpty();
+        cluster.run(10);
+        assertThat(cluster.rosters(0)).hasSize(1);
+    }
+
+    @Test
     void aBurnThatWaitsBehindOtherWritesIsStoredWithTheNextEpoch() {
         VirtualCluster cluster = VirtualCluster.intact(4);
         cluster.apiServer = false;
