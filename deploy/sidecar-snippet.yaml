@@ -16,7 +16,7 @@ spec:
         imagePullPolicy: IfNotPresent
         restartPolicy: Always
         # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place, with the same
-        # UID and address, also while the API server is away. On an older cluster leave out these lines and --restart-in-place.
+        # UID and address, even while the API server is down. On an older cluster leave out these lines and --restart-in-place.
         restartPolicyRules:
         - action: RestartAllContainers
           exitCodes: {operator: In, values: [88]}
@@ -25,7 +25,7 @@ spec:
         - --state-dir=/var/lib/fusebox
         - --files-dir=/var/run/fusebox
         - --restart-in-place
-        # The preStop hook below asks on loopback: no other pod can say that this one ends.
+        # The preStop hook below calls the agent on loopback, so no other pod can claim that this one terminates.
         - --local-prestop
         env:
         - {name: FUSEBOX_POD_UID, valueFrom: {fieldRef: {fieldPath: metadata.uid}}}
@@ -36,14 +36,14 @@ spec:
         ports:
         - {name: fusebox-peers, containerPort: 7946}
         - {name: fusebox-health, containerPort: 7118}
-        # Asks for local state and the local API, not for operator or peers. There is no liveness or readiness probe: this
-        # container shall never decide whether the application runs or is served.
+        # Checks the local state and API, not the operator or other members. There is no liveness or readiness probe: this
+        # container must never decide whether the application runs or gets traffic.
         startupProbe:
           exec: {command: [/fusebox/bin/probe, "7118"]}
           periodSeconds: 1
           timeoutSeconds: 5
           failureThreshold: 60
-        # Runs when the pod's termination starts, before the application is stopped: a planned end, no failure.
+        # Runs when the pod's termination starts, before the application is stopped: the exit is then a leave, not a failure.
         lifecycle:
           preStop:
             exec: {command: [/fusebox/bin/fusebox-run, --prestop]}
@@ -72,13 +72,13 @@ spec:
         - {name: fusebox-state, subPath: none, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
         - {name: fusebox-identity, mountPath: /var/run/secrets/fusebox.dev, readOnly: true}
       volumes:
-      # The agent's memory across its own restarts; for no other container.
+      # The agent's state, kept across its restarts. No other container should mount it.
       - name: fusebox-state
         emptyDir: {sizeLimit: 16Mi}
       # The group's state as files; an application may mount it read-only at /var/run/fusebox.
       - name: fusebox-files
         emptyDir: {sizeLimit: 16Mi}
-      # What the agent gets its certificate by. No pod waits for it.
+      # The token and authorities with which the agent gets its certificate. The pod starts even if the ConfigMap is missing.
       - name: fusebox-identity
         projected:
           sources:

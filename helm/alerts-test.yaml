@@ -80,7 +80,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: team, group: trainer, condition: FuseIntact}
       exp_annotations:
-        summary: "Group team/trainer has been down for two minutes. It has not formed, or not formed again after a failure."
+        summary: "Group team/trainer has not been intact for two minutes. It has not formed, or not formed again after a failure."
         description: "Fusebox waits for its members. The condition Ready names them: kubectl describe fgrp trainer -n team"
   - eval_time: 90m
     alertname: FuseboxGroupBurnsAgainAndAgain
@@ -129,8 +129,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, pod: operator-a}
       exp_annotations:
-        summary: "Fusebox has kept nodes cordoned or tainted for an hour, now 2."
-        description: "It releases a node once that is healthy. Repair or delete the nodes; kubectl describe node shows the cause."
+        summary: "Fusebox has kept nodes cordoned, tainted or with a remediator for an hour. Nodes held now: 2."
+        description: "It releases a node once that is healthy. Repair or delete the nodes that have the annotation fusebox.dev/cordoned-by or fusebox.dev/remediated-by."
   - eval_time: 90m
     alertname: FuseboxBreakerOpen
     exp_alerts:

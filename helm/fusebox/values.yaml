@@ -1,6 +1,6 @@
 # Values of the Fusebox chart. values.schema.json refuses keys that are not listed here.
 
-# Operators: one leads, the others are ready to. 0 switches it off: agents still detect failures and notify their applications.
+# Replicas of the operator: one leads, the others stand by. 0 switches the operator off: agents still detect failures and notify their applications.
 replicas: 2
 
 # Whether replicas elect a leader, by a Lease in this namespace. Only a single replica can do without; an upgrade then stops it before it starts the new one.
@@ -10,11 +10,11 @@ leaderElection: true
 flowSchema:
   enabled: true
 
-# Whether evictions leave one replica running.
+# Whether a PodDisruptionBudget lets evictions take only one replica at a time.
 podDisruptionBudget:
   enabled: false
 
-# How the operator logs: plain text with key=value, or one JSON object in each line.
+# How the operator logs: plain (text with key=value) or json (one object in each line).
 logFormat: plain
 
 # Whether the operator may read nodes, and the Leases that their kubelets renew, in the whole cluster. Without it members are still
@@ -30,26 +30,26 @@ podActions:
 nodeActions:
   # Whether the operator may cordon, taint and mark nodes, for FailureGroups that ask for it.
   enabled: false
-  # Namespaces whose FailureGroups may ask for that; empty means all. Who may edit FailureGroups there chooses what is done to a dead node.
+  # Namespaces whose FailureGroups may ask for that; empty means all. Anyone who may edit FailureGroups there can choose the repair of a dead node.
   # Only namespaces named here may also act on a live node, because of spec.remediation.nodeConditions.
   namespaces: []
-  # Definitions of the remediation templates in the operator's namespace that FailureGroups may ask for, such as
-  # selfnoderemediationtemplates.self-node-remediation.medik8s.io: it then makes objects of them, and deletes these.
+  # Resources of the remediation templates that FailureGroups may name, such as selfnoderemediationtemplates.self-node-remediation.medik8s.io.
+  # The operator may then read these templates in its own namespace, and create and delete remediation objects there.
   templates: []
-  # Whether it shares the Leases in the namespace medik8s-leases with other operators that repair nodes. Where that namespace
-  # exists, no action is taken without; where it does not, the chart cannot be installed with it.
+  # Whether the operator shares the Leases in the namespace medik8s-leases with other operators that repair nodes. If that namespace
+  # exists, set true, or no repair is made. If it does not, leave false, or the installation fails.
   sharedLeases: false
 
 identity:
   # Whether agents get certificates from the operator, which asks the API server who they are, and talk in TLS to all that have one.
-  # The operator then keeps its keys in the Secret fusebox-authorities, and lays out the ConfigMap of that name wherever there are groups.
-  # There are none where it has no right in the whole cluster: with watchNamespaces and without nodeFacts.
+  # The operator then keeps its keys in the Secret fusebox-authorities, and writes a ConfigMap of that name to each namespace with groups.
+  # With watchNamespaces and without nodeFacts, the operator has no cluster-wide right, and agents get no certificates.
   enabled: true
-  # Of the names in the certificates.
+  # The domain of the SPIFFE IDs in the certificates.
   trustDomain: cluster.local
 
-# Whether the operator takes plain text from agents whose pods cannot have a certificate, and believes who they say they are. Such pods have no
-# token for the audience fusebox.dev, as with the first release's snippet, or call their agent with --insecure.
+# Whether the operator accepts plain text from agents whose pods cannot have a certificate, without verifying their identity. Such pods have no
+# token for the audience fusebox.dev, as with the first release's snippet, or run their agent with --insecure.
 insecure: true
 
 # Where the operator's image comes from. A digest wins over the tag; an empty tag means the chart's appVersion.
@@ -60,7 +60,7 @@ image:
   digest: ""
   pullPolicy: IfNotPresent
 
-# The sidecar's image, used in the ConfigMap fusebox-sidecar.
+# The sidecar's image, for injected pods and for the snippet in the ConfigMap RELEASE-sidecar.
 agentImage:
   registry: ""
   repository: fusebox/agent
@@ -68,16 +68,16 @@ agentImage:
   digest: ""
   pullPolicy: IfNotPresent
 
-# The agent's container, in the same ConfigMap.
+# The agent's container, in injected pods and in the snippet.
 agent:
-  # Where agents listen for each other. Another one where something else in the pod, or on the host's network, has 7946.
+  # Where agents listen for each other. Change it if another program in the pod, or on the host's network, uses 7946.
   peerPort: 7946
   # Whether its exit code may restart all containers of the pod in place. auto: where the API server is of Kubernetes 1.36 or later.
-  # Say false while nodes are older than that: they take no pod with such a rule. The same if beta features are switched off.
+  # Set false while nodes are older than that, or if beta features are off: such nodes accept no pod with this rule.
   # For single pods or namespaces: the label fusebox.dev/restart-in-place=false.
   restartInPlace: auto
-  # Whether the agent refuses requests of the application that lack the header Fusebox-Client. fusebox-run and the clients send it; a page or a
-  # preview that the application is made to fetch does not. Clients of the first releases do not send it either.
+  # Whether the agent refuses requests of the application that lack the header Fusebox-Client. fusebox-run and the clients send it; a request for
+  # a URL that the application is made to fetch does not. Clients of the first releases do not send it either.
   requireClientHeader: false
   # No CPU limit: a throttled agent cannot tell its own stall from a silent peer.
   resources:
@@ -93,17 +93,17 @@ agent:
 openShift: auto
 
 # Whether pods with the label fusebox.dev/inject: "true", or in a namespace with it, are given the agent's container as they are created.
-# auto: where the API server can do that by itself, from Kubernetes 1.36 on. on, off.
+# on, off, or auto: where the API server can do that by itself, from Kubernetes 1.36 on.
 injection: auto
 
 # Names of Secrets with registry credentials, for the operator and for injected pods: [{name: my-registry}]. Each namespace needs its own copy.
 imagePullSecrets: []
 
-# Namespaces whose FailureGroups are looked after; empty means all. Rights are given in these namespaces only.
+# Namespaces whose FailureGroups the operator manages; empty means all. Rights are given in these namespaces only.
 watchNamespaces: []
 
 crds:
-  # Whether the chart brings the FailureGroup definition.
+  # Whether the chart installs the CustomResourceDefinition of FailureGroup.
   enabled: true
   # Whether it, and with it every FailureGroup, stays when the release is uninstalled.
   keep: true
@@ -111,7 +111,7 @@ crds:
 metrics:
   # Whether the Service offers the metrics port and the pod carries the usual scrape annotations.
   enabled: true
-  # Whether the operator shows them only to who has a token with the right to GET /metrics, as the ClusterRole that comes with it gives.
+  # Whether scrapers need a token that may GET /metrics. Bind the chart's ClusterRole ...-metrics-reader to their account.
   authorization: false
 
 monitoring:
@@ -123,7 +123,7 @@ monitoring:
   dashboard: false
 
 networkPolicy:
-  # Lets in agents (7443) and, with metrics, scrapes (9090); nothing else.
+  # Whether a NetworkPolicy lets only agents (7443) and, with metrics, scrapes (9090) reach the operator.
   enabled: false
 
 # The operator's heap and its limit of agents grow with limits.memory: 160 MiB and 5000 agents for each 384Mi.

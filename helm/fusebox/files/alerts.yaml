@@ -8,7 +8,7 @@ groups:
     for: 2m
     labels: {severity: warning}
     annotations:
-      summary: "Group {{ $labels.namespace }}/{{ $labels.group }} has been down for two minutes. It has not formed, or not formed again after a failure."
+      summary: "Group {{ $labels.namespace }}/{{ $labels.group }} has not been intact for two minutes. It has not formed, or not formed again after a failure."
       description: "Fusebox waits for its members. The condition Ready names them: kubectl describe fgrp {{ $labels.group }} -n {{ $labels.namespace }}"
   - alert: FuseboxGroupBurnsAgainAndAgain
     expr: label_replace(changes(fusebox_failuregroup_epoch[1h]) > 3, "namespace", "$1", "exported_namespace", "(.+)")
@@ -62,8 +62,8 @@ groups:
     for: 1h
     labels: {severity: warning}
     annotations:
-      summary: "Fusebox has kept nodes cordoned or tainted for an hour, now {{ $value }}."
-      description: "It releases a node once that is healthy. Repair or delete the nodes; kubectl describe node shows the cause."
+      summary: "Fusebox has kept nodes cordoned, tainted or with a remediator for an hour. Nodes held now: {{ $value }}."
+      description: "It releases a node once that is healthy. Repair or delete the nodes that have the annotation fusebox.dev/cordoned-by or fusebox.dev/remediated-by."
   - alert: FuseboxBreakerOpen
     expr: fusebox_breaker_state == 2
     for: 1m

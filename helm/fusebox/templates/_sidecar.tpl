@@ -39,7 +39,7 @@ spec:
         restartPolicy: Always
         {{- if include "fusebox.restartsInPlace" . }}
         # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place, with the same
-        # UID and address, also while the API server is away. On an older cluster leave out these lines and --restart-in-place.
+        # UID and address, even while the API server is down. On an older cluster leave out these lines and --restart-in-place.
         restartPolicyRules:
         - action: RestartAllContainers
           exitCodes: {operator: In, values: [88]}
@@ -57,7 +57,7 @@ spec:
         {{- if include "fusebox.restartsInPlace" . }}
         - --restart-in-place
         {{- end }}
-        # The preStop hook below asks on loopback: no other pod can say that this one ends.
+        # The preStop hook below calls the agent on loopback, so no other pod can claim that this one terminates.
         - --local-prestop
         {{- if $agent.requireClientHeader }}
         - --require-client-header
@@ -71,14 +71,14 @@ spec:
         ports:
         - {name: fusebox-peers, containerPort: {{ int $agent.peerPort }}}
         - {name: fusebox-health, containerPort: 7118}
-        # Asks for local state and the local API, not for operator or peers. There is no liveness or readiness probe: this
-        # container shall never decide whether the application runs or is served.
+        # Checks the local state and API, not the operator or other members. There is no liveness or readiness probe: this
+        # container must never decide whether the application runs or gets traffic.
         startupProbe:
           exec: {command: [/fusebox/bin/probe, "7118"]}
           periodSeconds: 1
           timeoutSeconds: 5
           failureThreshold: 60
-        # Runs when the pod's termination starts, before the application is stopped: a planned end, no failure.
+        # Runs when the pod's termination starts, before the application is stopped: the exit is then a leave, not a failure.
         lifecycle:
           preStop:
             exec: {command: [/fusebox/bin/fusebox-run, --prestop]}
@@ -101,14 +101,14 @@ spec:
         - {name: fusebox-identity, mountPath: /var/run/secrets/fusebox.dev, readOnly: true}
         {{- end }}
       volumes:
-      # The agent's memory across its own restarts; for no other container.
+      # The agent's state, kept across its restarts. No other container should mount it.
       - name: fusebox-state
         emptyDir: {sizeLimit: 16Mi}
       # The group's state as files; an application may mount it read-only at /var/run/fusebox.
       - name: fusebox-files
         emptyDir: {sizeLimit: 16Mi}
       {{- if include "fusebox.identity" . }}
-      # What the agent gets its certificate by. No pod waits for it.
+      # The token and authorities with which the agent gets its certificate. The pod starts even if the ConfigMap is missing.
       - name: fusebox-identity
         projected:
           sources:

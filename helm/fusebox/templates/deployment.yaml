@@ -40,7 +40,7 @@ spec:
         {{- if include "fusebox.identity" . }}
         - --trust-domain={{ .Values.identity.trustDomain }}
         {{- else if not .Values.insecure }}
-        {{- fail "agents must be able to attach: set identity.enabled or insecure" }}
+        {{- fail "no agent could connect to the operator: set identity.enabled or insecure to true. With watchNamespaces, identity also needs nodeFacts.enabled" }}
         {{- end }}
         {{- if .Values.insecure }}
         - --insecure

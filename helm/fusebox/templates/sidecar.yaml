@@ -1,4 +1,4 @@
-# The sidecar of this release, as a patch for a workload's pod template. Nothing reads it but people; see the notes.
+# The sidecar of this release, as a patch for a workload's pod template. The operator does not read it; the chart's notes show its use.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -251,8 +251,8 @@ spec:
                     type: "integer"
                   suspicionTimeoutMilliseconds:
                     default: 250
-                    description: "How long enough observers must miss a member at\
-                      \ once before it is declared failed. 50 to 60000 ms."
+                    description: "How long a quorum of observers must miss a member\
+                      \ before it is declared failed. 50 to 60000 ms."
                     maximum: 60000.0
                     minimum: 50.0
                     type: "integer"

@@ -54,7 +54,9 @@ final class LeaderHandover implements LeadershipListener {
 
     @Override
     public void following() {
-        LOG.info("this replica follows {}", leadership.leaderAddress().orElse("no replica that is known to be alive"));
+        LOG.info(
+                "this replica follows; the leader is {}",
+                leadership.leaderAddress().orElse("not known"));
         loop.submit(new HubInput.RoleChanged(false));
         events.clear();
         agents.dismissAll(redirects::toLeader);

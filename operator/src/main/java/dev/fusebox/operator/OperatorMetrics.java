@@ -37,12 +37,12 @@ final class OperatorMetrics implements AutoCloseable {
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Counter dropped = Counter.builder()
             .name("fusebox_ingest_dropped_total")
-            .help("Messages from agents that were dropped, by reason.")
+            .help("Messages from agents that this replica dropped, by reason.")
             .labelNames("reason")
             .register(registry);
     private final Counter refused = Counter.builder()
             .name("fusebox_certificates_refused_total")
-            .help("Certificates of agents that were refused, by reason.")
+            .help("Connections that this replica refused because of the agent's certificate, by reason.")
             .labelNames("reason")
             .register(registry);
     private final Counter actions = Counter.builder()
@@ -52,7 +52,7 @@ final class OperatorMetrics implements AutoCloseable {
             .register(registry);
     private final Counter blocked = Counter.builder()
             .name("fusebox_actions_blocked_total")
-            .help("Repairs that a rule blocked, by reason.")
+            .help("Repairs that a rule blocked for 10 s or more, by reason. Each is an event ActionSkipped.")
             .labelNames("reason")
             .register(registry);
     private final HTTPServer metrics;
@@ -86,8 +86,10 @@ final class OperatorMetrics implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         }));
-        probes.createContext("/healthz", x -> answer(x, lagNanos.getAsLong() < STUCK_NANOS, "the loop is stuck"));
-        probes.createContext("/readyz", x -> answer(x, ready.getAsBoolean(), "caches are not synced"));
+        probes.createContext(
+                "/healthz", x -> answer(x, lagNanos.getAsLong() < STUCK_NANOS, "the operator's loop has stalled"));
+        probes.createContext(
+                "/readyz", x -> answer(x, ready.getAsBoolean(), "the operator is still reading from the API server"));
         probes.start();
     }
 
@@ -112,29 +114,37 @@ final class OperatorMetrics implements AutoCloseable {
         Hub hub = loop.hub();
         gauge(
                 "fusebox_leader",
-                "1 while this replica leads.",
+                "1 while this replica leads, otherwise 0.",
                 List.of(),
                 gauge -> gauge.call(leadership.isLeader() ? 1 : 0));
         gauge(
                 "fusebox_leader_term",
-                "Number of the term in which this replica leads, or last led.",
+                "Term in which this replica leads, or last led. It rises with each new leader.",
                 List.of(),
                 gauge -> gauge.call(leadership.term()));
         gauge(
                 "fusebox_agents_attached",
-                "Agents connected to this operator.",
+                "Agents connected to this replica. Only the leader accepts agents.",
                 List.of(),
                 gauge -> gauge.call(hub.attachedAgents()));
         CounterWithCallback.builder()
                 .name("fusebox_status_writes_total")
-                .help("Statuses written to the API server.")
+                .help("Writes of a FailureGroup's status to the API server.")
                 .callback(counter -> counter.call(statusWrites.getAsLong()))
                 .register(registry);
-        gauge("fusebox_group_members", "Members of all groups by state.", List.of("state"), g -> members(g, hub.all()));
-        gauge("fusebox_group_fuse", "Groups by the state of their fuse.", List.of("state"), g -> fuses(g, hub.all()));
+        gauge(
+                "fusebox_group_members",
+                "Members of all groups, by state: selected, reporting (connected to the operator), suspected or failed.",
+                List.of("state"),
+                g -> members(g, hub.all()));
+        gauge(
+                "fusebox_group_fuse",
+                "Groups, by the state of their fuse: forming, intact, burnt, or none without an epoch.",
+                List.of("state"),
+                g -> fuses(g, hub.all()));
         gauge(
                 "fusebox_failuregroup_members",
-                "Members of one group: selected pods, and those of them that watch each other.",
+                "Members of the group, by state: selected, or healthy (in this epoch and not failed).",
                 List.of("namespace", "group", "state"),
                 gauge -> hub.all().forEach(group -> {
                     gauge.call(group.selected().size(), namespace(group), name(group), "selected");
@@ -160,7 +170,7 @@ final class OperatorMetrics implements AutoCloseable {
                                 group.progress().getHangMilliseconds() / 1e3, namespace(group), name(group))));
         CounterWithCallback.builder()
                 .name("fusebox_failuregroup_lost_member_seconds_total")
-                .help("Time that failures have cost the group, times its members. Grows when an interruption ends.")
+                .help("Duration of the group's interruptions, each multiplied by its members. Rises when one ends.")
                 .labelNames("namespace", "group")
                 .callback(counter -> hub.all()
                         .forEach(
@@ -168,17 +178,17 @@ final class OperatorMetrics implements AutoCloseable {
                 .register(registry);
         gauge(
                 "fusebox_breaker_state",
-                "The cluster's breaker: 0 closed, 2 open.",
+                "2 while so many nodes fail at once that no group gets a repair, otherwise 0.",
                 List.of(),
                 gauge -> gauge.call(hub.isBreakerOpen() ? 2 : 0));
         gauge(
                 "fusebox_nodes_held",
-                "Nodes that carry this operator's mark: cordoned, tainted or given to a remediator.",
+                "Nodes that Fusebox has cordoned, tainted or given to a remediator, and not yet released.",
                 List.of(),
                 gauge -> gauge.call(hub.heldNodes()));
         gauge(
                 "fusebox_loop_lag_seconds",
-                "Time since the operator's loop last completed an iteration.",
+                "Time since the operator's loop last ran. At 10 s, the liveness probe fails.",
                 List.of(),
                 gauge -> gauge.call(loop.lagNanos() * 1e-9));
     }

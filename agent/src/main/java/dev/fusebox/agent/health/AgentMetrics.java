@@ -37,11 +37,14 @@ public final class AgentMetrics {
         text.sample("fusebox_build_info", label("component", "agent") + "," + label("version", version), 1);
         counter(text, "heartbeats_sent", "Heartbeats sent.", MetricCounter.HEARTBEATS_SENT);
         counter(text, "heartbeats_received", "Heartbeats received.", MetricCounter.HEARTBEATS_RECEIVED);
-        text.head("fusebox_suspicions_total", "counter", "Suspicions, by outcome.");
+        text.head(
+                "fusebox_suspicions_total",
+                "counter",
+                "Suspicions of other members, by outcome: raised, refuted or confirmed.");
         suspicions(text, "raised", MetricCounter.SUSPICIONS_RAISED);
         suspicions(text, "refuted", MetricCounter.SUSPICIONS_REFUTED);
         suspicions(text, "confirmed", MetricCounter.SUSPICIONS_CONFIRMED);
-        counter(text, "own_stalls", "Stalls of this agent.", MetricCounter.OWN_STALLS);
+        counter(text, "own_stalls", "Times that this agent did not run, as for lack of CPU.", MetricCounter.OWN_STALLS);
         rare(text, "fusebox_probe_rounds_total", "Probe rounds begun.", counts.of(MetricCounter.PROBE_ROUNDS));
         rare(
                 text,
@@ -51,20 +54,24 @@ public final class AgentMetrics {
         rare(
                 text,
                 "fusebox_streams_renewed_total",
-                "Streams dropped because they were silent.",
+                "Streams to other members that were replaced because they were silent.",
                 counts.of(MetricCounter.STREAMS_RENEWED));
         drops(text);
-        text.single("fusebox_local_health_score", "gauge", "Local health, 0 (healthy) to 8.", agent.localHealth());
+        text.single(
+                "fusebox_local_health_score",
+                "gauge",
+                "This agent's own health, from 0 (best) to 8.",
+                agent.localHealth());
         text.single(
                 "fusebox_operator_attached",
                 "gauge",
-                "Whether the operator is connected.",
+                "1 while this agent is connected to the operator, otherwise 0.",
                 agent.operatorAttached() ? 1 : 0);
         agent.certificateLeft()
                 .ifPresent(left -> text.single(
                         "fusebox_certificate_expiry_seconds",
                         "gauge",
-                        "Seconds until this agent's certificate expires. The operator's are renewed after half of their lifetime.",
+                        "Seconds until this agent's certificate expires. One from the operator is renewed after half of its lifetime.",
                         left.toSeconds()));
         rare(text, "fusebox_application_progress_total", "Progress reports from the application.", agent.progress());
         restarts(text, agent);
@@ -94,7 +101,7 @@ public final class AgentMetrics {
 
     private void drops(MetricsText text) {
         String name = "fusebox_dropped_total";
-        text.head(name, "counter", "What was dropped, by reason.");
+        text.head(name, "counter", "Messages, streams and writes that this agent dropped, by reason.");
         for (MetricCounter counter : MetricCounter.values()) {
             if (counter.name().startsWith(DROPPED_PREFIX)) {
                 text.sampleUnlessZero(
@@ -108,7 +115,7 @@ public final class AgentMetrics {
 
     private static void restarts(MetricsText text, HealthApi.Agent agent) {
         String name = "fusebox_restarts_total";
-        text.head(name, "counter", "Reasons to restart this pod's containers, by outcome.");
+        text.head(name, "counter", "Restarts in place, by outcome. Only those with burn or order were carried out.");
         for (RestartOutcome outcome : RestartOutcome.values()) {
             // An alert on restarts that were carried out must see the first one.
             if (outcome == RestartOutcome.BURN || outcome == RestartOutcome.ORDER || agent.restarts(outcome) > 0) {
@@ -122,7 +129,7 @@ public final class AgentMetrics {
     }
 
     private static void groups(MetricsText text, List<GroupView> views) {
-        text.head("fusebox_group_fuse", "gauge", "1 for the state that the fuse is in.");
+        text.head("fusebox_group_fuse", "gauge", "1 for the state that the group's fuse is in, 0 for the others.");
         for (GroupView view : views) {
             for (FuseState state : FuseState.values()) {
                 text.sample("fusebox_group_fuse", labels(view, GroupJson.apiName(state)), view.fuse() == state ? 1 : 0);

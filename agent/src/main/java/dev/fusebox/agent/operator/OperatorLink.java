@@ -115,7 +115,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         }
         OperatorStream stream = current;
         if (stream != null) {
-            stream.cancel("connections are secured in another way now");
+            stream.cancel("this agent switches between plain text and TLS");
         }
     }
 
@@ -209,7 +209,8 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 return;
             }
             if (next.get().getGroup().getFuse() == FuseState.BURNT) {
-                acks.burnReported(() -> stream.cancel("a burn was not acknowledged in " + AckDeadline.SECONDS + " s"));
+                acks.burnReported(() ->
+                        stream.cancel("the operator did not acknowledge a burn within " + AckDeadline.SECONDS + " s"));
             }
             stream.send(next.get());
         }
@@ -253,7 +254,8 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             apply(roster.get(), changed.rules(), wire);
         } else if (!rosters.isRefused(group)) {
             counts.count(DropReason.OPERATOR_MALFORMED);
-            stream.cancel("a change does not fit the roster of " + group + "; a new stream brings the whole roster");
+            stream.cancel("the operator sent a change that does not fit the roster of " + group
+                    + "; a new stream brings the whole roster");
         }
     }
 

@@ -59,7 +59,7 @@ public final class DetectionSpec {
     @Max(60000)
     @Default("250")
     @JsonPropertyDescription(
-            "How long enough observers must miss a member at once before it is declared failed. 50 to 60000 ms.")
+            "How long a quorum of observers must miss a member before it is declared failed. 50 to 60000 ms.")
     public Integer suspicionTimeoutMilliseconds = 250;
 
     @Min(0)

@@ -59,7 +59,7 @@ public final class VerdictTable {
     }
 
     static Optional<Ruling> row2Left(VerdictInput s) {
-        return when(s.left(), Ruling.of(VerdictKind.LEFT, "planned"));
+        return when(s.left(), Ruling.of(VerdictKind.LEFT, "a planned exit, and onLeave is Burn"));
     }
 
     static Optional<Ruling> row3SelfReport(VerdictInput s) {

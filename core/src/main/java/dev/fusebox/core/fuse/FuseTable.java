@@ -326,7 +326,7 @@ public final class FuseTable {
     }
 
     private BurnCause lostBy(MemberId peer) {
-        return BurnCause.of(BurnCause.Kind.EPOCH_LOST, List.of(peer), self, "no longer known by " + peer);
+        return BurnCause.of(BurnCause.Kind.EPOCH_LOST, List.of(peer), self, "its agent no longer knows the epoch");
     }
 
     private FuseEffect.Answer answer(MemberId peer, GroupEpoch groupEpoch, Optional<BurnCause> cause) {
@@ -334,7 +334,11 @@ public final class FuseTable {
     }
 
     private static BurnCause burntEarlier(MemberId origin, GroupEpoch groupEpoch) {
-        return BurnCause.of(BurnCause.Kind.TOMBSTONE, List.of(), origin, groupEpoch + " burnt earlier");
+        return BurnCause.of(
+                BurnCause.Kind.TOMBSTONE,
+                List.of(),
+                origin,
+                "epoch " + groupEpoch.epoch() + " had already burnt; the cause is no longer known");
     }
 
     /** Processes a peer's statement that the epoch is over, as a burn without a known cause. */

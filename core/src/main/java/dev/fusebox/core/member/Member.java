@@ -229,7 +229,8 @@ public final class Member {
             case Input.Terminating terminating
             when self.applicationLeft() -> leave("terminated after a leave", nowNanos);
             case Input.Terminating terminating ->
-                self.failUnlessLeaving("terminated without a leave", nowNanos + OwnState.TERMINATION_GRACE_NANOS);
+                self.failUnlessLeaving(
+                        "its agent was terminated without a leave", nowNanos + OwnState.TERMINATION_GRACE_NANOS);
         }
     }
 

@@ -43,7 +43,7 @@ final class ObserverRings {
         place = new int[order.length][ids.length];
         for (int i = 1; i < ids.length; i++) {
             if (ids[i].equals(ids[i - 1])) {
-                throw new IllegalArgumentException("member " + ids[i] + " stands twice in " + groupEpoch);
+                throw new IllegalArgumentException("member " + ids[i] + " is listed twice in " + groupEpoch);
             }
         }
         for (int ring = 0; ring < order.length; ring++) {

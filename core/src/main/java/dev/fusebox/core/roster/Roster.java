@@ -72,7 +72,7 @@ public final class Roster {
         for (RosterMember member : sorted) {
             nodeOf.put(member.id(), member.node());
             if (numbers.put(member.id(), numbers.size()) != null) {
-                throw new IllegalArgumentException("member " + member.id() + " stands twice in " + groupEpoch);
+                throw new IllegalArgumentException("member " + member.id() + " is listed twice in " + groupEpoch);
             }
         }
         this.nodes = Collections.unmodifiableMap(nodeOf);

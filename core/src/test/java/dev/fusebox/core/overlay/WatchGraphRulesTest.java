@@ -134,7 +134,7 @@ class WatchGraphRulesTest {
         twice.add(Groups.member(1, 9));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new WatchGraph(new GroupEpoch("g", 2), twice, 5))
-                .withMessage("member m1 stands twice in g#2");
+                .withMessage("member m1 is listed twice in g#2");
     }
 
     @Test

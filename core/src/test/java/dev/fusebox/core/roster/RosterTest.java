@@ -60,7 +60,7 @@ class RosterTest {
     @Test
     void aMemberThatStandsTwiceIsRefused() {
         List<RosterMember> twice = List.of(member("a"), member("b"), member("a"));
-        assertThatThrownBy(() -> roster(1, 1, twice)).hasMessage("member a stands twice in g#1");
+        assertThatThrownBy(() -> roster(1, 1, twice)).hasMessage("member a is listed twice in g#1");
     }
 
     @Test

@@ -86,7 +86,7 @@ final class PodFactReporter {
     /** Returns the end of a pod that is gone or no longer live. */
     static PodEnd end(String uid, @Nullable PodFact pod) {
         if (pod == null) {
-            return new PodEnd(List.of(new Fact(uid, ReportedFact.Kind.POD_GONE, "pod is gone")), Optional.empty());
+            return new PodEnd(List.of(new Fact(uid, ReportedFact.Kind.POD_GONE, "its pod is gone")), Optional.empty());
         }
         if (pod.ending() || pod.failure().isEmpty()) {
             String how = pod.ending() ? "pod is ending" : "pod has finished";
@@ -94,7 +94,7 @@ final class PodFactReporter {
                     List.of(new Fact(uid, ReportedFact.Kind.POD_LEFT, how)),
                     Optional.of(new HealthEvent.Left(pod.name())));
         }
-        String how = "pod failed: " + pod.failure();
+        String how = "its pod failed: " + pod.failure();
         return new PodEnd(
                 List.of(
                         new Fact(uid, ReportedFact.Kind.POD_GONE, how),
@@ -125,7 +125,7 @@ final class PodFactReporter {
                 continue;
             }
             if (nodesGone.contains(pod.node()) && withoutNode.add(uid)) {
-                facts.add(new Fact(uid, ReportedFact.Kind.NODE_GONE, "node " + pod.node() + " was deleted"));
+                facts.add(new Fact(uid, ReportedFact.Kind.NODE_GONE, "its node " + pod.node() + " was deleted"));
             }
             if (attached.test(uid)) {
                 restarted(pod, late, nowNanos).ifPresent(facts::add);
@@ -144,7 +144,7 @@ final class PodFactReporter {
                 ? Optional.of(new Fact(
                         pod.uid(),
                         ReportedFact.Kind.CONTAINER_RESTARTED,
-                        "a container was restarted, " + restarts + " in all"))
+                        "its application was restarted; restart count " + restarts))
                 : Optional.empty();
     }
 }

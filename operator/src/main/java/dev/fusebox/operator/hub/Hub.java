@@ -34,7 +34,7 @@ import java.util.function.Consumer;
  */
 public final class Hub {
     private static final String QUARANTINED =
-            "too many of its agent's messages were refused; the agent may reconnect after 1 to 16 minutes";
+            "its agent sent too many invalid messages, and may reconnect after 1 to 16 minutes. See the operator's log";
     private static final long TICK_NANOS = TickSchedule.TICK_NANOS;
 
     /** A loop that is this late may have missed that a member is back. */

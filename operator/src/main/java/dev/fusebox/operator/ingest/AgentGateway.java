@@ -173,7 +173,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
             return;
         }
         LOG.warn(
-                "agent={} is disconnected for 1 to 16 minutes: too many of its messages were refused, the last as {}",
+                "agent={} is disconnected for 1 to 16 minutes: the operator dropped too many of its messages, the last with reason {}",
                 uid,
                 reason.text());
         quarantined.accept(uid);
@@ -182,7 +182,8 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
             Refusal refusal = inQuarantine(uid);
             session.dismissed(
                     refusal,
-                    Status.RESOURCE_EXHAUSTED.withDescription(refusal.getReason() + ", last " + reason.text()));
+                    Status.RESOURCE_EXHAUSTED.withDescription(
+                            refusal.getReason() + ", the last with reason " + reason.text()));
         }
     }
 
@@ -224,7 +225,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
     private Refusal inQuarantine(String uid) {
         long nanos = quarantine.remainingNanos(uid, clock.getAsLong());
         return Refusal.newBuilder()
-                .setReason("quarantined: too many messages had to be refused")
+                .setReason("quarantined: the operator dropped too many of this agent's messages")
                 .setRetryAfterMilliseconds((int) TimeUnit.NANOSECONDS.toMillis(nanos))
                 .build();
     }

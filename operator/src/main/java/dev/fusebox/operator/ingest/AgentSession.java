@@ -94,7 +94,8 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
             drop(DropReason.MALFORMED);
             if (uid.isEmpty()) {
                 over = true;
-                sendQueue.close(Status.INVALID_ARGUMENT.withDescription(fault.get()));
+                sendQueue.close(Status.INVALID_ARGUMENT.withDescription(
+                        "the operator refuses this agent's first message: " + fault.get()));
             }
             return;
         }
@@ -137,7 +138,8 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
         if (!message.hasHello()) {
             drop(DropReason.STRANGER);
             over = true;
-            sendQueue.close(Status.INVALID_ARGUMENT.withDescription("the first message must be a hello"));
+            sendQueue.close(Status.INVALID_ARGUMENT.withDescription(
+                    "the operator refuses this agent's first message: it must be a hello"));
             return;
         }
         // The certificate and the source address take precedence over the claims in the hello.
@@ -153,7 +155,8 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
                 .isPresent()) {
             drop(DropReason.STRANGER);
             over = true;
-            sendQueue.close(Status.PERMISSION_DENIED.withDescription("its certificate is another pod's"));
+            sendQueue.close(Status.PERMISSION_DENIED.withDescription(
+                    "this agent's certificate is for another pod; check FUSEBOX_POD_UID and FUSEBOX_NAMESPACE"));
             return;
         }
         if (hello.getRosterDiffs()) {

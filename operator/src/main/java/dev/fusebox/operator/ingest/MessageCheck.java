@@ -121,13 +121,13 @@ public final class MessageCheck {
                                 : Optional.empty());
             case PROBED -> id(message.getProbed().getSubject(), "probed.subject");
             case ORDER_RESULT -> id(message.getOrderResult().getId(), "order_result.id");
-            case BODY_NOT_SET -> Optional.of("empty message");
+            case BODY_NOT_SET -> Optional.of("the message is empty");
         };
     }
 
     private static Optional<String> hello(AgentHello hello) {
         if (hello.getGroupsCount() > MAX_GROUPS) {
-            return Optional.of("more than " + MAX_GROUPS + " groups");
+            return Optional.of("groups must have at most " + MAX_GROUPS + " entries");
         }
         if (!within(hello.getPeerPort(), 0, MAX_PORT)) {
             return Optional.of("peer_port must be 0 to " + MAX_PORT);
@@ -141,14 +141,14 @@ public final class MessageCheck {
 
     private static Optional<String> refusedGroups(List<String> groups) {
         return groups.size() > MAX_GROUPS || groups.stream().anyMatch(group -> group.length() > MAX_GROUP)
-                ? Optional.of("refused_groups out of range")
+                ? Optional.of("refused_groups has too many names, or one that is too long")
                 : Optional.empty();
     }
 
     private static Optional<String> group(GroupReport report) {
         boolean unknown = report.getFuse() == FuseState.FUSE_UNSPECIFIED || report.getFuse() == FuseState.UNRECOGNIZED;
         return epoch(report.getGroupEpoch())
-                .or(() -> unknown ? Optional.of("unknown fuse state") : Optional.empty())
+                .or(() -> unknown ? Optional.of("the fuse's state is unknown or missing") : Optional.empty())
                 .or(() -> report.getCause().getSubjectsList().stream()
                         .flatMap(subject -> id(subject, "cause.subjects").stream())
                         .findFirst());
@@ -161,11 +161,11 @@ public final class MessageCheck {
                 && within(report.getObservers(), 0, MAX_OBSERVERS)
                 && within(report.getLevelMilli(), 0, MAX_LEVEL_MILLI);
         return epoch(report.getGroupEpoch())
-                .or(() -> inRange ? Optional.empty() : Optional.of("votes, observers or level out of range"))
+                .or(() -> inRange ? Optional.empty() : Optional.of("votes, observers or level_milli is out of range"))
                 .or(() -> id(report.getSubject(), "subject"))
-                .or(() -> unknown ? Optional.of("unknown member state") : Optional.empty())
+                .or(() -> unknown ? Optional.of("the member's state is unknown or missing") : Optional.empty())
                 .or(() -> report.getBlindObserversCount() > MAX_OBSERVERS
-                        ? Optional.of("too many blind observers")
+                        ? Optional.of("blind_observers must have at most " + MAX_OBSERVERS + " entries")
                         : Optional.empty());
     }
 
@@ -175,7 +175,7 @@ public final class MessageCheck {
                 && report.getHangMilliseconds() >= 0
                 && report.getHungMembersCount() <= MAX_HUNG_MEMBERS
                 && report.getSerializedSize() <= MAX_PROGRESS_BYTES;
-        return inRange ? epoch(report.getGroupEpoch()) : Optional.of("progress out of range");
+        return inRange ? epoch(report.getGroupEpoch()) : Optional.of("a field of progress is out of range");
     }
 
     private static Optional<String> failure(CommandFailure failure) {
@@ -184,7 +184,7 @@ public final class MessageCheck {
                 && within(error.getExitCode(), 0, MAX_EXIT_CODE)
                 && within(error.getStep(), 0, MAX_JSON_INTEGER)
                 && String.join("\n", error.getLinesList()).length() <= MAX_ERROR_LINES;
-        return inRange ? epoch(failure.getGroupEpoch()) : Optional.of("failure out of range");
+        return inRange ? epoch(failure.getGroupEpoch()) : Optional.of("a field of failure is out of range");
     }
 
     private static Optional<String> evidence(Evidence evidence) {
@@ -192,13 +192,13 @@ public final class MessageCheck {
         return epoch(evidence.getGroupEpoch())
                 .or(() -> id(evidence.getObserver(), "evidence.observer"))
                 .or(() -> id(evidence.getSubject(), "evidence.subject"))
-                .or(() -> empty ? Optional.of("evidence without a statement") : Optional.empty());
+                .or(() -> empty ? Optional.of("evidence has no statement") : Optional.empty());
     }
 
     private static Optional<String> epoch(GroupEpoch groupEpoch) {
         int length = groupEpoch.getGroup().length();
         return !within(length, 1, MAX_GROUP) || !within(groupEpoch.getEpoch(), 1, MAX_JSON_INTEGER)
-                ? Optional.of("group or epoch out of range")
+                ? Optional.of("a group's name or epoch is missing or out of range")
                 : Optional.empty();
     }
 

@@ -100,7 +100,10 @@ public final class LeaderCandidate implements AutoCloseable {
             store.write(election.release(mine.get()), election.versionToReplace());
             LOG.info("term={} the Lease is released", mine.get().term());
         } catch (LeaseStore.Unavailable fault) {
-            LOG.warn("term={} the Lease could not be released: {}", mine.get().term(), fault.getMessage());
+            LOG.warn(
+                    "term={} the Lease could not be released ({}): another replica leads once it expires",
+                    mine.get().term(),
+                    fault.getMessage());
         }
     }
 

@@ -69,7 +69,8 @@ final class MissingRights {
         }
         String message = ofWatches.isEmpty()
                 ? "The operator may not " + list(missing, ", ", ask -> ask.verb() + " " + ask.resource())
-                        + ". Upgrade its chart with --set " + list(missing, ",", Job.Ask::value)
+                        + ". Upgrade its chart with --reset-then-reuse-values --set "
+                        + list(missing, ",", Job.Ask::value)
                 : "The operator's service account may not " + String.join(", ", ofWatches)
                         + ". Grant that right, as the chart's roles do.";
         return Optional.of(new Stall(Stall.Kind.RIGHTS_MISSING, message));

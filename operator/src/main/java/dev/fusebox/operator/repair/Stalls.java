@@ -46,7 +46,8 @@ final class Stalls {
         if (policy.mode() == RemediationPolicy.Mode.ENFORCE
                 && policy.nodeAction() != RemediationPolicy.NodeAction.NONE
                 && !cluster.figures().allowsNodeActions(spec.namespace())) {
-            return stall(Kind.RIGHTS_MISSING, "No repair is made: " + Reason.NODE_ACTIONS_NOT_ALLOWED.message() + ".");
+            return stall(
+                    Kind.RIGHTS_MISSING, "No node is repaired: " + Reason.NODE_ACTIONS_NOT_ALLOWED.message() + ".");
         }
         return group.pods().get().stream()
                 .filter(pod -> pod.ending() && !pod.finished() && spec.selects(pod))

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** Why a repair is not made, in the order of the checks. The names are public; docs/reference/judgement.md lists them. */
 public enum Reason {
     MODE_OBSERVE("the mode is Observe, so pods and nodes are left alone; set Enforce to repair them"),
-    PAUSED("the group is paused; remove its pauseRequests to go on"),
+    PAUSED("the group is paused; run kubectl fusebox resume to go on"),
     NO_ACTION_CONFIGURED("the spec allows no action; set podAction or nodeAction to repair it"),
     NODE_ACTIONS_NOT_ALLOWED("this namespace may not act on nodes; add it to the chart's nodeActions.namespaces"),
     POD_EXCLUDED("the pod has opted out; remove its fusebox.dev/exclude-from-remediation to repair it"),

@@ -57,7 +57,10 @@ final class ConditionComposer {
                         ConditionDraft.unknown(ConditionReason.FUSE_INTACT, ConditionReason.INVALID_SPEC, message),
                         ConditionDraft.unknown(ConditionReason.LINKS_HEALTHY, ConditionReason.INVALID_SPEC, message),
                         ConditionDraft.no(ConditionReason.REMEDIATION_ALLOWED, ConditionReason.INVALID_SPEC, message),
-                        ConditionDraft.no(ConditionReason.STORM_ACTIVE, ConditionReason.NO_STORM, "There is no storm."),
+                        ConditionDraft.no(
+                                ConditionReason.STORM_ACTIVE,
+                                ConditionReason.NO_STORM,
+                                "Storms are not reported while the spec is invalid."),
                         ConditionDraft.unknown(
                                 ConditionReason.APPLICATION_PROGRESSING, ConditionReason.INVALID_SPEC, message)),
                 generation,

@@ -28,8 +28,12 @@ final class RemediationConditions {
                 ? ConditionDraft.yes(
                         ConditionReason.STORM_ACTIVE,
                         ConditionReason.MANY_FAILURES,
-                        "Many members failed at once. No repair begins until stormCooldownSeconds after the last.")
-                : ConditionDraft.no(ConditionReason.STORM_ACTIVE, ConditionReason.NO_STORM, "There is no storm.");
+                        "More than maxUnhealthy members have failed at once. No repair begins while that lasts, or for"
+                                + " stormCooldownSeconds afterwards. Look for a shared cause.")
+                : ConditionDraft.no(
+                        ConditionReason.STORM_ACTIVE,
+                        ConditionReason.NO_STORM,
+                        "Failures are within maxUnhealthy, so no storm blocks repairs.");
     }
 
     /**
@@ -38,11 +42,15 @@ final class RemediationConditions {
     static ConditionDraft allowed(GroupState state) {
         RemediationView view = state.remediation();
         if (view.policy().mode() == Mode.OBSERVE) {
-            return not(ConditionReason.MODE_OBSERVE, "Mode Observe repairs nothing. Set Enforce to allow repairs.");
+            return not(
+                    ConditionReason.MODE_OBSERVE,
+                    "Mode Observe repairs nothing. To allow repairs, set spec.remediation.mode to Enforce.");
         }
         if (!view.policy().pauseRequests().isEmpty()) {
             String requests = String.join(", ", view.policy().pauseRequests());
-            return not(ConditionReason.PAUSED, "Repairs are paused (" + requests + ") until kubectl fusebox resume.");
+            return not(
+                    ConditionReason.PAUSED,
+                    "Repairs are paused (" + requests + "). To allow them again, run kubectl fusebox resume.");
         }
         Optional<RemediationView.Stall> stall =
                 view.stall().filter(s -> s.kind().stopsActions());
@@ -57,7 +65,9 @@ final class RemediationConditions {
 
     private static ConditionDraft willing(GroupState state) {
         return state.remediation().policy().mode() == Mode.DRY_RUN
-                ? not(ConditionReason.MODE_DRY_RUN, "Mode DryRun only reports repairs. Set Enforce to make them.")
+                ? not(
+                        ConditionReason.MODE_DRY_RUN,
+                        "Mode DryRun only reports repairs. To make them, set spec.remediation.mode to Enforce.")
                 : ConditionDraft.yes(
                         ConditionReason.REMEDIATION_ALLOWED,
                         ConditionReason.ALLOWED,

@@ -77,15 +77,17 @@ class MissingRightsTest {
                                 .template("fence.example/v1/FenceTemplate/fence")
                                 .policy())
                         .spec()))
-                .contains("The operator may not get fencetemplates.fence.example. Upgrade its chart with --set"
-                        + " nodeActions.templates={fencetemplates.fence.example}");
+                .contains(
+                        "The operator may not get fencetemplates.fence.example. Upgrade its chart with --reset-then-reuse-values --set"
+                                + " nodeActions.templates={fencetemplates.fence.example}");
     }
 
     @Test
     void itIsSaidInOneLineAndGoesOnceTheRightIsGiven() {
         GroupSpec spec = group(Mode.ENFORCE, PodAction.EVICT, NodeAction.NONE, Fate.NOTIFY);
         assertThat(told(spec))
-                .contains("The operator may not " + EVICT + ". Upgrade its chart with --set podActions.enabled=true");
+                .contains("The operator may not " + EVICT
+                        + ". Upgrade its chart with --reset-then-reuse-values --set podActions.enabled=true");
         given.add(EVICT);
         nowNanos += MINUTE;
         assertThat(told(spec)).isEmpty();

@@ -53,7 +53,8 @@ class RemediationConditionsTest {
     void aPauseIsNamed() {
         Condition paused = allowed(view(policy(Mode.ENFORCE, "upgrade", "audit")));
         says(paused, "False", "Paused");
-        assertThat(paused.getMessage()).isEqualTo("Repairs are paused (upgrade, audit) until kubectl fusebox resume.");
+        assertThat(paused.getMessage())
+                .isEqualTo("Repairs are paused (upgrade, audit). To allow them again, run kubectl fusebox resume.");
     }
 
     @Test

@@ -427,7 +427,12 @@ public final class GroupProtocol {
                     .filter(s -> !s.blindObservers.isEmpty())
                     .findFirst()
                     .ifPresent(s -> burn(
-                            new Verdict(s.subject, VerdictKind.LINK_DEGRADED, true, "onLinkFailure: Burn"), nowNanos));
+                            new Verdict(
+                                    s.subject,
+                                    VerdictKind.LINK_DEGRADED,
+                                    true,
+                                    "some observers cannot reach it, and onLinkFailure is Burn"),
+                            nowNanos));
         }
     }
 

@@ -39,7 +39,7 @@ final class ReportedFailures {
     /** Records a fact. A restart is ignored if it was planned, or if the member already counts as failed. */
     void add(Input.FactReported fact, long nowNanos) {
         MemberId member = fact.subject();
-        String detail = fact.fact() + " " + fact.detail();
+        String detail = fact.detail().isEmpty() ? fact.fact().name() : fact.detail();
         if (fact.fact() != Input.FactReported.Fact.CONTAINER_RESTARTED) {
             details.putIfAbsent(member, detail);
             restartsUntilNanos.remove(member);

@@ -79,7 +79,7 @@ final class SelfIsolationDetector {
         }
         next.at(probedNanos + FINAL_PROBE_NANOS);
         return nowNanos >= probedNanos + FINAL_PROBE_NANOS
-                ? Optional.of(new Verdict(self, VerdictKind.ISOLATED, true, "nobody answers"))
+                ? Optional.of(new Verdict(self, VerdictKind.ISOLATED, true, "too few other members answer it"))
                 : Optional.empty();
     }
 

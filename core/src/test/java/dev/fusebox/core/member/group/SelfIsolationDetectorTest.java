@@ -51,7 +51,8 @@ class SelfIsolationDetectorTest {
     void aMemberThatHearsNoMemberForItsTimeoutIsIsolated() {
         assertThat(at(1_110)).isEmpty();
         assertThat(at(1_149)).isEmpty();
-        assertThat(at(1_150)).contains(new Verdict(SELF, VerdictKind.ISOLATED, true, "nobody answers"));
+        assertThat(at(1_150))
+                .contains(new Verdict(SELF, VerdictKind.ISOLATED, true, "too few other members answer it"));
     }
 
     @Test
