@@ -38,6 +38,8 @@
     <maven.compiler.release>21</maven.compiler.release>
 
     <grpc.version>1.85.1</grpc.version>
+    <!-- The version of BoringSSL that fits the Netty of this gRPC. -->
+    <tcnative.version>2.0.81.Final</tcnative.version>
     <protobuf.version>4.36.2</protobuf.version>
     <protoc-gen-grpc.version>1.83.1</protoc-gen-grpc.version>
     <fabric8.version>7.8.0</fabric8.version>

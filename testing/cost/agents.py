@@ -7,23 +7,29 @@ import pathlib
 import shutil
 import subprocess
 import sys
+import tempfile
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+# What deploy/image/stage adds to the options.
+STAGE_OPTIONS = ["-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"]
 
 
 def command(home: pathlib.Path, further: list[str], folder: pathlib.Path) -> list[str]:
-    """The JVM as in the image: its options, the class path in its order, and the archive of classes, made here by the same run."""
+    """The JVM as in the image of the checkout that built `home`: its options, class path and BoringSSL, and an archive of classes from its training run."""
     java = os.environ.get("JAVA_HOME")
     jars = sorted(str(jar) for jar in (home / "lib").glob("*.jar"))
     if not jars:
         sys.exit(f"no agent in {home}: build it with mvn -pl agent -am package -DskipTests")
-    image = ROOT / "agent/src/main/image"
-    options = [f"{java}/bin/java" if java else "java", f"@{image}/java.args", *further]
+    image = home.resolve().parents[1] / "src/main/image"
+    native = pathlib.Path(tempfile.mkdtemp(dir=folder))
+    for jar in (jar for jar in jars if "boringssl" in jar):
+        shutil.unpack_archive(jar, native, "zip")
+    options = [f"{java}/bin/java" if java else "java", f"@{image}/java.args", f"-Djava.library.path={native}/META-INF/native", *STAGE_OPTIONS, *further]
     main = ["-cp", ":".join(jars), "dev.fusebox.agent.Main"]
-    cache = folder / f"{home.name}-{len(list(folder.iterdir()))}.aot"
+    cache = native / "classes.aot"
     subprocess.run(["sh", image / "train", *options, f"-XX:AOTCacheOutput={cache}", *main], stdout=sys.stderr, check=True)
-    return [*options, f"-XX:AOTCache={cache}", *main]
+    return [*options, f"-XX:AOTCache={cache}", "-XX:ArchiveRelocationMode=0", *main]
 
 
 def first_in_line() -> None:

@@ -13,6 +13,7 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.NettySslContextChannelCredentials;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -194,7 +195,8 @@ public final class TlsCredentials {
 
     private SslContextBuilder secure(
             SslContextBuilder builder, List<X509Certificate> authorities, Predicate<SpiffeId> wanted) {
-        return GrpcSslContexts.configure(builder, SslProvider.JDK)
+        // The JDK's TLS is the fallback: without the optimizing compiler, it makes an idle agent a third more expensive.
+        return GrpcSslContexts.configure(builder, OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                 .protocols(TLS)
                 .trustManager(check(authorities, wanted));
     }
