@@ -53,6 +53,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Logger;
 
 /** Wires up the parts of one agent. One thread runs the member, its transport and its HTTP endpoints. */
@@ -272,9 +273,14 @@ final class Agent {
                     from.roster(),
                     roster -> eventLoop.execute(() -> applyRosterFile(roster)));
             // Not on the loop: a network file system may hang.
-            Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("fusebox-roster", true))
-                    .scheduleWithFixedDelay(
-                            watch::reloadIfChanged, ROSTER_POLL_SECONDS, ROSTER_POLL_SECONDS, TimeUnit.SECONDS);
+            Thread.ofPlatform().name("fusebox-roster").daemon().start(() -> poll(watch));
+        }
+    }
+
+    private void poll(RosterWatch watch) {
+        while (!eventLoop.isShuttingDown()) {
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(ROSTER_POLL_SECONDS));
+            watch.reloadIfChanged();
         }
     }
 

@@ -309,7 +309,7 @@ public final class CertificateEnrolment {
                 cause,
                 why
                         + own.map(credential -> ". This agent keeps its certificate until " + credential.end())
-                                .orElse(". This agent cannot attach to the operator without one")
+                                .orElse(". This agent cannot connect to the operator without one")
                         + ", and asks again",
                 clock.instant());
         reconcileAfter(1 + random.nextLong(retryMilliseconds));

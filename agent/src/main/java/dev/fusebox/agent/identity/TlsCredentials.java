@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -40,16 +41,33 @@ import javax.net.ssl.SSLSession;
  */
 public final class TlsCredentials {
     private static final String TLS = "TLSv1.3";
+    private static final Logger LOG = Logger.getLogger(TlsCredentials.class.getName());
 
     private final ProbeSignatures identity;
+    private final Supplier<SslProvider> provider;
     private final InstantSource clock;
     private final Consumer<CertificateRejection> refused;
-    private final BackoffLog clockWarnings = new BackoffLog(Logger.getLogger(TlsCredentials.class.getName()));
+    private final BackoffLog clockWarnings = new BackoffLog(LOG);
     private volatile Optional<TlsContexts> secured = Optional.empty();
     private volatile boolean renewalUnavailable;
 
     /** This agent's certificate, and a TLS context for each kind of connection. */
     private record TlsContexts(Credential own, SslContext server, SslContext peer, SslContext operator) {}
+
+    /** Loads BoringSSL on first use, so that an agent in plain text does not pay for it. */
+    private static final class Fastest {
+        static final SslProvider PROVIDER = load();
+
+        private static SslProvider load() {
+            if (OpenSsl.isAvailable()) {
+                return SslProvider.OPENSSL;
+            }
+            LOG.info("BoringSSL cannot be loaded ("
+                    + OpenSsl.unavailabilityCause().getMessage()
+                    + "). This agent uses the JDK's TLS, which needs more CPU time");
+            return SslProvider.JDK;
+        }
+    }
 
     /**
      * Creates credentials without a certificate.
@@ -57,6 +75,16 @@ public final class TlsCredentials {
      * @param refused called for each rejected remote certificate
      */
     public TlsCredentials(MemberId self, InstantSource clock, Consumer<CertificateRejection> refused) {
+        this(self, clock, refused, () -> Fastest.PROVIDER);
+    }
+
+    /** Creates credentials with that implementation of TLS, which is asked for only when there is a certificate. */
+    public TlsCredentials(
+            MemberId self,
+            InstantSource clock,
+            Consumer<CertificateRejection> refused,
+            Supplier<SslProvider> provider) {
+        this.provider = provider;
         this.identity = new ProbeSignatures(self, this);
         this.clock = clock;
         this.refused = refused;
@@ -195,8 +223,7 @@ public final class TlsCredentials {
 
     private SslContextBuilder secure(
             SslContextBuilder builder, List<X509Certificate> authorities, Predicate<SpiffeId> wanted) {
-        // The JDK's TLS is the fallback: without the optimizing compiler, it makes an idle agent a third more expensive.
-        return GrpcSslContexts.configure(builder, OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
+        return GrpcSslContexts.configure(builder, provider.get())
                 .protocols(TLS)
                 .trustManager(check(authorities, wanted));
     }

@@ -87,6 +87,7 @@ record TlsOrPlainNegotiator(Supplier<Optional<SslContext>> tls, Predicate<Socket
                     ? InternalProtocolNegotiators.serverTls(secured.orElseThrow())
                     : InternalProtocolNegotiators.serverPlaintext();
             context.pipeline().addAfter(context.name(), null, chosen.newHandler(connection));
+            EmptyFlushFilter.addTo(context.pipeline());
             context.fireUserEventTriggered(begun);
             // Removing this decoder passes the buffered bytes on.
             context.pipeline().remove(this);

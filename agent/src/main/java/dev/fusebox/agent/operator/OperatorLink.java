@@ -64,6 +64,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
     private long attemptNanos;
     private boolean outageLogged;
+    private String loggedRefusal = "";
     private boolean begun;
     private ApplicationState reportedApplication = ApplicationState.APPLICATION_UNKNOWN;
 
@@ -239,7 +240,10 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             }
             case OperatorCodec.RestartOrdered ordered -> pod.order(ordered.order());
             case OperatorCodec.WatchCases watching -> pod.watch(watching.subjects());
-            case OperatorCodec.Acknowledged acknowledged -> acks.acknowledged();
+            case OperatorCodec.Acknowledged acknowledged -> {
+                loggedRefusal = "";
+                acks.acknowledged();
+            }
             case OperatorCodec.Refused refusal -> {
                 refused = Optional.of(refusal);
                 stream.cancel("refused");
@@ -290,6 +294,11 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             OperatorCodec.Refused refusal = refused.get();
             refused = Optional.empty();
             boolean knowsLeader = !refusal.leaderAddress().isEmpty();
+            if (!knowsLeader && !refusal.reason().equals(loggedRefusal)) {
+                loggedRefusal = refusal.reason();
+                LOG.warning("the operator refuses this agent (" + loggedRefusal
+                        + "): trying again; failure detection still works");
+            }
             attachAfter(
                     knowsLeader ? refusal.leaderAddress() : operator,
                     reconnect.nextMillisecondsAfter(refusal.retryAfterMilliseconds()));

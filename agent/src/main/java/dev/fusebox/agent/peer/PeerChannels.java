@@ -1,5 +1,6 @@
 package dev.fusebox.agent.peer;
 
+import dev.fusebox.agent.identity.EmptyFlushFilter;
 import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.agent.wire.PeerAddress;
 import io.grpc.ManagedChannel;
@@ -39,6 +40,7 @@ record PeerChannels(EventLoopGroup eventLoops, TlsCredentials credentials) {
                 .channelFactory(() -> {
                     NioSocketChannel channel = new NioSocketChannel();
                     channel.pipeline().addLast(new WhenActive(accepted));
+                    EmptyFlushFilter.addTo(channel.pipeline());
                     return channel;
                 })
                 .directExecutor()

@@ -43,6 +43,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -358,6 +359,30 @@ class OperatorLinkTest {
 
             assertThat(leader.next().hasHello()).isTrue();
         }
+    }
+
+    @Test
+    void theReasonOfARefusalIsLoggedOnce() throws Exception {
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger(OperatorLink.class.getName());
+        logger.setFilter(line -> lines.add(line.getMessage()));
+        try {
+            attach(operator.address());
+            for (String reason : List.of("overloaded", "overloaded", "quarantined")) {
+                operator.awaitAttached()
+                        .onNext(OperatorMessage.newBuilder()
+                                .setRefusal(Refusal.newBuilder().setReason(reason))
+                                .build());
+            }
+            operator.awaitAttached();
+        } finally {
+            logger.setFilter(null);
+        }
+
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("the operator refuses this agent"))
+                .satisfiesExactly(line -> assertThat(line).contains("(overloaded)"), line -> assertThat(line)
+                        .contains("(quarantined)"));
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.fusebox.identity.CertificateRejection;
 import dev.fusebox.identity.Credential;
 import dev.fusebox.identity.SpiffeId;
 import dev.fusebox.identity.authority.CertificateAuthority;
+import io.netty.handler.ssl.SslProvider;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,9 +27,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members with certificates, members without, and both on one port. */
 @Timeout(60)
+@ParameterizedClass(name = "{0} dials {1}")
+@CsvSource({"OPENSSL, OPENSSL", "JDK, OPENSSL", "OPENSSL, JDK", "JDK, JDK"})
 class CertifiedPeersTest {
     private static final MemberId A = new MemberId("a");
     private static final MemberId B = new MemberId("b");
@@ -40,10 +46,16 @@ class CertifiedPeersTest {
     /** How far the members' clocks are ahead of the test's clock. */
     private volatile Duration passed = Duration.ZERO;
 
+    @Parameter(0)
+    SslProvider providerOfA;
+
+    @Parameter(1)
+    SslProvider providerOfB;
+
     private final BlockingQueue<CertificateRejection> refused = new LinkedBlockingQueue<>();
     private final CertificateAuthority authority = CertificateAuthority.create("cluster.local", CLOCK.instant(), DAY);
-    private final TlsCredentials ofA = new TlsCredentials(A, this::now, refused::add);
-    private final TlsCredentials ofB = new TlsCredentials(B, this::now, refused::add);
+    private final TlsCredentials ofA = new TlsCredentials(A, this::now, refused::add, () -> this.providerOfA);
+    private final TlsCredentials ofB = new TlsCredentials(B, this::now, refused::add, () -> this.providerOfB);
     private final TestAgent a = new TestAgent(ofA, id -> bothCertified(), "a", "b");
     private final TestAgent b = new TestAgent(ofB, id -> bothCertified(), "a", "b");
 

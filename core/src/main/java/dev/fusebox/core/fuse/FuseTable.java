@@ -91,7 +91,12 @@ public final class FuseTable {
 
     /** Returns whether an epoch shared with the peer is being revalidated. If so, the peer must get no heartbeats. */
     public boolean inDoubtWith(MemberId peer) {
-        return inForce.values().stream().anyMatch(fuse -> fuse.inDoubt() && fuse.contains(peer));
+        for (EpochFuse fuse : inForce.values()) {
+            if (fuse.inDoubt() && fuse.contains(peer)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the rosters of groups that were removed without a burn. */

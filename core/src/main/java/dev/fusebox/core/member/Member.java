@@ -31,6 +31,8 @@ import java.util.random.RandomGenerator;
  *
  * <p>The caller passes each pending input to {@link #receive}, then calls {@link #advance}, and calls it again when
  * {@link #nextDeadlineNanos()} is reached. {@link #handle} does both for a single input. Times never run backwards.
+ *
+ * <p>Code that runs for every heartbeat uses loops: the agent's JVM has no optimizing compiler to make streams cheap.
  */
 public final class Member {
     /** Minimum delay of a timer wake-up. Wake-ups cost more than messages. */

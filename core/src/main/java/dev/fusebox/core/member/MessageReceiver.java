@@ -137,7 +137,9 @@ final class MessageReceiver {
     }
 
     private void forEachMonitor(MemberId subject, Consumer<SubjectMonitor> action) {
-        groups.all().forEach(g -> g.monitor(subject).ifPresent(action));
+        for (GroupProtocol group : groups.all()) {
+            group.monitor(subject).ifPresent(action);
+        }
     }
 
     private void heartbeat(Peer peer, Heartbeat heartbeat, long nowNanos) {

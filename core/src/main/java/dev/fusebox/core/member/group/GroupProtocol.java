@@ -108,17 +108,15 @@ public final class GroupProtocol {
     }
 
     /**
-     * Returns the subjects that should send a message every interval. Omits those known to be unresponsive, so that
+     * Adds the subjects that should send a message every interval. Omits those known to be unresponsive, so that
      * their streams are not dropped.
      */
-    Set<MemberId> expected() {
-        Set<MemberId> expected = new HashSet<>();
+    void addExpectedTo(Set<MemberId> expected) {
         monitors.forEach((subject, monitor) -> {
             if (monitor.reachability() != SubjectMonitor.Reachability.UNRESPONSIVE) {
                 expected.add(subject);
             }
         });
-        return expected;
     }
 
     VerdictBroadcast broadcast() {
@@ -410,18 +408,24 @@ public final class GroupProtocol {
             toJudge.add(self.id());
         }
         toJudge.addAll(reported.details().keySet());
-        toJudge.removeIf(
-                member -> !members.contains(member) || verdicts.verdict(member).isPresent());
-        toJudge.forEach(verdicts::of);
+        if (!toJudge.isEmpty()) {
+            toJudge.removeIf(member ->
+                    !members.contains(member) || verdicts.verdict(member).isPresent());
+            toJudge.forEach(verdicts::of);
+        }
         reported.advance(nowNanos, next);
         List<Verdict> fresh = verdicts.judge(
                 new VerdictEvaluator.EvaluationContext(
                         evaluatorSilent, self.id(), self.failure(), reported.details(), monitors, cutOff, nowNanos),
                 next);
-        fresh.forEach(verdict -> burn(verdict, nowNanos));
-        verdicts.drainRecovered().stream()
-                .filter(monitors::containsKey)
-                .forEach(subject -> broadcast.spread(ownVotes.objection(subject), self.id(), nowNanos));
+        for (Verdict verdict : fresh) {
+            burn(verdict, nowNanos);
+        }
+        for (MemberId subject : verdicts.drainRecovered()) {
+            if (monitors.containsKey(subject)) {
+                broadcast.spread(ownVotes.objection(subject), self.id(), nowNanos);
+            }
+        }
         if (detection().burnOnLinkFailure() && !fuse.isBurnt()) {
             verdicts.all().stream()
                     .filter(s -> !s.blindObservers.isEmpty())

@@ -111,7 +111,9 @@ public final class GroupRegistry implements GroupCallbacks {
     public void onContact(MemberId from, long nowNanos) {
         flapDamping.onContact(from, nowNanos);
         flapDamping.onContact(self.id(), nowNanos);
-        inForce.values().forEach(g -> g.onContact(from, nowNanos));
+        for (GroupProtocol group : inForce.values()) {
+            group.onContact(from, nowNanos);
+        }
     }
 
     /**
@@ -240,17 +242,23 @@ public final class GroupRegistry implements GroupCallbacks {
                 next.at(gone.getValue().untilNanos);
             }
         }
-        List.copyOf(inForce.values()).forEach(g -> g.advance(nowNanos, next));
+        for (GroupProtocol group : List.copyOf(inForce.values())) {
+            group.advance(nowNanos, next);
+        }
         syncPeers(nowNanos);
         Set<MemberId> expected = new HashSet<>();
-        inForce.values().forEach(g -> expected.addAll(g.expected()));
+        for (GroupProtocol group : inForce.values()) {
+            group.addExpectedTo(expected);
+        }
         peers.expect(expected, nowNanos);
     }
 
     /** Updates streams and heartbeats after a change of the groups. */
     private void syncPeers(long nowNanos) {
-        long changes =
-                inForce.values().stream().mapToLong(g -> g.members().changes()).sum();
+        long changes = 0;
+        for (GroupProtocol group : inForce.values()) {
+            changes += group.members().changes();
+        }
         if (!changed && changes == membersChanges) {
             return;
         }

@@ -63,6 +63,9 @@ final class ReportedFailures {
     }
 
     void advance(long nowNanos, EarliestDeadline next) {
+        if (restartsUntilNanos.isEmpty()) {
+            return;
+        }
         restartsUntilNanos.replaceAll(
                 (member, untilNanos) -> verdicts.verdict(member).isPresent()
                         ? Math.min(untilNanos, nowNanos + RESTART_VERDICT_NANOS)

@@ -8,6 +8,7 @@ import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -92,13 +93,16 @@ final class SelfIsolationDetector {
     }
 
     private long isolatedAtNanos(DetectionSettings detection, long nowNanos) {
-        long[] subjectContacts = monitors.entrySet().stream()
-                .filter(monitor -> !verdicts.isUnreachable(monitor.getKey()))
-                .mapToLong(
-                        monitor -> Math.max(countsFromNanos, monitor.getValue().lastHostContactNanos()))
-                .toArray();
+        long[] subjectContacts = new long[monitors.size()];
+        int count = 0;
+        for (Map.Entry<MemberId, SubjectMonitor> monitor : monitors.entrySet()) {
+            if (!verdicts.isUnreachable(monitor.getKey())) {
+                subjectContacts[count++] =
+                        Math.max(countsFromNanos, monitor.getValue().lastHostContactNanos());
+            }
+        }
         long patience = flapDamping.dampedTimeoutNanos(self, detection.suspicionTimeoutNanos(), nowNanos);
         long timeout = IsolationRule.timeoutNanos(detection.intervalNanos(), patience);
-        return IsolationRule.isolatedAtNanos(lastContactNanos, subjectContacts, timeout);
+        return IsolationRule.isolatedAtNanos(lastContactNanos, Arrays.copyOf(subjectContacts, count), timeout);
     }
 }
