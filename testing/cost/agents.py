@@ -86,13 +86,10 @@ class Agent:
         rollup = pathlib.Path(f"/proc/{self.process.pid}/smaps_rollup").read_text()
         return int(rollup.split("Pss:")[1].split()[0]) / 1024
 
-    def wakeups(self) -> dict[tuple[str, str], int]:
-        """Voluntary switches so far, by thread."""
-        switches: dict[tuple[str, str], int] = {}
-        for task in pathlib.Path(f"/proc/{self.process.pid}/task").iterdir():
-            status = dict(line.split(":\t", 1) for line in (task / "status").read_text().splitlines() if ":\t" in line)
-            switches[task.name, status["Name"]] = int(status["voluntary_ctxt_switches"])
-        return switches
+    def wakeups(self) -> int:
+        """Voluntary switches of all its threads so far."""
+        tasks = pathlib.Path(f"/proc/{self.process.pid}/task").glob("*/status")
+        return sum(int(status.read_text().split("\nvoluntary_ctxt_switches:")[1].split()[0]) for status in tasks)
 
     def says(self, word: str) -> int:
         """How often."""

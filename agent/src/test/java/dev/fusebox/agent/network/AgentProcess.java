@@ -7,8 +7,6 @@ import java.util.concurrent.TimeUnit;
 
 /** One agent as it is shipped, on one host of the test network. */
 final class AgentProcess {
-    private static final Path HOME = Path.of(System.getProperty("fusebox.agent.home", "target/fusebox-agent"));
-
     private final String id;
     private final Process process;
     private final Lines events;
@@ -21,13 +19,14 @@ final class AgentProcess {
         this.log = new Lines(id + " log", process.getErrorStream());
     }
 
-    static AgentProcess start(TestNetwork network, int host, String id, Path roster, Path state) throws IOException {
+    static AgentProcess start(Path home, TestNetwork network, int host, String id, Path roster, Path state)
+            throws IOException {
         // Other load on this machine must not affect the test.
         List<String> command = List.of(
                 "nice",
                 "-n",
                 "-20",
-                HOME.resolve("bin/fusebox-agent").toAbsolutePath().toString(),
+                home.resolve("bin/fusebox-agent").toAbsolutePath().toString(),
                 "--roster",
                 roster.toString(),
                 "--self",

@@ -3,13 +3,9 @@ package dev.fusebox.agent.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Six agents on six hosts: however one fails, every survivor is notified once. */
 @Timeout(180)
 class SixAgentsIT {
+    private static final Path HOME = Path.of(System.getProperty("fusebox.agent.home", "target/fusebox-agent"));
     private static final int MEMBERS = 6;
     private static final int VICTIM = 4;
 
@@ -26,36 +23,20 @@ class SixAgentsIT {
     Path folder;
 
     private final TestNetwork network;
-    private final List<AgentProcess> agents = new ArrayList<>();
-    private int epoch = 1;
+    private List<AgentProcess> agents = List.of();
+    private List<AgentProcess> others = List.of();
+    private int epoch;
 
     SixAgentsIT() throws IOException, InterruptedException {
         network = TestNetwork.of(MEMBERS);
     }
 
-    /**
-     * Starts them, and forms epochs, as the operator does, until one is intact everywhere: the first is often lost to
-     * cold starts.
-     */
     @BeforeEach
     void startAgents() throws IOException, InterruptedException {
-        writeRoster();
-        for (int i = 0; i < MEMBERS; i++) {
-            Path state = Files.createDirectory(folder.resolve("state" + i));
-            agents.add(AgentProcess.start(network, i, "m" + i, folder.resolve("roster.json"), state));
-        }
-        while (!formed()) {
-            epoch++;
-            writeRoster();
-        }
-    }
-
-    private boolean formed() throws InterruptedException {
-        boolean intact = true;
-        for (AgentProcess agent : agents) {
-            intact &= agent.awaitFormed("six#" + epoch);
-        }
-        return intact;
+        AgentGroup group = new AgentGroup(HOME, network, MEMBERS, folder);
+        epoch = group.formEpoch();
+        agents = group.agents();
+        others = group.others(VICTIM);
     }
 
     @AfterEach
@@ -68,14 +49,14 @@ class SixAgentsIT {
         long startNanos = System.nanoTime();
         agents.get(VICTIM).signal("KILL");
 
-        assertToldOnce("kill", startNanos, others(), "BURN m4 ");
+        assertToldOnce("kill", startNanos, others, "BURN m4 ");
     }
 
     @Test
     void aStoppedOneIsToldToAllOthersAndWhenItContinuesToItself() throws Exception {
         long startNanos = System.nanoTime();
         agents.get(VICTIM).signal("STOP");
-        for (AgentProcess other : others()) {
+        for (AgentProcess other : others) {
             other.awaitBurn(epoch);
         }
         long continuedNanos = System.nanoTime();
@@ -100,7 +81,7 @@ class SixAgentsIT {
         long startNanos = System.nanoTime();
         agents.get(VICTIM).signal("TERM");
 
-        assertToldOnce("terminate", startNanos, others(), "BURN m4 ");
+        assertToldOnce("terminate", startNanos, others, "BURN m4 ");
     }
 
     private void assertToldOnce(String fault, long startNanos, List<AgentProcess> live, String burn) throws Exception {
@@ -126,22 +107,5 @@ class SixAgentsIT {
                     .asString()
                     .contains(burn);
         }
-    }
-
-    private List<AgentProcess> others() {
-        return IntStream.range(0, MEMBERS)
-                .filter(i -> i != VICTIM)
-                .mapToObj(agents::get)
-                .toList();
-    }
-
-    private void writeRoster() throws IOException {
-        String members = IntStream.range(0, MEMBERS)
-                .mapToObj(i ->
-                        "{\"id\":\"m%d\",\"address\":\"%s:7946\",\"node\":\"n%d\"}".formatted(i, network.address(i), i))
-                .collect(Collectors.joining(","));
-        Path next = folder.resolve("roster.next");
-        Files.writeString(next, "{\"group\":\"six\",\"epoch\":" + epoch + ",\"members\":[" + members + "]}");
-        Files.move(next, folder.resolve("roster.json"), StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -62,6 +62,11 @@ final class TestNetwork implements AutoCloseable {
         run(inBridge("nft", "add", "rule", "bridge", "faults", "forward", "oifname", "h" + host, "drop"));
     }
 
+    /** Ends all cuts. */
+    void heal() throws IOException, InterruptedException {
+        run(inBridge("nft", "flush", "chain", "bridge", "faults", "forward"));
+    }
+
     @Override
     public void close() throws IOException, InterruptedException {
         keeper.getOutputStream().close();

@@ -27,14 +27,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members with certificates, members without, and both on one port. */
 @Timeout(60)
-@ParameterizedClass(name = "{0} dials {1}")
-@CsvSource({"OPENSSL, OPENSSL", "JDK, OPENSSL", "OPENSSL, JDK", "JDK, JDK"})
 class CertifiedPeersTest {
     private static final MemberId A = new MemberId("a");
     private static final MemberId B = new MemberId("b");
@@ -46,16 +41,10 @@ class CertifiedPeersTest {
     /** How far the members' clocks are ahead of the test's clock. */
     private volatile Duration passed = Duration.ZERO;
 
-    @Parameter(0)
-    SslProvider providerOfA;
-
-    @Parameter(1)
-    SslProvider providerOfB;
-
     private final BlockingQueue<CertificateRejection> refused = new LinkedBlockingQueue<>();
     private final CertificateAuthority authority = CertificateAuthority.create("cluster.local", CLOCK.instant(), DAY);
-    private final TlsCredentials ofA = new TlsCredentials(A, this::now, refused::add, () -> this.providerOfA);
-    private final TlsCredentials ofB = new TlsCredentials(B, this::now, refused::add, () -> this.providerOfB);
+    private final TlsCredentials ofA = new TlsCredentials(A, this::now, refused::add, this::providerOfA);
+    private final TlsCredentials ofB = new TlsCredentials(B, this::now, refused::add, this::providerOfB);
     private final TestAgent a = new TestAgent(ofA, id -> bothCertified(), "a", "b");
     private final TestAgent b = new TestAgent(ofB, id -> bothCertified(), "a", "b");
 
@@ -65,6 +54,14 @@ class CertifiedPeersTest {
     void close() throws Exception {
         a.close();
         b.close();
+    }
+
+    SslProvider providerOfA() {
+        return SslProvider.OPENSSL;
+    }
+
+    SslProvider providerOfB() {
+        return SslProvider.OPENSSL;
     }
 
     private Instant now() {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** What happens every day, beside an operator that may repair. */
 @Command(
-        name = "life",
+        name = "./fusebox measure life",
         sortOptions = false,
         description =
                 "Lets applications crash, be rolled out, scaled, drained and deleted, and nodes lose their power, beside"
