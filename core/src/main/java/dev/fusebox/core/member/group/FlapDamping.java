@@ -41,6 +41,9 @@ public final class FlapDamping {
 
     /** Records a message from the member, which is a flap if it closely follows a verdict. */
     void onContact(MemberId member, long nowNanos) {
+        if (histories.isEmpty()) {
+            return;
+        }
         histories.computeIfPresent(member, (m, history) -> {
             boolean soon = history.declaredFailed && nowNanos - history.lastNanos <= FLAP_WINDOW_NANOS;
             return soon

@@ -111,12 +111,12 @@ public final class GroupProtocol {
      * Adds the subjects that should send a message every interval. Omits those known to be unresponsive, so that
      * their streams are not dropped.
      */
-    void addExpectedTo(Set<MemberId> expected) {
-        monitors.forEach((subject, monitor) -> {
-            if (monitor.reachability() != SubjectMonitor.Reachability.UNRESPONSIVE) {
-                expected.add(subject);
+    void addExpectedTo(List<MemberId> expected) {
+        for (Map.Entry<MemberId, SubjectMonitor> monitor : monitors.entrySet()) {
+            if (monitor.getValue().reachability() != SubjectMonitor.Reachability.UNRESPONSIVE) {
+                expected.add(monitor.getKey());
             }
-        });
+        }
     }
 
     VerdictBroadcast broadcast() {

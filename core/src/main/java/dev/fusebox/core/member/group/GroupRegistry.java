@@ -30,11 +30,9 @@ import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -233,6 +231,21 @@ public final class GroupRegistry implements GroupCallbacks {
     }
 
     public void advance(long nowNanos, EarliestDeadline next) {
+        if (!retired.isEmpty()) {
+            expireRetired(nowNanos, next);
+        }
+        for (GroupProtocol group : List.copyOf(inForce.values())) {
+            group.advance(nowNanos, next);
+        }
+        syncPeers(nowNanos);
+        List<MemberId> expected = new ArrayList<>();
+        for (GroupProtocol group : inForce.values()) {
+            group.addExpectedTo(expected);
+        }
+        peers.expect(expected, nowNanos);
+    }
+
+    private void expireRetired(long nowNanos, EarliestDeadline next) {
         for (Map.Entry<String, Retired> gone : List.copyOf(retired.entrySet())) {
             if (nowNanos >= gone.getValue().untilNanos) {
                 retired.remove(gone.getKey());
@@ -242,15 +255,6 @@ public final class GroupRegistry implements GroupCallbacks {
                 next.at(gone.getValue().untilNanos);
             }
         }
-        for (GroupProtocol group : List.copyOf(inForce.values())) {
-            group.advance(nowNanos, next);
-        }
-        syncPeers(nowNanos);
-        Set<MemberId> expected = new HashSet<>();
-        for (GroupProtocol group : inForce.values()) {
-            group.addExpectedTo(expected);
-        }
-        peers.expect(expected, nowNanos);
     }
 
     /** Updates streams and heartbeats after a change of the groups. */

@@ -52,6 +52,8 @@ public final class PeerConnections {
     /** Peers that should send a message every interval. */
     private Set<MemberId> expected = Set.of();
 
+    private List<MemberId> expectedAsGiven = List.of();
+
     /** Peers are not scanned before this time. Any change that needs an earlier scan must reset it. */
     private long dueNanos;
 
@@ -95,9 +97,10 @@ public final class PeerConnections {
     }
 
     /** Sets the peers that should send a message every interval. */
-    public void expect(Set<MemberId> from, long nowNanos) {
-        if (!from.equals(expected)) {
-            expected = from;
+    public void expect(List<MemberId> from, long nowNanos) {
+        if (!from.equals(expectedAsGiven)) {
+            expectedAsGiven = from;
+            expected = Set.copyOf(from);
             dueNanos = nowNanos;
         }
     }

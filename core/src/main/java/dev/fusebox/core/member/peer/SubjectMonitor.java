@@ -126,7 +126,9 @@ public final class SubjectMonitor {
         everResponded = true;
         nextRoundNanos = Math.min(nextRoundNanos, nowNanos + Math.max(SLOW_ROUND_PERIOD_NANOS, settings.intervalNanos));
         recordAlive(nowNanos);
-        round.ifPresent(open -> conclude(open, Outcome.DIRECT, nowNanos));
+        if (round.isPresent()) {
+            conclude(round.get(), Outcome.DIRECT, nowNanos);
+        }
         setReachability(Reachability.REACHABLE);
     }
 
@@ -220,7 +222,9 @@ public final class SubjectMonitor {
         if (round.isEmpty() && active && nowNanos >= nextRoundNanos) {
             round = Optional.of(prober.newRound(subject, nowNanos));
         }
-        round.ifPresent(open -> run(open, nowNanos));
+        if (round.isPresent()) {
+            run(round.get(), nowNanos);
+        }
         if (round.isPresent()) {
             next.at(round.get().nextDeadlineNanos());
         } else {
