@@ -68,11 +68,10 @@ class NotificationTimes {
                         .isGreaterThan(startNanos);
                 row.add((notifiedNanos - startNanos) / 1_000_000);
             }
-            if (kill) {
-                group.startAgain(victim);
-            } else {
-                network.heal();
-            }
+            // A member that came back after a cut would count as flapping, and lengthen later timeouts.
+            group.agents().get(victim).terminate();
+            network.heal();
+            group.startAgain(victim);
         }
     }
 }
