@@ -162,8 +162,18 @@ final class EarlierRelease implements AutoCloseable {
         long epoch = spender.newest().epoch();
         spender.workload().hang(spender.workload().pods().getFirst());
         whole(spender, SPENDERS, epoch + 1);
-        spender.workload().hang(spender.workload().pods().getFirst());
+        // The earlier release calls the group whole when the agent is back, before the application listens.
+        await("the restarted application listening", this::hangIfListening);
         spender.watch().await("stalled", state -> stalled(state).equals("BudgetExhausted"), PATIENCE);
+    }
+
+    private boolean hangIfListening() {
+        try {
+            spender.workload().hang(spender.workload().pods().getFirst());
+            return true;
+        } catch (CommandFailure notListening) {
+            return false;
+        }
     }
 
     static String stalled(GroupState state) {
