@@ -55,7 +55,7 @@ public final class TlsCredentials {
     private record TlsContexts(Credential own, SslContext server, SslContext peer, SslContext operator) {}
 
     /** Loads BoringSSL on first use, so that an agent in plain text does not pay for it. */
-    private static final class Fastest {
+    private static final class DefaultProvider {
         static final SslProvider PROVIDER = load();
 
         private static SslProvider load() {
@@ -75,7 +75,7 @@ public final class TlsCredentials {
      * @param refused called for each rejected remote certificate
      */
     public TlsCredentials(MemberId self, InstantSource clock, Consumer<CertificateRejection> refused) {
-        this(self, clock, refused, () -> Fastest.PROVIDER);
+        this(self, clock, refused, () -> DefaultProvider.PROVIDER);
     }
 
     /** Creates credentials with that implementation of TLS, which is asked for only when there is a certificate. */

@@ -52,6 +52,7 @@ public final class PeerConnections {
     /** Peers that should send a message every interval. */
     private Set<MemberId> expected = Set.of();
 
+    /** The list that {@link #expected} was built from. Comparing lists is cheaper than building the set. */
     private List<MemberId> expectedAsGiven = List.of();
 
     /** Peers are not scanned before this time. Any change that needs an earlier scan must reset it. */
