@@ -25,10 +25,18 @@ def command(home: pathlib.Path, further: list[str], folder: pathlib.Path) -> lis
     native = pathlib.Path(tempfile.mkdtemp(dir=folder))
     for jar in (jar for jar in jars if "boringssl" in jar):
         shutil.unpack_archive(jar, native, "zip")
-    options = [f"{java}/bin/java" if java else "java", f"@{image}/java.args", f"-Djava.library.path={native}/META-INF/native", *STAGE_OPTIONS, *further]
+    options = [
+        f"{java}/bin/java" if java else "java",
+        f"@{image}/java.args",
+        f"-Djava.library.path={native}/META-INF/native",
+        *STAGE_OPTIONS,
+        *further,
+    ]
     main = ["-cp", ":".join(jars), "dev.fusebox.agent.Main"]
     cache = native / "classes.aot"
-    subprocess.run(["sh", image / "train", *options, f"-XX:AOTCacheOutput={cache}", *main], stdout=sys.stderr, check=True)
+    subprocess.run(
+        ["sh", image / "train", *options, f"-XX:AOTCacheOutput={cache}", *main], stdout=sys.stderr, check=True
+    )
     return [*options, f"-XX:AOTCache={cache}", "-XX:ArchiveRelocationMode=0", *main]
 
 
@@ -48,17 +56,42 @@ KEY = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-
 
 def certify(folder: pathlib.Path, names: list[str]) -> None:
     """For each member a folder as its option --tls wants it."""
+
     def make(own: pathlib.Path, name: str, *further: str | pathlib.Path) -> None:
-        subprocess.run(["openssl", "req", *KEY, "-subj", "/CN=cost", "-keyout", own / f"{name}.key", "-out", own / f"{name}.crt",
-                        *further], stderr=subprocess.DEVNULL, check=True)
+        subprocess.run(
+            [
+                "openssl",
+                "req",
+                *KEY,
+                "-subj",
+                "/CN=cost",
+                "-keyout",
+                own / f"{name}.key",
+                "-out",
+                own / f"{name}.crt",
+                *further,
+            ],
+            stderr=subprocess.DEVNULL,
+            check=True,
+        )
 
     make(folder, "ca", "-addext", "keyUsage=keyCertSign", "-addext", "subjectAltName=URI:spiffe://cost")
     for name in names:
         own = folder / f"tls-{name}"
         own.mkdir()
         shutil.copy(folder / "ca.crt", own)
-        make(own, "tls", "-CA", folder / "ca.crt", "-CAkey", folder / "ca.key", "-addext", "basicConstraints=critical,CA:FALSE",
-             "-addext", f"subjectAltName=URI:spiffe://cost/ns/n/sa/s/pod/{name}")
+        make(
+            own,
+            "tls",
+            "-CA",
+            folder / "ca.crt",
+            "-CAkey",
+            folder / "ca.key",
+            "-addext",
+            "basicConstraints=critical,CA:FALSE",
+            "-addext",
+            f"subjectAltName=URI:spiffe://cost/ns/n/sa/s/pod/{name}",
+        )
 
 
 class Agent:
@@ -68,14 +101,25 @@ class Agent:
         self.log = folder / f"{name}.log"
         certificate = folder / f"tls-{name}"
         secure = f"--tls={certificate}" if certificate.exists() else "--insecure"
-        source = (["--operator", operator, "--peer-port", "0", "--files-dir", str(folder / name)] if operator
-                  else ["--roster", str(folder / "roster.json"), "--self", name])
-        pod = {"FUSEBOX_POD_UID": name, "FUSEBOX_POD_NAME": name, "FUSEBOX_NAMESPACE": "cost", "FUSEBOX_POD_IP": "127.0.0.1"}
+        source = (
+            ["--operator", operator, "--peer-port", "0", "--files-dir", str(folder / name)]
+            if operator
+            else ["--roster", str(folder / "roster.json"), "--self", name]
+        )
+        pod = {
+            "FUSEBOX_POD_UID": name,
+            "FUSEBOX_POD_NAME": name,
+            "FUSEBOX_NAMESPACE": "cost",
+            "FUSEBOX_POD_IP": "127.0.0.1",
+        }
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen(
                 [*java, *source, secure, "--local-port", "0", "--health-port", "0", "--state-dir", str(folder / name)],
-                stdout=log, stderr=log, env={**os.environ, **(pod if operator else {}), "MALLOC_ARENA_MAX": "1"},
-                preexec_fn=first_in_line)
+                stdout=log,
+                stderr=log,
+                env={**os.environ, **(pod if operator else {}), "MALLOC_ARENA_MAX": "1"},
+                preexec_fn=first_in_line,
+            )
 
     def seconds(self) -> float:
         """Processor time so far, by the process's own clock."""

@@ -32,7 +32,9 @@ class Flood:
     def __init__(self, name: str, port: int) -> None:
         self.begun = time.monotonic()
         self.process = subprocess.Popen(
-            ["taskset", "-c", "1", "nice", "-n", "19", sys.executable, "-B", __file__, name, str(port)], stdout=subprocess.PIPE, text=True
+            ["taskset", "-c", "1", "nice", "-n", "19", sys.executable, "-B", __file__, name, str(port)],
+            stdout=subprocess.PIPE,
+            text=True,
         )
 
     def end(self) -> float:
@@ -74,7 +76,15 @@ def call(path: bytes) -> bytes:
     def text(value: bytes) -> bytes:
         return bytes([len(value)]) + value
 
-    return b"\x83\x86\x04" + text(path) + b"\x0f\x10" + text(b"application/grpc") + b"\x00" + text(b"te") + text(b"trailers")
+    return (
+        b"\x83\x86\x04"
+        + text(path)
+        + b"\x0f\x10"
+        + text(b"application/grpc")
+        + b"\x00"
+        + text(b"te")
+        + text(b"trailers")
+    )
 
 
 def frames(flood: str) -> bytes:
@@ -82,7 +92,9 @@ def frames(flood: str) -> bytes:
     exchange = call(b"/fusebox.v1.Peer/Exchange")
     streams = range(1, 40_000, 2)
     if flood == "reset":
-        return b"".join(frame(HEADERS, END_OF_HEADERS, s, exchange) + frame(RESET, 0, s, b"\0\0\0\x08") for s in streams)
+        return b"".join(
+            frame(HEADERS, END_OF_HEADERS, s, exchange) + frame(RESET, 0, s, b"\0\0\0\x08") for s in streams
+        )
     if flood == "calls":
         return b"".join(frame(HEADERS, END_OF_HEADERS, s, exchange) for s in streams)
     return frame(HEADERS, 0, 1, exchange) + frame(CONTINUATION, 0, 1, b"\x86" * 16_384) * 200
@@ -143,7 +155,11 @@ def keep_up(count: int, connect: Callable[[], Connection], limit: Limit) -> int:
                 except OSError:
                     of_use = False
                 if of_use:
-                    selector.modify(connection.socket, selectors.EVENT_READ | (selectors.EVENT_WRITE if connection.out else 0), connection)
+                    selector.modify(
+                        connection.socket,
+                        selectors.EVENT_READ | (selectors.EVENT_WRITE if connection.out else 0),
+                        connection,
+                    )
                 else:
                     selector.unregister(connection.socket)
                     connection.socket.close()

@@ -33,11 +33,29 @@ class Operator:
         self.log = folder / "operator.log"
         with open(self.log, "wb") as log:
             self.process = subprocess.Popen(
-                [f"{java}/bin/java" if java else "java", f"@{ROOT}/operator/src/main/image/java.args", "-cp", f"{jars}/*", "dev.fusebox.operator.Main",
-                 "--insecure", "--no-leader-election", f"--agents-port={self.port}", f"--metrics-port={self.metrics}", f"--probes-port={free_port()}"],
+                [
+                    f"{java}/bin/java" if java else "java",
+                    f"@{ROOT}/operator/src/main/image/java.args",
+                    "-cp",
+                    f"{jars}/*",
+                    "dev.fusebox.operator.Main",
+                    "--insecure",
+                    "--no-leader-election",
+                    f"--agents-port={self.port}",
+                    f"--metrics-port={self.metrics}",
+                    f"--probes-port={free_port()}",
+                ],
                 # No API server is there.
-                env={**os.environ, "KUBECONFIG": "/dev/null", "KUBERNETES_MASTER": "http://127.0.0.1:1", "MALLOC_ARENA_MAX": "1"},
-                stdout=log, stderr=log, preexec_fn=first_in_line)
+                env={
+                    **os.environ,
+                    "KUBECONFIG": "/dev/null",
+                    "KUBERNETES_MASTER": "http://127.0.0.1:1",
+                    "MALLOC_ARENA_MAX": "1",
+                },
+                stdout=log,
+                stderr=log,
+                preexec_fn=first_in_line,
+            )
         begun = time.monotonic()
         while self.agents() < 0:
             if time.monotonic() > begun + START_SECONDS:

@@ -55,11 +55,17 @@ class Pair:
         self._begin_epoch()
         for rank, agent in enumerate(self._agents):
             ports = ["--local-port", str(agent.address[1]), "--health-port", "0"]
-            self._spawn(f"agent-{rank}", [str(AGENT), "--roster", "roster.json", "--self", f"member-{rank}", "--insecure", *ports], {})
+            self._spawn(
+                f"agent-{rank}",
+                [str(AGENT), "--roster", "roster.json", "--self", f"member-{rank}", "--insecure", *ports],
+                {},
+            )
         self.until("the agents", lambda: self._fuses() == ["Intact", "Intact"])
         for rank, agent in enumerate(self._agents):
             words = [str(FUSEBOX_RUN), *options, "--restarts", "1", "--", str(command)]
-            self.members.append(self._spawn(f"member-{rank}", words, {**ENVIRONMENT, "FUSEBOX_ENDPOINT": agent.endpoint}))
+            self.members.append(
+                self._spawn(f"member-{rank}", words, {**ENVIRONMENT, "FUSEBOX_ENDPOINT": agent.endpoint})
+            )
 
     def until(self, what: str, condition: Callable[[], bool]) -> None:
         """Waits for the condition, and meanwhile begins the next epoch after each burn."""
@@ -93,14 +99,21 @@ class Pair:
 
     def _begin_epoch(self) -> None:
         self.epoch += 1
-        members = [{"id": f"member-{rank}", "address": f"127.0.0.{rank + 1}:{7946 + rank}", "node": f"node-{rank}"} for rank in (0, 1)]
+        members = [
+            {"id": f"member-{rank}", "address": f"127.0.0.{rank + 1}:{7946 + rank}", "node": f"node-{rank}"}
+            for rank in (0, 1)
+        ]
         following = self.folder / "roster.new"
-        following.write_text(json.dumps({"group": "pair", "epoch": self.epoch, "detection": DETECTION, "members": members}))
+        following.write_text(
+            json.dumps({"group": "pair", "epoch": self.epoch, "detection": DETECTION, "members": members})
+        )
         following.replace(self.folder / "roster.json")
 
     def _spawn(self, name: str, words: list[str], variables: dict[str, str]) -> subprocess.Popen[bytes]:
         with (self.folder / f"{name}.log").open("w") as log:
-            process = subprocess.Popen(words, cwd=self.folder, env=os.environ | variables, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            process = subprocess.Popen(
+                words, cwd=self.folder, env=os.environ | variables, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+            )
         self._cleanup.callback(end, process)
         return process
 

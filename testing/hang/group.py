@@ -40,7 +40,10 @@ class Group:
             self.cleanup.callback(kubectl, "delete", "namespace", self.namespace, "--ignore-not-found", check=False)
             self.create(meeting)
             self.until("all ranks to work", lambda: self.working_since(0), 600)
-            self.follow(["kubectl", "-n", self.namespace, "get", "fgrp", "job", "--watch", "-o", 'jsonpath={.status}{"\\n"}'], self.read_conditions)
+            self.follow(
+                ["kubectl", "-n", self.namespace, "get", "fgrp", "job", "--watch", "-o", 'jsonpath={.status}{"\\n"}'],
+                self.read_conditions,
+            )
             self.follow(self.curl("-N", f"{API}/events"), self.read_events)
             self.cleanup = self.cleanup.pop_all()
         return self
@@ -50,9 +53,17 @@ class Group:
 
     def create(self, meeting):
         kubectl("delete", "namespace", self.namespace, "--ignore-not-found")
-        spec = {"selector": {"matchLabels": {"app": "job"}}, "minMembers": RANKS, "detection": {"hang": self.settings} if self.settings else {}}
+        spec = {
+            "selector": {"matchLabels": {"app": "job"}},
+            "minMembers": RANKS,
+            "detection": {"hang": self.settings} if self.settings else {},
+        }
         self.apply(
-            {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.namespace, "labels": {"fusebox.dev/inject": "true"}}},
+            {
+                "apiVersion": "v1",
+                "kind": "Namespace",
+                "metadata": {"name": self.namespace, "labels": {"fusebox.dev/inject": "true"}},
+            },
             {"apiVersion": "fusebox.dev/v1alpha1", "kind": "FailureGroup", "metadata": {"name": "job"}, "spec": spec},
         )
         self.kubectl("wait", "--for=create", "serviceaccount/default")
@@ -62,25 +73,53 @@ class Group:
 
     def pod(self, rank, meeting):
         mounts, volumes = cluster.mounts("hang", HERE)
-        variables = {"PATH": "/usr/bin:/bin", "HOME": "/tmp", "RANK": rank, "WORLD_SIZE": RANKS, "GLOO_SOCKET_IFNAME": "eth0", "OMP_NUM_THREADS": 1}
+        variables = {
+            "PATH": "/usr/bin:/bin",
+            "HOME": "/tmp",
+            "RANK": rank,
+            "WORLD_SIZE": RANKS,
+            "GLOO_SOCKET_IFNAME": "eth0",
+            "OMP_NUM_THREADS": 1,
+        }
         variables |= {"MASTER_PORT": 29500, "HANG_POD": f"{self.namespace}/{rank}"}
         start = ["/hang/start"]
         if self.supervisor is not None:
-            start = ["/var/run/fusebox/bin/fusebox-run", "--torchrun", *self.supervisor, "--", "python3", "/hang/job.py"]
+            start = [
+                "/var/run/fusebox/bin/fusebox-run",
+                "--torchrun",
+                *self.supervisor,
+                "--",
+                "python3",
+                "/hang/job.py",
+            ]
         container = {
             "name": "job",
             "image": cluster.IMAGE,
             "command": start + self.arguments,
             "env": [{"name": name, "value": str(value)} for name, value in variables.items()]
             + [{"name": "POD_IP", "valueFrom": {"fieldRef": {"fieldPath": "status.podIP"}}}],
-            "volumeMounts": [*mounts, {"name": "meeting", "mountPath": "/meeting"}, {"name": "tmp", "mountPath": "/tmp"}],
+            "volumeMounts": [
+                *mounts,
+                {"name": "meeting", "mountPath": "/meeting"},
+                {"name": "tmp", "mountPath": "/tmp"},
+            ],
             # Open MPI spins while it waits.
             "resources": {"requests": {"cpu": "20m"}, "limits": {"cpu": "100m"} if "mpi" in self.arguments else {}},
         }
         volumes += [{"name": "meeting", "hostPath": {"path": meeting}}, {"name": "tmp", "emptyDir": {}}]
-        spec = {"containers": [container], "volumes": volumes, "restartPolicy": "Never", "terminationGracePeriodSeconds": 1}
+        spec = {
+            "containers": [container],
+            "volumes": volumes,
+            "restartPolicy": "Never",
+            "terminationGracePeriodSeconds": 1,
+        }
         spec["nodeName"] = f"node{rank % 3 + 1}"
-        return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": f"rank-{rank}", "labels": {"app": "job"}}, "spec": spec}
+        return {
+            "apiVersion": "v1",
+            "kind": "Pod",
+            "metadata": {"name": f"rank-{rank}", "labels": {"app": "job"}},
+            "spec": spec,
+        }
 
     def kubectl(self, *words):
         return kubectl("-n", self.namespace, *words)
@@ -110,7 +149,19 @@ class Group:
 
     def curl(self, *words):
         """A request to the agent of rank 1."""
-        return ["nsenter", "-n", "-t", str(self.pid(1)), "curl", "-s", "--noproxy", "*", "-H", "Fusebox-Client: test", *words]
+        return [
+            "nsenter",
+            "-n",
+            "-t",
+            str(self.pid(1)),
+            "curl",
+            "-s",
+            "--noproxy",
+            "*",
+            "-H",
+            "Fusebox-Client: test",
+            *words,
+        ]
 
     def pid(self, rank):
         marker = f"HANG_POD={self.namespace}/{rank}\0".encode()
@@ -118,7 +169,11 @@ class Group:
 
     def log(self, word):
         """Time, rank and detail of the job's log lines with that word."""
-        lines = (line for file in STATE.glob(f"nodes/*/pod-logs/{self.namespace}_*/job/*.log") for line in file.read_text().splitlines())
+        lines = (
+            line
+            for file in STATE.glob(f"nodes/*/pod-logs/{self.namespace}_*/job/*.log")
+            for line in file.read_text().splitlines()
+        )
         entries = (line.partition(" F job: ")[2].split() for line in lines if f" {word} " in line)
         return sorted((float(entry[0]), int(entry[1]), entry[3]) for entry in entries if len(entry) == 4)
 
@@ -131,17 +186,29 @@ class Group:
         return [event for event in self.events if event["name"] == name and event["at"] > after]
 
     def until(self, what, condition, seconds=180):
-        return cluster.until(what, condition, seconds, lambda: f"the condition in {self.namespace} is {self.conditions[-1]}")
+        return cluster.until(
+            what, condition, seconds, lambda: f"the condition in {self.namespace} is {self.conditions[-1]}"
+        )
 
     def until_progressing(self):
         """Waits for the condition True in an epoch that has not burnt."""
-        self.until("progress", lambda: self.conditions[-1][1] == "True" and all(burn["epoch"] < self.conditions[-1][0] for burn in self.seen("fuse-burnt")))
+        self.until(
+            "progress",
+            lambda: (
+                self.conditions[-1][1] == "True"
+                and all(burn["epoch"] < self.conditions[-1][0] for burn in self.seen("fuse-burnt"))
+            ),
+        )
 
     def hang(self, rank, kind):
         """Returns when the hang began. A rank that waits in a library call gets there only afterwards."""
         pid, sent = self.pid(rank), time.time()
         os.kill(pid, job.SIGNALS.get(kind, signal.SIGSTOP))
-        return sent if kind == "stop" else self.until("the hang", lambda: [at for at, _, _ in self.log("hangs") if at > sent - 0.01])[0]
+        return (
+            sent
+            if kind == "stop"
+            else self.until("the hang", lambda: [at for at, _, _ in self.log("hangs") if at > sent - 0.01])[0]
+        )
 
     def release(self, rank, kind):
         """Burns the fuse first, as a restart would: a hang that ends by itself is learnt as a pause."""

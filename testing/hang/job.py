@@ -74,7 +74,9 @@ def all_reduce(buffers=False):
     """DistributedDataParallel. With buffers, each step also begins with a broadcast from rank 0."""
     torch, dist = gloo()
     middle = torch.nn.BatchNorm1d(128) if buffers else torch.nn.ReLU()
-    model = torch.nn.parallel.DistributedDataParallel(torch.nn.Sequential(torch.nn.Linear(64, 128), middle, torch.nn.Linear(128, 1)))
+    model = torch.nn.parallel.DistributedDataParallel(
+        torch.nn.Sequential(torch.nn.Linear(64, 128), middle, torch.nn.Linear(128, 1))
+    )
     optimizer = torch.optim.SGD(model.parameters(), lr=0.001)
     saved = time.monotonic() - 75
     for step in itertools.count(1):

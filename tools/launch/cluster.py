@@ -22,27 +22,52 @@ def fusebox(*words: str) -> str:
 
 
 def kubectl(*words: str, text: str | None = None, check: bool = True) -> str:
-    return subprocess.run(["kubectl", "--request-timeout=90s", *words], stdout=subprocess.PIPE, text=True, input=text, check=check).stdout
+    return subprocess.run(
+        ["kubectl", "--request-timeout=90s", *words], stdout=subprocess.PIPE, text=True, input=text, check=check
+    ).stdout
 
 
 def apply(*objects: object, namespace: str | None = None) -> None:
     """Creates or updates the objects. The namespace is for those that name none."""
-    kubectl(*(["-n", namespace] if namespace else []), "apply", "-f", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+    kubectl(
+        *(["-n", namespace] if namespace else []),
+        "apply",
+        "-f",
+        "-",
+        text=json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}),
+    )
 
 
 def begin() -> None:
     """kubectl and helm reach the cluster from now on, and its nodes have the image."""
     for line in fusebox("cluster", "env").splitlines():
         name, _, value = line.removeprefix("export ").partition("=")
-        os.environ[name] = value.strip("'\"").replace("$PATH", os.environ["PATH"]).replace("${PATH}", os.environ["PATH"])
-    image = subprocess.run([ROOT / "tools/launch/busybox-image"], stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
+        os.environ[name] = (
+            value.strip("'\"").replace("$PATH", os.environ["PATH"]).replace("${PATH}", os.environ["PATH"])
+        )
+    image = subprocess.run(
+        [ROOT / "tools/launch/busybox-image"], stdout=subprocess.PIPE, text=True, check=True
+    ).stdout.strip()
     fusebox("cluster", "load", image)
 
 
 def install(*values: str) -> None:
     """The chart, with these values and else its own."""
-    words = ["upgrade", "--install", "fusebox", str(ROOT / "helm/fusebox"), "--namespace", "fusebox-system", "--create-namespace", "--wait"]
-    subprocess.run([ROOT / "helm/helm", *words, *(word for value in values for word in ("--set", value))], stdout=subprocess.DEVNULL, check=True)
+    words = [
+        "upgrade",
+        "--install",
+        "fusebox",
+        str(ROOT / "helm/fusebox"),
+        "--namespace",
+        "fusebox-system",
+        "--create-namespace",
+        "--wait",
+    ]
+    subprocess.run(
+        [ROOT / "helm/helm", *words, *(word for value in values for word in ("--set", value))],
+        stdout=subprocess.DEVNULL,
+        check=True,
+    )
 
 
 def mounts(name: str, folder: pathlib.Path) -> tuple[list[dict[str, object]], list[dict[str, object]]]:

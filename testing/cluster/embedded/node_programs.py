@@ -21,7 +21,16 @@ def start_containerd(binaries: Binaries, node: Node) -> None:
     networks = node.directory / "cni"
     networks.mkdir(exist_ok=True)
     (networks / "10-pods.conflist").write_text(json.dumps(_pod_network(node), indent=1))
-    namespaces = [*cgroups.in_node(node), *node.enter_network(), "unshare", "--mount", "--uts", "--", str(_BOOT), node.name]
+    namespaces = [
+        *cgroups.in_node(node),
+        *node.enter_network(),
+        "unshare",
+        "--mount",
+        "--uts",
+        "--",
+        str(_BOOT),
+        node.name,
+    ]
     processes.start(
         binaries.program("containerd"), "--config", config, log=f"containerd-{node.name}", launcher=namespaces
     )

@@ -17,7 +17,9 @@ def until(condition: Callable[[], bool], what: str, seconds: float, log: str, pa
     while not condition():
         if time.monotonic() > deadline:
             path = LOGS / f"{log}.log"
-            raise Failure(f"{what}: not within {seconds:.0f} s; the reason is in {path}, which ends with:{_end_of(log)}")
+            raise Failure(
+                f"{what}: not within {seconds:.0f} s; the reason is in {path}, which ends with:{_end_of(log)}"
+            )
         time.sleep(pause_seconds)
 
 

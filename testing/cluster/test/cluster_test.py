@@ -17,9 +17,8 @@ sys.path[:0] = [str(Path(__file__).resolve().parent), str(Path(__file__).resolve
 import fault_cases
 import life_cases
 import use_cases
-from fixture import Fixture
-
 from embedded import prerequisites
+from fixture import Fixture
 
 
 def main(words: list[str]) -> int:

@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import host
-
 from embedded import archive
 from embedded.faults import target
 from embedded.layout import KUBECONFIG

@@ -27,7 +27,9 @@ class Snapshot:
         return Snapshot(
             links=frozenset(path.name for path in Path("/sys/class/net").iterdir()),
             routes=frozenset(_lines("ip", "route", "show", "table", "all")),
-            namespaces=frozenset(path.name for path in Path("/run/netns").glob("*") if not path.name.startswith(_AGENT_TESTS)),
+            namespaces=frozenset(
+                path.name for path in Path("/run/netns").glob("*") if not path.name.startswith(_AGENT_TESTS)
+            ),
             firewall=_text("nft", "list", "tables"),
             mounts=frozenset(
                 line.split()[4]

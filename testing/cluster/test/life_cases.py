@@ -8,9 +8,8 @@ import time
 from pathlib import Path
 
 import host
-from fixture import LAUNCHER, Fixture, eventually
-
 from embedded.layout import BRIDGE, BRIDGE_HARDWARE_ADDRESS, STATE
+from fixture import LAUNCHER, Fixture, eventually
 
 
 def down_leaves_nothing(fixture: Fixture) -> None:

@@ -28,7 +28,10 @@ def main() -> None:
             if accelerator.is_main_process:
                 LATEST.with_suffix(".new").write_text(str(step))
                 LATEST.with_suffix(".new").replace(LATEST)
-            print(f"step {step}, rank {accelerator.process_index} of {accelerator.num_processes}, weights {line.weight.sum():.6f}", flush=True)
+            print(
+                f"step {step}, rank {accelerator.process_index} of {accelerator.num_processes}, weights {line.weight.sum():.6f}",
+                flush=True,
+            )
     accelerator.wait_for_everyone()
     accelerator.end_training()
 

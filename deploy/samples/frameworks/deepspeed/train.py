@@ -13,7 +13,9 @@ def main() -> None:
     deepspeed.init_distributed("gloo")
     line = torch.nn.Linear(16, 1)
     config = {"train_micro_batch_size_per_gpu": 32, "zero_optimization": {"stage": 1, "reduce_bucket_size": 1000}}
-    engine, *_ = deepspeed.initialize(model=line, optimizer=torch.optim.Adam(line.parameters(), lr=0.001), config=config)
+    engine, *_ = deepspeed.initialize(
+        model=line, optimizer=torch.optim.Adam(line.parameters(), lr=0.001), config=config
+    )
     done = int(LATEST.read_text()) if LATEST.exists() else 0
     if done:
         engine.load_checkpoint(".", f"step-{done}")
@@ -27,7 +29,10 @@ def main() -> None:
             if engine.global_rank == 0:
                 LATEST.with_suffix(".new").write_text(str(step))
                 LATEST.with_suffix(".new").replace(LATEST)
-            print(f"step {step}, rank {engine.global_rank} of {engine.world_size}, weights {line.weight.sum():.6f}", flush=True)
+            print(
+                f"step {step}, rank {engine.global_rank} of {engine.world_size}, weights {line.weight.sum():.6f}",
+                flush=True,
+            )
     torch.distributed.barrier()
     torch.distributed.destroy_process_group()
 

@@ -22,7 +22,10 @@ class Line(lightning.LightningModule):
         return torch.optim.SGD(self.parameters(), lr=0.001)
 
     def on_train_epoch_end(self) -> None:
-        print(f"step {self.global_step}, rank {self.global_rank} of {self.trainer.world_size}, weights {self.model.weight.sum():.6f}", flush=True)
+        print(
+            f"step {self.global_step}, rank {self.global_rank} of {self.trainer.world_size}, weights {self.model.weight.sum():.6f}",
+            flush=True,
+        )
 
 
 def main() -> None:

@@ -29,7 +29,10 @@ def main() -> None:
                 # The rename keeps a half-written file from being loaded.
                 torch.save({"model": model.state_dict(), "step": step}, CHECKPOINT + ".new")
                 os.replace(CHECKPOINT + ".new", CHECKPOINT)
-            print(f"step {step}, rank {dist.get_rank()} of {dist.get_world_size()}, weights {model.weight.sum():.6f}", flush=True)
+            print(
+                f"step {step}, rank {dist.get_rank()} of {dist.get_world_size()}, weights {model.weight.sum():.6f}",
+                flush=True,
+            )
     dist.barrier()
     dist.destroy_process_group()
 

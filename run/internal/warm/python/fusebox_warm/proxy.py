@@ -12,7 +12,15 @@ import struct
 _PROXY_NAME = "fusebox-proxy"
 # A successor answers when its current import has ended.
 _ANSWER_SECONDS = 120
-_NOT_FORWARDED = {signal.SIGKILL, signal.SIGSTOP, signal.SIGCHLD, signal.SIGSEGV, signal.SIGBUS, signal.SIGFPE, signal.SIGILL}
+_NOT_FORWARDED = {
+    signal.SIGKILL,
+    signal.SIGSTOP,
+    signal.SIGCHLD,
+    signal.SIGSEGV,
+    signal.SIGBUS,
+    signal.SIGFPE,
+    signal.SIGILL,
+}
 
 
 def rename(name: str) -> str:
@@ -50,7 +58,9 @@ def hand_over(successor: _socket.socket, folder: str, journal_path: str, streams
     blocked = signal.pthread_sigmask(signal.SIG_BLOCK, [])
     try:
         files = struct.pack(f"{len(streams) + 1}i", *streams, lifeline)
-        successor.sendmsg([marshal.dumps((dict(os.environ), journal_path))], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, files)])
+        successor.sendmsg(
+            [marshal.dumps((dict(os.environ), journal_path))], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, files)]
+        )
         pid = int(successor.recv(16))
         os.mkfifo(f"{folder}/{pid}.exit")
         status = os.open(f"{folder}/{pid}.exit", os.O_RDWR)

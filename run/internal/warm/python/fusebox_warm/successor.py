@@ -36,7 +36,9 @@ def log(folder: str, line: str) -> None:
         pass
 
 
-def fork(folder: str, address: str, journal_path: str, streams: list[int], foreign: _socket.socket | None) -> str | None:
+def fork(
+    folder: str, address: str, journal_path: str, streams: list[int], foreign: _socket.socket | None
+) -> str | None:
     """Starts a successor, and returns None. In the successor it returns after a takeover, with the path of its next journal."""
     listener = _socket.socket(_socket.AF_UNIX, _socket.SOCK_SEQPACKET)
     program = os.getpid()
@@ -120,7 +122,9 @@ class _Successor:
     def _take_over(self, name: str) -> str:
         connection = _socket.socket(fileno=self._listener._accept()[0])  # type: ignore[attr-defined]
         files = struct.Struct(f"{len(self._streams) + 1}i")
-        request, attached, _, _ = connection.recvmsg(_MAX_REQUEST_BYTES, _socket.CMSG_SPACE(files.size), _socket.MSG_CMSG_CLOEXEC)
+        request, attached, _, _ = connection.recvmsg(
+            _MAX_REQUEST_BYTES, _socket.CMSG_SPACE(files.size), _socket.MSG_CMSG_CLOEXEC
+        )
         if not request:
             self._end()
         environment, next_journal = marshal.loads(request)
@@ -149,7 +153,10 @@ class _Successor:
         return str(next_journal)
 
     def _step_aside(self, reason: str) -> None:
-        log(self._folder, f"the successor of {self._program} steps aside, so the program starts as without --warm: {reason}")
+        log(
+            self._folder,
+            f"the successor of {self._program} steps aside, so the program starts as without --warm: {reason}",
+        )
         self._end()
 
     def _end(self) -> None:
