@@ -28,8 +28,8 @@
     <module>client/java</module>
     <module>testing/sample</module>
     <module>testing/e2e</module>
-    <module>testing/swarm</module>
-    <module>testing/world</module>
+    <module>testing/measure/load</module>
+    <module>lab/world</module>
   </modules>
 
   <properties>
@@ -533,12 +533,12 @@
       </properties>
     </profile>
 
-    <!-- Packs agent, operator and sample as images, target/NAME-image.tar, without a container engine; deploy/image/build runs it. -->
+    <!-- Packs agent, operator and sample as images, target/NAME-image.tar, without a container engine; tools/image/build runs it. -->
     <profile>
       <id>images</id>
       <properties>
         <fusebox.image.directory>${project.build.directory}/image${fusebox.image.suffix}</fusebox.image.directory>
-        <fusebox.image.scripts>${maven.multiModuleProjectDirectory}/deploy/image</fusebox.image.scripts>
+        <fusebox.image.scripts>${maven.multiModuleProjectDirectory}/tools/image</fusebox.image.scripts>
         <fusebox.image.runtime>${maven.multiModuleProjectDirectory}/target/image/runtime${fusebox.image.suffix}</fusebox.image.runtime>
       </properties>
       <build>

@@ -1,4 +1,4 @@
-# The chart helm/fusebox with its default values, but without injection, which clusters before 1.36 do not know. Written by deploy/generate:
+# The chart helm/fusebox with its default values, but without injection, which clusters before 1.36 do not know. Written by tools/generate:
 # change the chart, not this file.
 #   kubectl apply --server-side -f deploy/fusebox.yaml
 apiVersion: v1

@@ -1,4 +1,4 @@
-# The agent as a sidecar, written by deploy/generate from the chart. It is a patch for a workload's pod template:
+# The agent as a sidecar, written by tools/generate from the chart. It is a patch for a workload's pod template:
 #   kubectl patch deployment NAME --patch-file deploy/sidecar-snippet.yaml
 # In a manifest of your own (the only way for a Job): copy the parts below spec.template. The application finds the
 # agent at http://127.0.0.1:7117, and its group's state as files where it mounts the volume fusebox-files.

@@ -110,7 +110,7 @@
 
   <build>
     <plugins>
-      <!-- testing/world runs on the model of the API server. -->
+      <!-- lab/world runs on the model of the API server. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

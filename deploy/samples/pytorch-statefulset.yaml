@@ -1,4 +1,4 @@
-# deploy/samples/pytorch.yaml as a StatefulSet, for work without an end: written by deploy/generate from that file.
+# deploy/samples/pytorch.yaml as a StatefulSet, for work without an end: written by tools/generate from that file.
 # Needs Kubernetes >= 1.36 for the label fusebox.dev/inject (before, add deploy/sidecar-snippet.yaml as in run.yaml), and the chart's value
 # podActions.enabled=true for pods that are replaced.
 #   kubectl apply -f deploy/samples/pytorch-statefulset.yaml

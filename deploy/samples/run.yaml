@@ -69,7 +69,7 @@ spec:
             type: RuntimeDefault
         volumeMounts:
         - {name: fusebox-files, mountPath: /var/run/fusebox, readOnly: true}
-      # <sidecar> as in deploy/sidecar-snippet.yaml, written by deploy/generate
+      # <sidecar> as in deploy/sidecar-snippet.yaml, written by tools/generate
       initContainers:
       # An init container that keeps running: it is up before the application starts and outlives it.
       - name: fusebox-agent

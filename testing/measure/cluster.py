@@ -64,7 +64,7 @@ def install(*values: str) -> None:
         "--wait",
     ]
     subprocess.run(
-        [ROOT / "helm/helm", *words, *(word for value in values for word in ("--set", value))],
+        [ROOT / "tools/helm", *words, *(word for value in values for word in ("--set", value))],
         stdout=subprocess.DEVNULL,
         check=True,
     )

@@ -37,14 +37,14 @@ build_sample() {
   build "agent and sample; the first build downloads their libraries" testing/sample,agent proto core identity agent client/java testing/sample
 }
 
-# build_swarm: the load generator, in testing/swarm/target, and the operator, in operator/target/fusebox-operator.
+# build_swarm: the load generator, in testing/measure/load/target, and the operator, in operator/target/fusebox-operator.
 build_swarm() {
-  build "the swarm and the operator" testing/swarm,operator proto core identity api agent operator testing/e2e testing/swarm
+  build "the swarm and the operator" testing/measure/load,operator proto core identity api agent operator testing/e2e testing/measure/load
 }
 
 # build_images: the archives that ./fusebox images makes.
 build_images() {
-  is_built "$root/target/images-built" proto core identity api agent run operator client/java testing/sample deploy/image && return
+  is_built "$root/target/images-built" proto core identity api agent run operator client/java testing/sample tools/image && return
   step "building the images"
-  "$root/deploy/image/build" >&2 || fail "the images could not be built; the reason is above"
+  "$root/tools/image/build" >&2 || fail "the images could not be built; the reason is above"
 }

@@ -26,7 +26,7 @@ type group struct {
 	ports  []int
 }
 
-const home = "../agent/target/fusebox-agent/bin/fusebox-agent"
+const home = "../../../agent/target/fusebox-agent/bin/fusebox-agent"
 
 func form(t *testing.T, fate string) *group {
 	if _, err := os.Stat(home); err != nil {

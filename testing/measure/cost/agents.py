@@ -10,8 +10,8 @@ import sys
 import tempfile
 import time
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-# What deploy/image/stage adds to the options.
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+# What tools/image/stage adds to the options.
 STAGE_OPTIONS = ["-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"]
 
 

@@ -1,4 +1,4 @@
-"""What a pod without a certificate can send to an agent or to the operator of testing/cost/flood, on the loopback interface alone.
+"""What a pod without a certificate can send to an agent or to the operator of testing/measure/cost/flood, on the loopback interface alone.
 
 python3 floods.py NAME PORT sends until it is told to end, until its parent is gone, or for ten minutes, and prints how many connections it made.
 """

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import fusebox
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 AGENT = ROOT / "agent/target/fusebox-agent/bin/fusebox-agent"
 FUSEBOX_RUN = ROOT / "run/target/fusebox-run"
 PATIENCE_SECONDS = 600

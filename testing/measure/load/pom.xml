@@ -7,7 +7,7 @@
     <groupId>dev.fusebox</groupId>
     <artifactId>fusebox</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>fusebox-swarm</artifactId>
   <name>Fusebox swarm</name>

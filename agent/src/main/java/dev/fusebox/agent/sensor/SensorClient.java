@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Speaks with one sensor process, in the format that {@code run/sensor/main.go} describes. Blocks; not thread-safe. */
+/** Speaks with one sensor process, in the format that {@code run/cmd/sensor/main.go} describes. Blocks; not thread-safe. */
 final class SensorClient {
     private static final int SAME_ADDRESSES = 0;
     private static final int ADDRESS_BYTES = 16;

@@ -1,4 +1,4 @@
-/** Samples the application's TCP connections once a second, for hang detection. The kernel is asked by {@code run/sensor}. */
+/** Samples the application's TCP connections once a second, for hang detection. The kernel is asked by {@code run/cmd/sensor}. */
 @NullMarked
 package dev.fusebox.agent.sensor;
 

@@ -34,7 +34,7 @@ final class KnownFailures implements InvocationInterceptor {
         }
         Throwable failure = catchThrowable(check);
         assertThat(failure)
-                .withFailMessage("%s no longer fails: remove it from testing/world/%s", name, FILE)
+                .withFailMessage("%s no longer fails: remove it from lab/world/%s", name, FILE)
                 .isNotNull();
         if (!(failure instanceof AssertionError) || failure.getCause() != null) {
             // A bug that throws is never a known failure.

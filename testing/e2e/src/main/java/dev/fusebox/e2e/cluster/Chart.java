@@ -36,7 +36,7 @@ public final class Chart {
      * @param values each {@code key=value}
      */
     public void install(String... values) {
-        List<String> words = new ArrayList<>(List.of(root.resolve("helm/helm").toString(), "upgrade", "--install"));
+        List<String> words = new ArrayList<>(List.of(root.resolve("tools/helm").toString(), "upgrade", "--install"));
         words.addAll(List.of(RELEASE, root.resolve("helm/fusebox").toString()));
         words.addAll(List.of("--namespace", NAMESPACE, "--create-namespace"));
         words.addAll(List.of("--wait", "--timeout", INSTALL.toSeconds() + "s"));
@@ -48,7 +48,7 @@ public final class Chart {
     }
 
     public void uninstall() {
-        List<String> words = new ArrayList<>(List.of(root.resolve("helm/helm").toString(), "uninstall", RELEASE));
+        List<String> words = new ArrayList<>(List.of(root.resolve("tools/helm").toString(), "uninstall", RELEASE));
         words.addAll(List.of("--namespace", NAMESPACE, "--ignore-not-found", "--wait"));
         words.addAll(context);
         new Command(words, environment).run(INSTALL);

@@ -18,7 +18,7 @@ record OperatorMemory(int factor) {
         return factor * LIMIT_MEBIBYTES;
     }
 
-    /** Returns the options that {@code run/start} adds for this limit. */
+    /** Returns the options that {@code run/cmd/start} adds for this limit. */
     List<String> javaOptions() {
         return factor == 1
                 ? List.of()
