@@ -6,7 +6,7 @@
 
   <groupId>dev.fusebox</groupId>
   <artifactId>fusebox</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Fusebox</name>
   <description>Group failure notification for Kubernetes: when one pod fails, its peers know within a second.</description>
@@ -33,6 +33,8 @@
   </modules>
 
   <properties>
+    <!-- The version of Fusebox. tools/generate copies it to the files that cannot read it from here. -->
+    <revision>0.3.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
@@ -74,7 +76,7 @@
     <fusebox.image.name>none</fusebox.image.name>
     <fusebox.image.main>none</fusebox.image.main>
     <fusebox.image.libraries>${project.build.directory}</fusebox.image.libraries>
-    <fusebox.image.tag>0.2.0</fusebox.image.tag>
+    <fusebox.image.tag>${revision}</fusebox.image.tag>
   </properties>
 
   <dependencyManagement>

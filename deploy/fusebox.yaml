@@ -17,7 +17,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 ---
 # The sidecar of this release, as a patch for a workload's pod template. The operator does not read it; the chart's notes show its use.
 apiVersion: v1
@@ -29,7 +29,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 data:
   sidecar-guaranteed.yaml: |
     spec:
@@ -66,7 +66,7 @@ data:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            image: fusebox/agent:0.2.0
+            image: fusebox/agent:0.3.0
             imagePullPolicy: IfNotPresent
             lifecycle:
               preStop:
@@ -153,7 +153,7 @@ data:
           initContainers:
           # An init container that keeps running: it is up before the application starts and outlives it.
           - name: fusebox-agent
-            image: fusebox/agent:0.2.0
+            image: fusebox/agent:0.3.0
             imagePullPolicy: IfNotPresent
             restartPolicy: Always
             # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place, with the same
@@ -235,7 +235,7 @@ metadata:
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
   name: failuregroups.fusebox.dev
 spec:
   group: fusebox.dev
@@ -1371,7 +1371,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 rules:
 - apiGroups: [fusebox.dev]
   resources: [failuregroups]
@@ -1400,7 +1400,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 rules:
 # Whose token an agent shows.
 - apiGroups: [authentication.k8s.io]
@@ -1415,7 +1415,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 rules:
 - apiGroups: [""]
   resources: [nodes]
@@ -1435,7 +1435,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [fusebox.dev]
@@ -1450,7 +1450,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
@@ -1466,7 +1466,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1502,7 +1502,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1521,7 +1521,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -1551,7 +1551,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -1566,7 +1566,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1585,7 +1585,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1604,7 +1604,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   # Agents attach also while the operator still waits for the API server.
   publishNotReadyAddresses: true
@@ -1625,7 +1625,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   replicas: 2
   strategy:
@@ -1641,7 +1641,7 @@ spec:
         app.kubernetes.io/name: fusebox-operator
         app.kubernetes.io/instance: fusebox
         app.kubernetes.io/part-of: fusebox
-        app.kubernetes.io/version: "0.2.0"
+        app.kubernetes.io/version: "0.3.0"
       annotations:
         kubectl.kubernetes.io/default-container: operator
         prometheus.io/scrape: "true"
@@ -1652,7 +1652,7 @@ spec:
       terminationGracePeriodSeconds: 15
       containers:
       - name: operator
-        image: fusebox/operator:0.2.0
+        image: fusebox/operator:0.3.0
         imagePullPolicy: IfNotPresent
         args:
         - --trust-domain=cluster.local
@@ -1722,7 +1722,7 @@ metadata:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
     app.kubernetes.io/part-of: fusebox
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
 spec:
   priorityLevelConfiguration: {name: leader-election}
   matchingPrecedence: 200

@@ -12,7 +12,7 @@ spec:
       initContainers:
       # An init container that keeps running: it is up before the application starts and outlives it.
       - name: fusebox-agent
-        image: fusebox/agent:0.2.0
+        image: fusebox/agent:0.3.0
         imagePullPolicy: IfNotPresent
         restartPolicy: Always
         # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place, with the same

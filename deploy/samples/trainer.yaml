@@ -53,7 +53,7 @@ spec:
             app: trainer
       containers:
       - name: app
-        image: fusebox/sample:0.2.0
+        image: fusebox/sample:0.3.0
         imagePullPolicy: IfNotPresent
         env:
         - {name: FUSEBOX_ENDPOINT, value: "http://127.0.0.1:7117"}
@@ -74,7 +74,7 @@ spec:
       initContainers:
       # An init container that keeps running: it is up before the application starts and outlives it.
       - name: fusebox-agent
-        image: fusebox/agent:0.2.0
+        image: fusebox/agent:0.3.0
         imagePullPolicy: IfNotPresent
         restartPolicy: Always
         args:

@@ -1,0 +1,87 @@
+"""Fixtures for all pytest cases. Each one builds or starts what it provides, so that any case can run alone."""
+
+import os
+import shlex
+import subprocess
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).resolve().parent
+BUILD_SECONDS = 3600
+
+# A case that uses one of these fixtures gets its marker. ./fusebox test selects cases by marker.
+MARKER_OF_FIXTURE = {
+    "agent_home": "agent",
+    "fusebox_run": "agent",
+    "helm": "helm",
+    "image_archives": "images",
+    "cluster": "cluster",
+}
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_collection_modifyitems(items):
+    for item in items:
+        for fixture in MARKER_OF_FIXTURE.keys() & item.fixturenames:
+            item.add_marker(MARKER_OF_FIXTURE[fixture])
+
+
+def output_of(*command):
+    return subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True, timeout=BUILD_SECONDS).stdout.strip()
+
+
+@pytest.fixture(scope="session")
+def root():
+    """The checkout."""
+    return ROOT
+
+
+@pytest.fixture(scope="session")
+def version():
+    return output_of(ROOT / "tools/version")
+
+
+@pytest.fixture(scope="session")
+def agent_home():
+    """The folder of the agent that runs outside Kubernetes, with bin/fusebox-agent."""
+    return Path(output_of(ROOT / "tools/launch/build-agent"))
+
+
+@pytest.fixture(scope="session")
+def fusebox_run():
+    output_of(ROOT / "run/build")
+    return ROOT / "run/target/fusebox-run"
+
+
+@pytest.fixture(scope="session")
+def helm():
+    """A program that runs helm. The embedded cluster's build provides one where the machine has none."""
+    program = ROOT / "tools/helm"
+    if subprocess.run([program, "version"], capture_output=True, timeout=60).returncode != 0:
+        output_of(ROOT / "fusebox", "cluster", "build")
+    return program
+
+
+@pytest.fixture(scope="session")
+def image_archives():
+    """The archive of each image, by the names agent, operator and sample."""
+    output_of(ROOT / "tools/launch/build-images")
+    modules = map(Path, ("agent", "operator", "testing/sample"))
+    return {module.name: ROOT / module / f"target/{module.name}-image.tar" for module in modules}
+
+
+@pytest.fixture(scope="session")
+def cluster(image_archives):
+    """The environment in which kubectl and helm reach the embedded cluster. A cluster that was up before stays up."""
+    launcher = ROOT / "fusebox"
+    was_up = subprocess.run([launcher, "cluster", "status"], capture_output=True, timeout=120).returncode == 0
+    try:
+        output_of(launcher, "cluster", "up")
+        for archive in image_archives.values():
+            output_of(launcher, "cluster", "load", archive)
+        script = f'eval "$({shlex.quote(str(launcher))} cluster env)" && env -0'
+        yield os.environ | dict(line.split("=", 1) for line in output_of("sh", "-c", script).split("\0") if line)
+    finally:
+        if not was_up:
+            output_of(launcher, "cluster", "down")
