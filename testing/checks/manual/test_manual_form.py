@@ -1,0 +1,41 @@
+"""The pages can be found, describe today's product, and keep their tables short."""
+
+import re
+from itertools import pairwise
+
+from repository_text import LINK, PAGES, USER_PAGES, read, section, table_rows
+
+MANUAL = [page for page in PAGES if re.match(r"README|CHANGELOG|SECURITY|docs/", page)]
+MAX_WORDS_IN_CELL = 20
+# This page is generated from the descriptions in the CustomResourceDefinition.
+GENERATED = "docs/reference/failuregroup.md"
+# Hexadecimal, with a digit and a letter, and not part of a longer name such as that of a pod, or a UID.
+COMMIT_HASH = re.compile(r"(?<![\w-])(?=[a-f]*\d)(?=\d*[a-f])[0-9a-f]{7,40}(?![\w-])")
+
+
+def test_readme_links_to_every_page_for_users():
+    linked = {target.partition("#")[0] for target in LINK.findall(section("README.md", "Documentation"))}
+    assert {page for page in USER_PAGES if not page.endswith("README.md")} - linked == set()
+
+
+def test_no_table_cell_on_a_page_for_users_has_more_than_twenty_words():
+    cells = ((page, cell) for page in USER_PAGES for row in table_rows(read(page)) for cell in row)
+    mistakes = [
+        f"{page}: {cell}" for page, cell in cells if page != GENERATED and len(cell.split()) > MAX_WORDS_IN_CELL
+    ]
+    assert not mistakes, "\n".join(mistakes)
+
+
+def test_no_page_names_a_commit_hash():
+    mistakes = [f"{page}: {commit}" for page in MANUAL for commit in sorted(set(COMMIT_HASH.findall(read(page))))]
+    assert not mistakes, "\n".join(mistakes)
+
+
+def test_no_table_has_a_column_named_met_or_bound():
+    mistakes = [
+        f"{page}: {' | '.join(header)}"
+        for page in MANUAL
+        for header, below in pairwise(table_rows(read(page)))
+        if re.fullmatch(r":?-+:?", below[0]) and re.search(r"\b(met|bounds?)\b", " ".join(header), re.IGNORECASE)
+    ]
+    assert not mistakes, "\n".join(mistakes)
