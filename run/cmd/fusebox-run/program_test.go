@@ -27,7 +27,7 @@ func TestMain(m *testing.M) {
 	}
 	program = filepath.Join(folder, "fusebox-run")
 	code := 1
-	if said, err := exec.Command("./build", program).CombinedOutput(); err != nil {
+	if said, err := exec.Command("../../build", program).CombinedOutput(); err != nil {
 		fmt.Printf("%s%v\n", said, err)
 	} else {
 		code = m.Run()
