@@ -1,6 +1,7 @@
-# The chart helm/fusebox with its default values, but without injection, which clusters before 1.36 do not know. Written by tools/generate:
-# change the chart, not this file.
+# The Fusebox chart with its default values, but without injection, which needs Kubernetes 1.36.
+# Written by tools/generate: change the chart, not this file.
 #   kubectl apply --server-side -f deploy/fusebox.yaml
+# A pod in the state ErrImageNeverPull is on a node that lacks its image: see docs/operate/registries.md.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -19,7 +20,7 @@ metadata:
     app.kubernetes.io/part-of: fusebox
     app.kubernetes.io/version: "0.3.0"
 ---
-# The sidecar of this release, as a patch for a workload's pod template. The operator does not read it; the chart's notes show its use.
+# The sidecar of this release, as a patch for a workload's pod template. The operator does not read this ConfigMap.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -67,7 +68,7 @@ data:
                 fieldRef:
                   fieldPath: status.podIP
             image: fusebox/agent:0.3.0
-            imagePullPolicy: IfNotPresent
+            imagePullPolicy: Never
             lifecycle:
               preStop:
                 exec:
@@ -147,17 +148,18 @@ data:
       template:
         metadata:
           annotations:
-            # The cluster autoscaler may remove the node in spite of these volumes. Keep the names that the workload lists here already.
+            # Lets the cluster autoscaler remove the node despite these volumes. Keep any names that you already list here.
             cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: fusebox-state,fusebox-files
         spec:
           initContainers:
-          # An init container that keeps running: it is up before the application starts and outlives it.
+          # A native sidecar: it starts before the application and stops after it.
           - name: fusebox-agent
             image: fusebox/agent:0.3.0
-            imagePullPolicy: IfNotPresent
+            imagePullPolicy: Never
             restartPolicy: Always
-            # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place, with the same
-            # UID and address, even while the API server is down. On an older cluster leave out these lines and --restart-in-place.
+            # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place,
+            # with the same UID and address, even while the API server is down.
+            # On an older cluster, remove this rule and --restart-in-place.
             restartPolicyRules:
             - action: RestartAllContainers
               exitCodes: {operator: In, values: [88]}
@@ -177,18 +179,18 @@ data:
             ports:
             - {name: fusebox-peers, containerPort: 7946}
             - {name: fusebox-health, containerPort: 7118}
-            # Checks the local state and API, not the operator or other members. There is no liveness or readiness probe: this
-            # container must never decide whether the application runs or gets traffic.
+            # Checks the local state and API, not the operator or other members. There is no liveness or readiness probe,
+            # because this container must never decide whether the application runs or gets traffic.
             startupProbe:
               exec: {command: [/fusebox/bin/probe, "7118"]}
               periodSeconds: 1
               timeoutSeconds: 5
               failureThreshold: 60
-            # Runs when the pod's termination starts, before the application is stopped: the exit is then a leave, not a failure.
+            # Runs before the application is stopped, so that its exit counts as a leave and not as a failure.
             lifecycle:
               preStop:
                 exec: {command: [/fusebox/bin/fusebox-run, --prestop]}
-            # A Guaranteed pod needs limits equal to requests here: see sidecar-guaranteed.yaml in the ConfigMap fusebox-sidecar.
+            # For a Guaranteed pod, use sidecar-guaranteed.yaml in the ConfigMap fusebox-sidecar.
             resources:
               limits:
                 memory: 128Mi
@@ -203,13 +205,13 @@ data:
                 drop: [ALL]
               seccompProfile:
                 type: RuntimeDefault
-              # For pods that run as root. On OpenShift, leave out both.
+              # Needed in pods that run as root. On OpenShift, remove both lines.
               runAsUser: 65532
               runAsGroup: 65532
             volumeMounts:
             - {name: fusebox-state, mountPath: /var/lib/fusebox}
             - {name: fusebox-files, mountPath: /var/run/fusebox}
-            # An empty folder over the application's API token, which Kubernetes mounts into each container that has nothing there.
+            # Hides the application's API token, which Kubernetes would otherwise mount here.
             - {name: fusebox-state, subPath: none, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
             - {name: fusebox-identity, mountPath: /var/run/secrets/fusebox.dev, readOnly: true}
           volumes:
@@ -219,7 +221,7 @@ data:
           # The group's state as files; an application may mount it read-only at /var/run/fusebox.
           - name: fusebox-files
             emptyDir: {sizeLimit: 16Mi}
-          # The token and authorities with which the agent gets its certificate. The pod starts even if the ConfigMap is missing.
+          # The token and CA certificates with which the agent gets its certificate. The pod starts without the ConfigMap.
           - name: fusebox-identity
             projected:
               sources:
@@ -1375,7 +1377,7 @@ metadata:
 rules:
 - apiGroups: [fusebox.dev]
   resources: [failuregroups]
-  # patch: takes the finalizer off by which version 0.1.0 held a group
+  # patch removes the finalizer that earlier releases put on groups. RBAC cannot limit it to that field.
   verbs: [get, list, watch, patch]
 - apiGroups: [fusebox.dev]
   resources: [failuregroups/status]
@@ -1386,7 +1388,7 @@ rules:
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create, patch]
-# By which agents check the operator, or learn that there are no certificates. An apply asks for both verbs, and names what it makes.
+# Publishes the CA certificates with which agents verify the operator. Server-side apply needs both verbs.
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [fusebox-authorities]
@@ -1402,7 +1404,7 @@ metadata:
     app.kubernetes.io/part-of: fusebox
     app.kubernetes.io/version: "0.3.0"
 rules:
-# Whose token an agent shows.
+# Verifies the agents' tokens.
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]
   verbs: [create]
@@ -1420,13 +1422,13 @@ rules:
 - apiGroups: [""]
   resources: [nodes]
   verbs: [get, list, watch]
-# Whether others repair nodes here.
+# This namespace exists if other operators repair nodes.
 - apiGroups: [""]
   resources: [namespaces]
   resourceNames: [medik8s-leases]
   verbs: [get]
 ---
-# What people get: the cluster's own roles view, edit and admin include FailureGroups.
+# Adds FailureGroups to the cluster's built-in roles view, edit and admin.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -1606,13 +1608,13 @@ metadata:
     app.kubernetes.io/part-of: fusebox
     app.kubernetes.io/version: "0.3.0"
 spec:
-  # Agents attach also while the operator still waits for the API server.
+  # Agents can connect while the operator is still waiting for the API server.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox
   ports:
-  # TLS and plain text on one port: a mesh must not take it for either.
+  # This port serves both TLS and plain text, so a service mesh must treat it as opaque TCP.
   - {name: agents, port: 7443, targetPort: agents}
   - {name: metrics, port: 9090, targetPort: metrics, appProtocol: http}
 ---
@@ -1653,7 +1655,7 @@ spec:
       containers:
       - name: operator
         image: fusebox/operator:0.3.0
-        imagePullPolicy: IfNotPresent
+        imagePullPolicy: Never
         args:
         - --trust-domain=cluster.local
         - --insecure
@@ -1701,7 +1703,7 @@ spec:
             drop: [ALL]
           seccompProfile:
             type: RuntimeDefault
-      # Two replicas on one node end together.
+      # Spread the replicas, so that one node's failure does not stop both.
       topologySpreadConstraints:
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname
@@ -1713,7 +1715,8 @@ spec:
       nodeSelector:
         kubernetes.io/os: linux
 ---
-# The operator renews its Lease at the priority of Kubernetes' own controllers, so that an overloaded API server does not end its leadership.
+# The operator renews its Lease at the priority of Kubernetes' own controllers, so that it stays the leader while the
+# API server is overloaded.
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: FlowSchema
 metadata:

@@ -1,5 +1,7 @@
-# A LeaderWorkerSet (leaderworkerset.x-k8s.io), one leader and three workers that live and die together. Apply it to a namespace with the
-# label fusebox.dev/inject=true. Each further replica is a group of its own: with group-index 1, 2 and so on.
+# A LeaderWorkerSet (leaderworkerset.x-k8s.io), one leader and three workers that live and die together.
+# Apply it to a namespace with the label fusebox.dev/inject=true.
+# Each further replica needs a FailureGroup of its own, with group-index 1, 2 and so on.
+# This is a template: use your own image and program. The image below has no serve.py, and has not been tested.
 apiVersion: fusebox.dev/v1alpha1
 kind: FailureGroup
 metadata:
@@ -27,5 +29,5 @@ spec:
         containers:
         - name: serve
           image: pytorch/pytorch:2.7.1-cuda12.6-cudnn9-runtime
-          # In front of the command that was here before.
+          # Put fusebox-run in front of your command.
           command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --, python, serve.py]

@@ -1,6 +1,7 @@
-# Four ranks of PyTorch that go on from their last checkpoint within seconds when one of them fails. train.py knows nothing of Fusebox.
-# Needs Kubernetes >= 1.36 for the label fusebox.dev/inject (before, add deploy/sidecar-snippet.yaml as in run.yaml), and the chart's value
-# podActions.enabled=true for pods that are replaced.
+# Four ranks of PyTorch that resume from their last checkpoint when one fails. train.py has no code for Fusebox.
+# The label fusebox.dev/inject needs Kubernetes >= 1.36. Before that, add deploy/sidecar-snippet.yaml as in run.yaml.
+# Replacing pods needs the chart's value podActions.enabled=true.
+# train.py was tested with Debian's PyTorch 1.13 on CPUs. The image named below has not been tested.
 #   kubectl apply -f deploy/samples/pytorch.yaml
 #   kubectl -n fusebox-pytorch logs -l app=train -f --prefix
 apiVersion: v1
@@ -20,12 +21,12 @@ spec:
   selector:
     matchLabels:
       app: train
-  # train.py can do with any number of ranks: those that are left go on while others are replaced.
+  # train.py works with any number of ranks, so the remaining ones continue while others are replaced.
   minMembers: 2
   remediation:
     mode: Enforce
     podAction: Evict
-    # Kubernetes takes a frozen pod for a healthy one.
+    # Kubernetes reports a frozen pod as healthy, so only its peers can give evidence.
     actOnPeersOnly: true
 ---
 apiVersion: v1
@@ -102,6 +103,8 @@ spec:
         command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --, python, /train/train.py]
         env:
         - {name: OMP_NUM_THREADS, value: "1"}
+        # PyTorch looks up the user's name, and the image has none for the user ID below.
+        - {name: USER, value: train}
         resources:
           requests: {cpu: 100m, memory: 256Mi}
           limits: {memory: 2Gi}
@@ -120,6 +123,6 @@ spec:
       volumes:
       - name: train
         configMap: {name: train}
-      # Lasts as long as the pod. Others have the same checkpoint.
+      # Lasts as long as the pod. The other ranks have the same checkpoint.
       - name: checkpoints
         emptyDir: {sizeLimit: 1Gi}

@@ -1,5 +1,6 @@
-# A PyTorchJob of Kubeflow's training operator (kubeflow.org/v1) whose pods live and die together. Apply it to a namespace with the label
-# fusebox.dev/inject=true.
+# A PyTorchJob of Kubeflow's training operator (kubeflow.org/v1) whose pods live and die together.
+# Apply it to a namespace with the label fusebox.dev/inject=true.
+# This is a template: use your own image and program. The image below has no train.py, and has not been tested.
 apiVersion: fusebox.dev/v1alpha1
 kind: FailureGroup
 metadata:
@@ -24,7 +25,7 @@ spec:
           containers:
           - name: pytorch
             image: pytorch/pytorch:2.7.1-cuda12.6-cudnn9-runtime
-            # In front of the command that was here before.
+            # Put fusebox-run in front of your command.
             command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --, python, train.py]
     Worker:
       replicas: 3

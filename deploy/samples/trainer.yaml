@@ -1,4 +1,5 @@
-# A group of six trainers that live and die together, each with its agent. Needs the chart; the images are the project's own.
+# A group of six trainers that live and die together, each with its agent. Install Fusebox first.
+# A pod in the state ErrImageNeverPull is on a node that lacks an image: see docs/operate/registries.md.
 #   kubectl apply -f deploy/samples/trainer.yaml
 #   kubectl -n fusebox-demo wait --for=condition=FuseIntact failuregroup/trainer --timeout=60s
 #   kubectl -n fusebox-demo logs -l app=trainer -c app -f --prefix --max-log-requests=6
@@ -54,7 +55,7 @@ spec:
       containers:
       - name: app
         image: fusebox/sample:0.3.0
-        imagePullPolicy: IfNotPresent
+        imagePullPolicy: Never
         env:
         - {name: FUSEBOX_ENDPOINT, value: "http://127.0.0.1:7117"}
         resources:
@@ -72,10 +73,10 @@ spec:
         - {name: fusebox-files, mountPath: /var/run/fusebox, readOnly: true}
       # <sidecar> as in deploy/sidecar-snippet.yaml but without restarts in place, written by tools/generate
       initContainers:
-      # An init container that keeps running: it is up before the application starts and outlives it.
+      # A native sidecar: it starts before the application and stops after it.
       - name: fusebox-agent
         image: fusebox/agent:0.3.0
-        imagePullPolicy: IfNotPresent
+        imagePullPolicy: Never
         restartPolicy: Always
         args:
         - --operator=fusebox-operator.fusebox-system.svc:7443
@@ -92,18 +93,18 @@ spec:
         ports:
         - {name: fusebox-peers, containerPort: 7946}
         - {name: fusebox-health, containerPort: 7118}
-        # Checks the local state and API, not the operator or other members. There is no liveness or readiness probe: this
-        # container must never decide whether the application runs or gets traffic.
+        # Checks the local state and API, not the operator or other members. There is no liveness or readiness probe,
+        # because this container must never decide whether the application runs or gets traffic.
         startupProbe:
           exec: {command: [/fusebox/bin/probe, "7118"]}
           periodSeconds: 1
           timeoutSeconds: 5
           failureThreshold: 60
-        # Runs when the pod's termination starts, before the application is stopped: the exit is then a leave, not a failure.
+        # Runs before the application is stopped, so that its exit counts as a leave and not as a failure.
         lifecycle:
           preStop:
             exec: {command: [/fusebox/bin/fusebox-run, --prestop]}
-        # A Guaranteed pod needs limits equal to requests here: see sidecar-guaranteed.yaml in the ConfigMap fusebox-sidecar.
+        # For a Guaranteed pod, use sidecar-guaranteed.yaml in the ConfigMap fusebox-sidecar.
         resources:
           limits:
             memory: 128Mi
@@ -121,7 +122,7 @@ spec:
         volumeMounts:
         - {name: fusebox-state, mountPath: /var/lib/fusebox}
         - {name: fusebox-files, mountPath: /var/run/fusebox}
-        # An empty folder over the application's API token, which Kubernetes mounts into each container that has nothing there.
+        # Hides the application's API token, which Kubernetes would otherwise mount here.
         - {name: fusebox-state, subPath: none, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
         - {name: fusebox-identity, mountPath: /var/run/secrets/fusebox.dev, readOnly: true}
       volumes:
@@ -131,7 +132,7 @@ spec:
       # The group's state as files; an application may mount it read-only at /var/run/fusebox.
       - name: fusebox-files
         emptyDir: {sizeLimit: 16Mi}
-      # The token and authorities with which the agent gets its certificate. The pod starts even if the ConfigMap is missing.
+      # The token and CA certificates with which the agent gets its certificate. The pod starts without the ConfigMap.
       - name: fusebox-identity
         projected:
           sources:

@@ -1,9 +1,11 @@
 # Values of the Fusebox chart. values.schema.json refuses keys that are not listed here.
 
-# Replicas of the operator: one leads, the others stand by. 0 switches the operator off: agents still detect failures and notify their applications.
+# Replicas of the operator: one leads, the others stand by. 0 switches the operator off: agents still detect failures
+# and notify their applications.
 replicas: 2
 
-# Whether replicas elect a leader, by a Lease in this namespace. Only a single replica can do without; an upgrade then stops it before it starts the new one.
+# Whether replicas elect a leader, by a Lease in this namespace. It can be false only with a single replica. An upgrade
+# then stops the old pod before it starts the new one.
 leaderElection: true
 
 # Whether a FlowSchema gives that Lease priority on an overloaded API server.
@@ -17,67 +19,80 @@ podDisruptionBudget:
 # How the operator logs: plain (text with key=value) or json (one object in each line).
 logFormat: plain
 
-# Whether the operator may read nodes, and the Leases that their kubelets renew, in the whole cluster. Without it members are still
-# notified, and agents still restart their pods under fate RestartContainers, but the operator repairs nothing.
+# Whether the operator may read nodes, and the Leases that their kubelets renew, in the whole cluster. Without it
+# members are still notified, and agents still restart their pods under fate RestartContainers, but the operator repairs
+# nothing.
 nodeFacts:
   enabled: true
 
 podActions:
-  # Whether the operator may evict and delete pods, for FailureGroups in mode Enforce that ask for it: podAction Evict or Delete,
-  # fate RestartPods, and on Kubernetes before 1.36 podAction Restart. Restarts in place need no such right.
+  # Whether the operator may evict and delete pods, for FailureGroups in mode Enforce that ask for it: podAction Evict
+  # or Delete, fate RestartPods, and on Kubernetes before 1.36 podAction Restart. Restarts in place need no such right.
+  # The chart then also installs a ValidatingAdmissionPolicy that limits the operator's changes to a pod's status.
   enabled: false
 
 nodeActions:
   # Whether the operator may cordon, taint and mark nodes, for FailureGroups that ask for it.
   enabled: false
-  # Namespaces whose FailureGroups may ask for that; empty means all. Anyone who may edit FailureGroups there can choose the repair of a dead node.
-  # Only namespaces named here may also act on a live node, because of spec.remediation.nodeConditions.
+  # The namespaces whose FailureGroups may ask for that. An empty list allows ALL watched namespaces: any account that
+  # can edit a FailureGroup can then choose the repair of a dead node. On a shared cluster, list the namespaces that you
+  # trust. Acting on a live node (spec.remediation.nodeConditions) is allowed only for namespaces listed here.
   namespaces: []
-  # Resources of the remediation templates that FailureGroups may name, such as selfnoderemediationtemplates.self-node-remediation.medik8s.io.
-  # The operator may then read these templates in its own namespace, and create and delete remediation objects there.
+  # Resources of the remediation templates that FailureGroups may name, such as
+  # selfnoderemediationtemplates.self-node-remediation.medik8s.io. The operator may then read these templates in its own
+  # namespace, and create and delete remediation objects there.
   templates: []
-  # Whether the operator shares the Leases in the namespace medik8s-leases with other operators that repair nodes. If that namespace
-  # exists, set true, or no repair is made. If it does not, leave false, or the installation fails.
+  # Whether the operator shares the Leases in the namespace medik8s-leases with other operators that repair nodes. If
+  # that namespace exists, set true, or no repair is made. If it does not, leave false, or the installation fails.
   sharedLeases: false
 
 identity:
-  # Whether agents get certificates from the operator, which asks the API server who they are, and talk in TLS to all that have one.
-  # The operator then keeps its keys in the Secret fusebox-authorities, and writes a ConfigMap of that name to each namespace with groups.
-  # With watchNamespaces and without nodeFacts, the operator has no cluster-wide right, and agents get no certificates.
+  # Whether agents get certificates from the operator, which verifies their tokens, and use TLS with all peers that have
+  # one. The operator then keeps its keys in the Secret fusebox-authorities, and writes a ConfigMap of that name to each
+  # namespace with groups. With watchNamespaces and without nodeFacts, the operator has no cluster-wide right, and
+  # agents get no certificates.
   enabled: true
   # The domain of the SPIFFE IDs in the certificates.
   trustDomain: cluster.local
 
-# Whether the operator accepts plain text from agents whose pods cannot have a certificate, without verifying their identity. Such pods have no
-# token for the audience fusebox.dev, as with the first release's snippet, or run their agent with --insecure.
+# Whether the operator accepts plain text from agents whose pods cannot have a certificate, without verifying their
+# identity. Such pods have no token for the audience fusebox.dev, as with the snippet of 0.1.0-alpha, or run their agent
+# with --insecure.
 insecure: true
 
-# Where the operator's image comes from. A digest wins over the tag; an empty tag means the chart's appVersion.
+# The operator's image.
 image:
+  # A host, with a path if your registry needs one: registry.example/team.
   registry: ""
   repository: fusebox/operator
+  # Empty means the chart's appVersion. Quote a tag that has a point or a leading zero.
   tag: ""
+  # A digest takes precedence over the tag.
   digest: ""
-  pullPolicy: IfNotPresent
+  # Empty means IfNotPresent once registry, repository or digest is changed, and Never until then. A node would look the
+  # default name up on Docker Hub, where this project publishes nothing. With Never, load the image into every node.
+  pullPolicy: ""
 
-# The sidecar's image, for injected pods and for the snippet in the ConfigMap RELEASE-sidecar.
+# The sidecar's image, for injected pods and for the snippet in the ConfigMap RELEASE-sidecar. The keys are those of
+# image.
 agentImage:
   registry: ""
   repository: fusebox/agent
   tag: ""
   digest: ""
-  pullPolicy: IfNotPresent
+  pullPolicy: ""
 
 # The agent's container, in injected pods and in the snippet.
 agent:
   # Where agents listen for each other. Change it if another program in the pod, or on the host's network, uses 7946.
   peerPort: 7946
-  # Whether its exit code may restart all containers of the pod in place. auto: where the API server is of Kubernetes 1.36 or later.
-  # Set false while nodes are older than that, or if beta features are off: such nodes accept no pod with this rule.
-  # For single pods or namespaces: the label fusebox.dev/restart-in-place=false.
+  # Whether the agent's exit code may restart all containers of the pod in place. auto means from Kubernetes 1.36 on.
+  # Set false while nodes are older than that, or if beta features are off: such nodes accept no pod with this rule. To
+  # switch it off for one pod or namespace, use the label fusebox.dev/restart-in-place=false.
   restartInPlace: auto
-  # Whether the agent refuses requests of the application that lack the header Fusebox-Client. fusebox-run and the clients send it; a request for
-  # a URL that the application is made to fetch does not. Clients of the first releases do not send it either.
+  # Whether the agent refuses requests of the application that lack the header Fusebox-Client. fusebox-run and the
+  # clients send it; a request for a URL that the application is made to fetch does not. Clients older than 0.2.0 do not
+  # send it either.
   requireClientHeader: false
   # No CPU limit: a throttled agent cannot tell its own stall from a silent peer.
   resources:
@@ -86,17 +101,19 @@ agent:
       memory: 96Mi
     limits:
       memory: 128Mi
-  # The CPU limit of an injected agent if all other containers of its pod have one. In a Guaranteed pod it is the agent's request too.
+  # The CPU limit of an injected agent if all other containers of its pod have one. In a Guaranteed pod it is the
+  # agent's request too.
   cpuLimit: 250m
 
-# Whether the ConfigMap's sidecar leaves out its user ID, as OpenShift demands. auto: where the API server is OpenShift's.
+# Whether the ConfigMap's sidecar leaves out its user ID, as OpenShift requires. auto detects OpenShift.
 openShift: auto
 
-# Whether pods with the label fusebox.dev/inject: "true", or in a namespace with it, are given the agent's container as they are created.
-# on, off, or auto: where the API server can do that by itself, from Kubernetes 1.36 on.
+# Whether pods with the label fusebox.dev/inject: "true", or in a namespace with it, get the agent's container when they
+# are created: on, off or auto. auto means from Kubernetes 1.36 on.
 injection: auto
 
-# Names of Secrets with registry credentials, for the operator and for injected pods: [{name: my-registry}]. Each namespace needs its own copy.
+# Names of Secrets with registry credentials, for the operator and for injected pods: [{name: my-registry}]. Each
+# namespace needs its own copy.
 imagePullSecrets: []
 
 # Namespaces whose FailureGroups the operator manages; empty means all. Rights are given in these namespaces only.
@@ -105,21 +122,23 @@ watchNamespaces: []
 crds:
   # Whether the chart installs the CustomResourceDefinition of FailureGroup.
   enabled: true
-  # Whether it, and with it every FailureGroup, stays when the release is uninstalled.
+  # Whether the definition and all FailureGroups stay when the release is uninstalled.
   keep: true
 
 metrics:
   # Whether the Service offers the metrics port and the pod carries the usual scrape annotations.
   enabled: true
-  # Whether scrapers need a token that may GET /metrics. Bind the chart's ClusterRole ...-metrics-reader to their account.
+  # Whether scrapers need a token that may GET /metrics. Bind the chart's ClusterRole ...-metrics-reader to their
+  # account.
   authorization: false
 
 monitoring:
-  # Objects of the Prometheus operator: scrapes of the operator and of the agents, and alerts (docs/operate/runbooks.md).
+  # Objects of the Prometheus operator: scrapes of the operator and of the agents, and alerts
+  # (docs/operate/runbooks.md).
   serviceMonitor: false
   podMonitor: false
   rules: false
-  # A dashboard for Grafana, in a ConfigMap that its sidecar finds; or import files/dashboard.json.
+  # A dashboard for Grafana, in a ConfigMap that Grafana's sidecar finds. You can also import files/dashboard.json.
   dashboard: false
 
 networkPolicy:
@@ -134,7 +153,8 @@ resources:
   limits:
     memory: 384Mi
 
-# The operator's PriorityClass. Choose one at least as high as that of your workloads, or their pods can preempt the operator.
+# The operator's PriorityClass. Choose one at least as high as that of your workloads, or their pods can preempt the
+# operator.
 priorityClassName: ""
 
 # Where the operator's pods may run.

@@ -1,4 +1,4 @@
-# Alerts of Fusebox, for Prometheus; the chart wraps them with monitoring.rules. What each means and what to do: docs/operate/runbooks.md.
+# Prometheus alerts for Fusebox, installed with monitoring.rules. docs/operate/runbooks.md explains each one.
 # Without honor_labels, Prometheus moves a group's namespace to exported_namespace; label_replace moves it back.
 groups:
 - name: fusebox

@@ -10,14 +10,17 @@
 {{- end }}
 {{- end }}
 
-{{/* CEL: whether the pod cannot run on any node with one of these values of a label. The argument is (dict "label" NAME "values" LIST). */}}
+{{/*
+A CEL expression that is true if the pod cannot run on any node whose label has one of these values. The argument is
+(dict "label" NAME "values" LIST).
+*/}}
 {{- define "fusebox.excludesNodes" -}}
 (!(object.spec.?nodeSelector[?'{{ .label }}'].orValue('{{ first .values }}') in {{ toJson .values }}) ||
   size(variables.nodeTerms) > 0 && variables.nodeTerms.all(term, term.?matchExpressions.orValue([]).exists(e,
     e.key == '{{ .label }}' && e.operator == 'In' && !e.values.exists(v, v in {{ toJson .values }}))))
 {{- end }}
 
-{{/* CEL: why the agent would harm this pod, or ''. The condition MembersInjected shows the text. */}}
+{{/* A CEL expression for the reason not to inject this pod, or ''. The condition MembersInjected shows the text. */}}
 {{- define "fusebox.skipReason" -}}
 {{- $peerPort := int .Values.agent.peerPort }}
 {{- $memory := ((.Values.agent.resources).limits).memory | default "128Mi" -}}

@@ -1,9 +1,9 @@
-{{/* The operator's Deployment, Service, ServiceAccount and rights. */}}
+{{/* The name of the operator's Deployment, Service and ServiceAccount. */}}
 {{- define "fusebox.operator" -}}
 {{ printf "%s-operator" .Release.Name | trunc 63 | trimSuffix "-" }}
 {{- end }}
 
-{{/* Cluster-wide objects: releases in different namespaces do not share them. */}}
+{{/* The name of cluster-wide objects. It includes the namespace, so that two releases do not collide. */}}
 {{- define "fusebox.clusterwide" -}}
 {{ printf "%s-%s" (include "fusebox.operator" .) .Release.Namespace }}
 {{- end }}
@@ -21,13 +21,10 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
 {{- end }}
 
-{{/* A reference from one of the image values; the argument is (dict "image" VALUES "root" $). */}}
-{{- define "fusebox.image" -}}
-{{- with .image.registry }}{{ . }}/{{ end }}{{ .image.repository }}
-{{- if .image.digest }}@{{ .image.digest }}{{ else }}:{{ .image.tag | default .root.Chart.AppVersion }}{{ end }}
-{{- end }}
-
-{{/* What Pod Security "restricted" asks of a container, and a read-only root file system. The images name their user, so OpenShift can choose another. */}}
+{{/*
+The security context that Pod Security "restricted" requires, plus a read-only root file system. It sets no user ID:
+the images have their own, and OpenShift assigns another.
+*/}}
 {{- define "fusebox.restricted" -}}
 runAsNonRoot: true
 allowPrivilegeEscalation: false
@@ -38,7 +35,7 @@ seccompProfile:
   type: RuntimeDefault
 {{- end }}
 
-{{/* FailureGroups that want a right which podActions.enabled gives, while it does not. Empty where no cluster is asked. */}}
+{{/* The FailureGroups that need podActions.enabled while it is false. Empty without a cluster, as in helm template. */}}
 {{- define "fusebox.needPodActions" -}}
 {{- if and (not (.Values.podActions).enabled) (.Capabilities.APIVersions.Has "fusebox.dev/v1alpha1/FailureGroup") }}
 {{- $restarts := ternary "Restart" "Evict" (empty (include "fusebox.restartsInPlace" .)) }}
@@ -53,12 +50,12 @@ seccompProfile:
 {{- end }}
 {{- end }}
 
-{{/* Whether whoever installs this may set up what holds in the whole cluster. */}}
+{{/* Not empty if the operator has cluster-wide rights. Injection and certificates are off by default without them. */}}
 {{- define "fusebox.inCluster" -}}
 {{- if or (not .Values.watchNamespaces) .Values.nodeFacts.enabled }}true{{ end }}
 {{- end }}
 
-{{/* Whether agents get certificates. Whose token one shows only an account of the whole cluster may ask. */}}
+{{/* Not empty if agents get certificates. Verifying an agent's token takes a cluster-wide right. */}}
 {{- define "fusebox.identity" -}}
 {{- if and (.Values.identity).enabled (include "fusebox.inCluster" .) }}true{{ end }}
 {{- end }}

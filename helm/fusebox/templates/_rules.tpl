@@ -1,8 +1,8 @@
-{{/* What the operator may do in the namespaces it watches. No secrets, no wildcard; why: operator/DESIGN.md. */}}
+{{/* The operator's rights in the namespaces that it watches. operator/DESIGN.md gives the reason for each. */}}
 {{- define "fusebox.rules" -}}
 - apiGroups: [fusebox.dev]
   resources: [failuregroups]
-  # patch: takes the finalizer off by which version 0.1.0 held a group
+  # patch removes the finalizer that earlier releases put on groups. RBAC cannot limit it to that field.
   verbs: [get, list, watch, patch]
 - apiGroups: [fusebox.dev]
   resources: [failuregroups/status]
@@ -13,26 +13,30 @@
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create, patch]
-# By which agents check the operator, or learn that there are no certificates. An apply asks for both verbs, and names what it makes.
+# Publishes the CA certificates with which agents verify the operator. Server-side apply needs both verbs.
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [fusebox-authorities]
   verbs: [create, patch]
 {{- if (.Values.podActions).enabled }}
-# In mode Enforce alone, each with the UID and version of the pod that was judged.
+# Used only in mode Enforce. Each request names the UID and version of the failed pod.
 - apiGroups: [""]
   resources: [pods/eviction]
   verbs: [create]
 - apiGroups: [""]
   resources: [pods]
   verbs: [delete]
+# Sets the condition DisruptionTarget before a deletion. An admission policy rejects any other change.
 - apiGroups: [""]
   resources: [pods/status]
   verbs: [patch]
 {{- end }}
 {{- end }}
 
-{{/* Leadership, the ledger of earlier releases, and remediation templates. Objects that are yet to be made have no names for RBAC. */}}
+{{/*
+The operator's rights in its own namespace: leader election, the ledger of earlier releases, its keys, and remediation
+templates. RBAC cannot limit a plain create to one name.
+*/}}
 {{- define "fusebox.ownRules" -}}
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -66,8 +70,8 @@
 {{- end }}
 
 {{/*
-A role, and its binding to the operator: (dict "root" $ "name" NAME "namespace" NAMESPACE "rules" YAML). Without a namespace it
-holds in the whole cluster.
+A role and its binding to the operator. The argument is (dict "root" $ "name" NAME "namespace" NAMESPACE "rules" YAML).
+An empty namespace gives a ClusterRole.
 */}}
 {{- define "fusebox.grant" -}}
 {{- $kind := ternary "Role" "ClusterRole" (ne .namespace "") }}

@@ -1,11 +1,11 @@
-{{/* Not empty where a container's exit code can restart its pod's containers. */}}
+{{/* Not empty if the agent's exit code may restart all containers of its pod. */}}
 {{- define "fusebox.restartsInPlace" -}}
 {{- $wanted := toString .Values.agent.restartInPlace }}
 {{- $known := semverCompare ">=1.36.0-0" .Capabilities.KubeVersion.Version }}
 {{- if or (eq $wanted "true") (and $known (ne $wanted "false")) }}true{{ end }}
 {{- end }}
 
-{{/* Not empty where the cluster assigns user IDs, and refuses others. */}}
+{{/* Not empty if the cluster assigns user IDs and rejects all others, as OpenShift does. */}}
 {{- define "fusebox.openShift" -}}
 {{- $wanted := toString .Values.openShift }}
 {{- if or (eq $wanted "true") (and (.Capabilities.APIVersions.Has "security.openshift.io/v1") (ne $wanted "false")) }}true{{ end }}
@@ -28,18 +28,19 @@ spec:
   template:
     metadata:
       annotations:
-        # The cluster autoscaler may remove the node in spite of these volumes. Keep the names that the workload lists here already.
+        # Lets the cluster autoscaler remove the node despite these volumes. Keep any names that you already list here.
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: fusebox-state,fusebox-files
     spec:
       initContainers:
-      # An init container that keeps running: it is up before the application starts and outlives it.
+      # A native sidecar: it starts before the application and stops after it.
       - name: fusebox-agent
         image: {{ include "fusebox.image" (dict "image" .Values.agentImage "root" $) }}
-        imagePullPolicy: {{ .Values.agentImage.pullPolicy }}
+        imagePullPolicy: {{ include "fusebox.pullPolicy" .Values.agentImage }}
         restartPolicy: Always
         {{- if include "fusebox.restartsInPlace" . }}
-        # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place, with the same
-        # UID and address, even while the API server is down. On an older cluster leave out these lines and --restart-in-place.
+        # Kubernetes >= 1.36: the agent's exit code 88 makes the kubelet restart all containers of this pod in place,
+        # with the same UID and address, even while the API server is down.
+        # On an older cluster, remove this rule and --restart-in-place.
         restartPolicyRules:
         - action: RestartAllContainers
           exitCodes: {operator: In, values: [88]}
@@ -71,31 +72,31 @@ spec:
         ports:
         - {name: fusebox-peers, containerPort: {{ int $agent.peerPort }}}
         - {name: fusebox-health, containerPort: 7118}
-        # Checks the local state and API, not the operator or other members. There is no liveness or readiness probe: this
-        # container must never decide whether the application runs or gets traffic.
+        # Checks the local state and API, not the operator or other members. There is no liveness or readiness probe,
+        # because this container must never decide whether the application runs or gets traffic.
         startupProbe:
           exec: {command: [/fusebox/bin/probe, "7118"]}
           periodSeconds: 1
           timeoutSeconds: 5
           failureThreshold: 60
-        # Runs when the pod's termination starts, before the application is stopped: the exit is then a leave, not a failure.
+        # Runs before the application is stopped, so that its exit counts as a leave and not as a failure.
         lifecycle:
           preStop:
             exec: {command: [/fusebox/bin/fusebox-run, --prestop]}
-        # A Guaranteed pod needs limits equal to requests here: see sidecar-guaranteed.yaml in the ConfigMap {{ .Release.Name }}-sidecar.
+        # For a Guaranteed pod, use sidecar-guaranteed.yaml in the ConfigMap {{ .Release.Name }}-sidecar.
         resources:
           {{- toYaml $agent.resources | nindent 10 }}
         securityContext:
           {{- include "fusebox.restricted" . | nindent 10 }}
           {{- if not (include "fusebox.openShift" .) }}
-          # For pods that run as root. On OpenShift, leave out both.
+          # Needed in pods that run as root. On OpenShift, remove both lines.
           runAsUser: 65532
           runAsGroup: 65532
           {{- end }}
         volumeMounts:
         - {name: fusebox-state, mountPath: /var/lib/fusebox}
         - {name: fusebox-files, mountPath: /var/run/fusebox}
-        # An empty folder over the application's API token, which Kubernetes mounts into each container that has nothing there.
+        # Hides the application's API token, which Kubernetes would otherwise mount here.
         - {name: fusebox-state, subPath: none, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
         {{- if include "fusebox.identity" . }}
         - {name: fusebox-identity, mountPath: /var/run/secrets/fusebox.dev, readOnly: true}
@@ -108,7 +109,7 @@ spec:
       - name: fusebox-files
         emptyDir: {sizeLimit: 16Mi}
       {{- if include "fusebox.identity" . }}
-      # The token and authorities with which the agent gets its certificate. The pod starts even if the ConfigMap is missing.
+      # The token and CA certificates with which the agent gets its certificate. The pod starts without the ConfigMap.
       - name: fusebox-identity
         projected:
           sources:

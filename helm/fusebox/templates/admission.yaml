@@ -1,5 +1,5 @@
 {{- if .Values.nodeActions.enabled }}
-{{- /* RBAC knows whole nodes only. With this the operator's account, whoever has it, changes nothing of a node but what a repair needs. */}}
+{{- /* RBAC cannot limit a patch to some fields of a node. This policy limits the operator to those of a repair. */}}
 {{- $name := printf "%s-node-actions" (include "fusebox.clusterwide" .) }}
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -52,8 +52,11 @@ spec:
   policyName: {{ $name }}
   validationActions: [Deny]
 {{- end }}
-{{- if and (.Values.podActions).enabled (include "fusebox.inCluster" .) }}
-{{- /* The right to patch pods/status reaches a pod's addresses and labels, too. With this the operator's account marks a pod that it deletes, no more. */}}
+{{- if (.Values.podActions).enabled }}
+{{- /*
+The right to patch pods/status also covers a pod's addresses and labels. This policy limits the operator to the condition
+DisruptionTarget, so it must be rendered whenever _rules.tpl grants that right.
+*/}}
 {{- $name := printf "%s-pod-actions" (include "fusebox.clusterwide" .) }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -73,7 +76,7 @@ spec:
   - name: is-the-operator
     expression: request.userInfo.username == 'system:serviceaccount:{{ .Release.Namespace }}:{{ include "fusebox.operator" . }}'
   variables:
-  # As maps: fields that later versions of Kubernetes add are compared as well.
+  # Compared as maps, to include fields that later versions of Kubernetes add.
   - name: metadata
     expression: dyn(object.metadata)
   - name: oldMetadata

@@ -35,7 +35,7 @@ spec:
       containers:
       - name: operator
         image: {{ include "fusebox.image" (dict "image" .Values.image "root" $) }}
-        imagePullPolicy: {{ .Values.image.pullPolicy }}
+        imagePullPolicy: {{ include "fusebox.pullPolicy" .Values.image }}
         args:
         {{- if include "fusebox.identity" . }}
         - --trust-domain={{ .Values.identity.trustDomain }}
@@ -93,7 +93,7 @@ spec:
           failureThreshold: 2
         resources: {{- toYaml .Values.resources | nindent 10 }}
         securityContext: {{- include "fusebox.restricted" . | nindent 10 }}
-      # Two replicas on one node end together.
+      # Spread the replicas, so that one node's failure does not stop both.
       topologySpreadConstraints:
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname

@@ -1,5 +1,6 @@
 {{- if and (.Values.flowSchema).enabled .Values.leaderElection (include "fusebox.inCluster" .) }}
-# The operator renews its Lease at the priority of Kubernetes' own controllers, so that an overloaded API server does not end its leadership.
+# The operator renews its Lease at the priority of Kubernetes' own controllers, so that it stays the leader while the
+# API server is overloaded.
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: FlowSchema
 metadata:

@@ -12,7 +12,7 @@
 {{- $inbound := printf "'%d,7118'" (int .Values.agent.peerPort) }}
 {{- $outbound := printf "'%d,7443'" (int .Values.agent.peerPort) }}
 {{- $mount := dict "name" "fusebox-files" "mountPath" "/var/run/fusebox" "readOnly" true }}
-# Gives the agent to new pods that ask for it by a label, theirs or their namespace's. Where this fails pods start without.
+# Adds the agent to new pods that have the label, or whose namespace has it. If this fails, the pod starts without it.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -62,7 +62,7 @@ spec:
   - name: skipReason
     expression: >-
       {{- include "fusebox.skipReason" . | nindent 6 }}
-  # Annotations that hold lists, and what to append. A mesh's proxy would accept connections for dead peers.
+  # Items to append to annotations that hold lists. The agent bypasses a mesh, whose proxy would answer for dead peers.
   - name: appended
     expression: >-
       [['cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes', 'fusebox-state,fusebox-files']] +
@@ -72,8 +72,8 @@ spec:
     expression: >-
       variables.containers.all(c, ['cpu', 'memory'].all(r, c.?resources.?limits[?r].hasValue() &&
         quantity(string(c.resources.limits[r])) == quantity(string(c.resources.?requests[?r].orValue(c.resources.limits[r])))))
-  # The agent's resources follow the pod's. With spec.resources it shares those, because its own could exceed them. A Guaranteed pod stays
-  # Guaranteed. If every container has a CPU limit, a quota or policy may demand one of the agent too.
+  # The agent's resources depend on the pod's. With spec.resources it shares those, because its own could exceed them.
+  # A Guaranteed pod stays Guaranteed. If every container has a CPU limit, a quota may require one for the agent too.
   - name: resources
     expression: >-
       size(variables.podLimits) + size(object.spec.?resources.?requests.orValue({})) > 0 ? {} :
@@ -81,7 +81,8 @@ spec:
       variables.containers.all(c, c.?resources.?limits[?'cpu'].hasValue()) &&
         !quantity('{{ $limited.limits.cpu }}').isLessThan(quantity('{{ ($limited.requests).cpu | default 0 }}')) ? {{ include "fusebox.cel" $limited }} :
       {{ include "fusebox.cel" $resources }}
-  # The application's user ID is one that the cluster's policies allow. 0 leaves the choice to the pod or the image; the agent never runs as root.
+  # The agent takes the application's user ID, which the cluster's policies allow, but never runs as root.
+  # 0 leaves the choice to the pod or the image.
   - name: user
     expression: >-
       object.spec.containers[0].?securityContext.?runAsUser.orValue(0) != 0 ? object.spec.containers[0].securityContext.runAsUser :
@@ -90,7 +91,8 @@ spec:
     expression: "object.spec.containers[0].?securityContext.?runAsGroup.orValue(0)"
   - name: agentPath
     expression: "'/spec/initContainers/' + string(size(object.spec.?initContainers.orValue([])))"
-  # A pod may have kept volumes and mounts of the snippet: names and paths must not repeat. Nothing can be mounted below a read-only /var/run.
+  # A pod may still have volumes and mounts of the snippet, which must not be added twice. Nothing can be mounted
+  # below a read-only /var/run.
   mutations:
   - patchType: JSONPatch
     jsonPatch:

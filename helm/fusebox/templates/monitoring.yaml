@@ -1,4 +1,4 @@
-{{- /* Objects of the Prometheus operator, on demand: a cluster without it refuses them. */}}
+{{- /* Objects of the Prometheus operator. They are off by default, because a cluster without it rejects them. */}}
 {{- with .Values.monitoring }}
 {{- $labels := include "fusebox.labels" $ }}
 {{- if .serviceMonitor }}
@@ -13,16 +13,17 @@ spec:
     matchLabels: {{- include "fusebox.selector" $ | nindent 6 }}
   endpoints:
   - port: metrics
-    # A series names its group's namespace, not the operator's.
+    # Keeps the label namespace of each series, which is the group's namespace and not the operator's.
     honorLabels: true
     {{- if $.Values.metrics.authorization }}
-    # Prometheus' own account; bind the ClusterRole {{ include "fusebox.clusterwide" $ }}-metrics-reader to it.
+    # Prometheus sends its own token. Bind the ClusterRole
+    # {{ include "fusebox.clusterwide" $ }}-metrics-reader to its account.
     bearerTokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
     {{- end }}
 ---
 {{- end }}
 {{- if .podMonitor }}
-# The agents, in whatever pods they are: those alone have a port of that name.
+# Scrapes the agents in all pods. Only agents have a port with this name.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -60,7 +61,7 @@ metadata:
   namespace: {{ $.Release.Namespace }}
   labels:
     {{- $labels | nindent 4 }}
-    # By which Grafana's sidecar finds it.
+    # Grafana's sidecar finds dashboards by this label.
     grafana_dashboard: "1"
 data:
   fusebox.json: |

@@ -10,7 +10,7 @@ spec:
     matchLabels: {{- include "fusebox.selector" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-  # Agents are in any namespace; the kubelet's probes need no rule.
+  # Agents can be in any namespace. The kubelet's probes need no rule.
   - ports:
     - {protocol: TCP, port: 7443}
     {{- if .Values.metrics.enabled }}

@@ -7,7 +7,7 @@
 {{- include "fusebox.grant" (dict "root" $ "name" $own "namespace" .Release.Namespace "rules" (include "fusebox.ownRules" .)) }}
 {{- if include "fusebox.identity" . }}
 {{- $rules := `
-# Whose token an agent shows.
+# Verifies the agents' tokens.
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]
   verbs: [create]` }}
@@ -22,7 +22,7 @@
   resources: [subjectaccessreviews]
   verbs: [create]` }}
 {{- include "fusebox.grant" (dict "root" $ "name" (printf "%s-metrics" $name) "namespace" "" "rules" $rules) }}
-# For whoever scrapes: bind it to their account.
+# Bind this role to the account of your metrics scraper.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -34,12 +34,12 @@ rules:
 ---
 {{- end }}
 {{- if .Values.nodeFacts.enabled }}
-{{- /* The second channel: nodes and the Leases that their kubelets renew. Without it the operator repairs nothing. */}}
+{{- /* Nodes and their Leases are evidence that is independent of the agents. Every repair needs it. */}}
 {{- $rules := `
 - apiGroups: [""]
   resources: [nodes]
   verbs: [get, list, watch]
-# Whether others repair nodes here.
+# This namespace exists if other operators repair nodes.
 - apiGroups: [""]
   resources: [namespaces]
   resourceNames: [medik8s-leases]
@@ -73,7 +73,7 @@ rules:
   verbs: [get, create, update, delete]` }}
 {{- include "fusebox.grant" (dict "root" $ "name" $name "namespace" "medik8s-leases" "rules" $rules) }}
 {{- end }}
-# What people get: the cluster's own roles view, edit and admin include FailureGroups.
+# Adds FailureGroups to the cluster's built-in roles view, edit and admin.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,4 +1,4 @@
-# The sidecar of this release, as a patch for a workload's pod template. The operator does not read it; the chart's notes show its use.
+# The sidecar of this release, as a patch for a workload's pod template. The operator does not read this ConfigMap.
 apiVersion: v1
 kind: ConfigMap
 metadata:
