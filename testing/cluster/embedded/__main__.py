@@ -49,7 +49,7 @@ def _parser() -> argparse.ArgumentParser:
         "--kubernetes",
         type=_folder,
         metavar="DIR",
-        help="take kube-apiserver, kube-controller-manager, kube-scheduler, kubelet and kube-proxy from there: another version",
+        help="take kube-apiserver, kube-controller-manager, kube-scheduler, kubelet and kube-proxy from this folder",
     )
     _verb(verbs, "build", commands.build, "build the cluster's programs without starting them; up does so too")
     _verb(verbs, "down", commands.down, "remove the cluster and all that belongs to it")

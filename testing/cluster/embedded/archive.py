@@ -10,7 +10,7 @@ from pathlib import Path
 def write(
     output: Path, reference: str, files: dict[str, Path], entrypoint: list[str], links: dict[str, str] | None = None
 ) -> None:
-    """`files`: path in the image -> file on disk; `links`: path in the image -> target of a symbolic link. Same input, same bytes."""
+    """`files` maps paths in the image to files on disk, `links` to link targets. Equal input gives equal bytes."""
     layer = _layer(files, links or {})
     layer_digest = hashlib.sha256(layer).hexdigest()
     config = {

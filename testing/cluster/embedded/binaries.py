@@ -1,6 +1,6 @@
 """The cluster's programs: built once from Go modules (and one npm package), then kept outside the work tree.
 
-The cache folder's name holds a hash of everything that goes into it. A build works in a folder of its own and is renamed
+The cache folder's name holds a hash of all inputs. A build works in a folder of its own and is renamed
 when it is whole, so a killed build leaves no half cache.
 """
 

@@ -1,8 +1,8 @@
 """The cgroups of the cluster, in both worlds: one hierarchy per controller (v1) or one for all (v2).
 
-Everything of node N is below `/fusebox/nodeN`: `system` holds its containerd, shims, kubelet and kube-proxy, the kubelet
-makes `kubepods` beside it. So freezing or killing `/fusebox/nodeN` reaches the whole node at one instant. The control plane
-has a machine of its own elsewhere; here it has `/fusebox/control-plane`, so that full nodes leave it a share.
+Everything of node N is below `/fusebox/nodeN`: `system` holds its containerd, shims, kubelet and kube-proxy, the
+kubelet makes `kubepods` beside it. So freezing or killing `/fusebox/nodeN` reaches the whole node at one instant.
+The control plane has `/fusebox/control-plane`, so that full nodes leave it a share, as a machine of its own would.
 """
 
 import errno
@@ -21,9 +21,9 @@ ROOT = Path("/sys/fs/cgroup")
 TREE = "fusebox"
 CONTROL_PLANE = f"{TREE}/control-plane"
 FREEZE_SECONDS = 5
-# The whole cluster's share of a busy CPU, in units of one ordinary process (v1) or one service (v2): as much as a kubelet claims for
-# its pods. With less, a cluster of many processes would get as much as one compiler beside it, and miss its deadlines. With more, full
-# nodes starve the kernel's own threads, and so the network.
+# The whole cluster's share of a busy CPU, in units of one ordinary process (v1) or one service (v2): as much
+# as a kubelet claims for its pods. With less, a cluster of many processes would get as much as one compiler beside it,
+# and miss its deadlines. With more, full nodes starve the kernel's own threads, and so the network.
 CPU_SHARES = os.cpu_count() or 1
 
 

@@ -1,4 +1,4 @@
-"""/var/lib/cni, which the CNI library insists on: each node hides it below a file system of its own, so it only has to exist."""
+"""/var/lib/cni, which the CNI library requires. It only has to exist: each node mounts its own folder over it."""
 
 from .layout import CNI_FOLDER
 

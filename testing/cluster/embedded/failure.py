@@ -2,4 +2,4 @@
 
 
 class Failure(Exception):
-    """Something the user can act on; printed without a traceback, as one line, below which the end of a log may stand."""
+    """An error that the user can act on. It is printed as one line, perhaps with the end of a log below it."""

@@ -1,4 +1,6 @@
-"""Lets the nodes talk where the host's firewall would not: with Docker on the host, frames between two ports of any bridge
+"""Lets the nodes talk where the host's firewall would not.
+
+With Docker on the host, frames between two ports of any bridge
 run through the chain FORWARD, whose policy is then DROP. Hosts without that are not touched."""
 
 import json

@@ -35,9 +35,7 @@ def find() -> Path:
     if usable:
         return usable[0]
     have = f"only Go {'.'.join(map(str, max(found)[0]))} is here" if found else "Go is missing"
-    raise Failure(
-        f"{have}: install Go 1.26 (or any >= {OLDEST[0]}.{OLDEST[1]}, which fetches 1.26 by itself) and put it on the PATH"
-    )
+    raise Failure(f"{have}: install Go {OLDEST[0]}.{OLDEST[1]} or later, and put it on the PATH")
 
 
 def build(go: Path, module: Path, *arguments: object) -> None:

@@ -12,7 +12,7 @@ _OWNER = f"fusebox:{STATE}"
 
 
 def owner() -> str | None:
-    """The state folder of the cluster that has the bridge; None when there is no bridge. Raises when it is not ours at all."""
+    """The state folder of the cluster that owns the bridge, or None without a bridge. Raises for a foreign bridge."""
     bridge = Path(f"/sys/class/net/{BRIDGE}")
     if not bridge.exists():
         return None

@@ -27,7 +27,7 @@ PROGRAMS = {
     "containerd-shim-runc-v2",
     "coredns",
 }
-# What a program's process is called before it becomes that program; the program is then a later word, `/.../bin/<program>`.
+# A program starts through these launchers. Its path, `/.../bin/<program>`, is then a later word of the command line.
 _LAUNCHERS = {"sh", "nsenter", "unshare"}
 
 

@@ -46,4 +46,5 @@ def status(as_json: bool) -> tuple[str, bool]:
 
 def env(cluster: Cluster) -> str:
     """Shell lines for eval."""
-    return f'export KUBECONFIG={shlex.quote(str(KUBECONFIG))}\nexport PATH={shlex.quote(cluster.binaries + "/bin")}:"$PATH"'
+    programs = shlex.quote(cluster.binaries + "/bin")
+    return f'export KUBECONFIG={shlex.quote(str(KUBECONFIG))}\nexport PATH={programs}:"$PATH"'

@@ -1,4 +1,4 @@
-"""`up`: from nothing, or from whatever a killed run left, to a cluster whose nodes are all Ready and whose DNS answers."""
+"""`up`: from nothing, or from what a killed run left, to a cluster whose nodes are Ready and whose DNS answers."""
 
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
@@ -54,7 +54,8 @@ def up(count: int, kubernetes: Path | None = None) -> str:
     if kubernetes is not None:
         programs = binaries.with_kubernetes(programs, kubernetes, STATE / "programs")
     _bring_up(programs, nodes(count))
-    return f'the cluster is up: {count} nodes Ready after {progress.elapsed():.1f} s; next: eval "$(./fusebox cluster env)"'
+    next_step = 'eval "$(./fusebox cluster env)"'
+    return f"the cluster is up: {count} nodes Ready after {progress.elapsed():.1f} s; next: {next_step}"
 
 
 def _refuse_foreign_cluster() -> None:
@@ -67,7 +68,8 @@ def _keep(found: Cluster, count: int) -> str:
     """The cluster was whole once: nothing to do, or restart what has died since."""
     if found.node_count != count:
         raise Failure(
-            f"the cluster is up with {found.node_count} nodes; for {count}: ./fusebox cluster down && ./fusebox cluster up --nodes {count}"
+            f"the cluster is up with {found.node_count} nodes;"
+            f" for {count}: ./fusebox cluster down && ./fusebox cluster up --nodes {count}"
         )
     if is_healthy(found):
         return f"the cluster is already up: {count} nodes Ready"

@@ -1,4 +1,4 @@
-"""What the cases work with: the launcher, kubectl, three pods, and a look at them from inside their network."""
+"""Drives the embedded cluster for its tests: the launcher, kubectl, three pods, and requests from their networks."""
 
 import json
 import subprocess
@@ -8,26 +8,33 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-import host
-from embedded import archive
+from embedded import archive, cgroups, record
 from embedded.faults import target
 from embedded.layout import KUBECONFIG
-from embedded.record import read
 
 LAUNCHER = Path(__file__).resolve().parents[3] / "fusebox"
 IMAGE = "busybox.test/busybox:1"
+# The deadline for anything that must happen. It is no bound on speed.
+DEADLINE_SECONDS = 180
+# How long nothing must arrive to count as silence.
+SILENCE_SECONDS = 2
+ON_HOST: list[str] = []
+
+_NODE_OF_POD = {"one": "node1", "two": "node1", "three": "node2"}
 _APPLETS = ("sh", "cat", "date", "echo", "httpd", "nslookup", "ps", "sleep", "usleep")
-# Serves its name, answers by UDP, counts up in its log, and sees an empty /etc/hosts of no interest.
+# Each pod serves its name over HTTP, and counts up in its log.
 _SCRIPT = "echo $HOSTNAME >/index.html; httpd -h / -p 8080; i=0; while :; do i=$((i+1)); echo $i; usleep 50000; done"
-
-
-@dataclass(frozen=True)
-class Done:
-    """How a command ended."""
-
-    code: int
-    out: str
-    err: str
+_REQUEST = """
+import socket, sys
+try:
+    connection = socket.create_connection((sys.argv[1], int(sys.argv[2])), float(sys.argv[3]))
+    connection.sendall(b"GET /index.html HTTP/1.0\\r\\n\\r\\n")
+    print("answered" if connection.recv(99) else "closed")
+except TimeoutError:
+    print("silence")
+except OSError as failure:
+    print(failure)
+"""
 
 
 @dataclass(frozen=True)
@@ -41,31 +48,43 @@ class Pod:
         return f"pod/default/{self.name}"
 
 
-class Fixture:
+class ClusterDriver:
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        self.before = host.Snapshot.take()
 
-    def fusebox(self, *words: object) -> Done:
-        done = subprocess.run([LAUNCHER, *map(str, words)], check=False, capture_output=True, text=True, timeout=1800)
-        return Done(done.returncode, done.stdout, done.stderr)
+    def attempt(self, *words: object, env: dict[str, str] | None = None) -> subprocess.CompletedProcess[str]:
+        """Runs a command of ./fusebox cluster that may fail."""
+        command = [str(LAUNCHER), "cluster", *map(str, words)]
+        return subprocess.run(command, env=env, capture_output=True, text=True, timeout=3600)
 
     def cluster(self, *words: object) -> str:
-        """A cluster command that must succeed; its stdout."""
-        done = self.fusebox("cluster", *words)
-        assert done.code == 0, f"cluster {' '.join(map(str, words))}: {done}"
-        return done.out
-
-    def kubectl(self, *words: str, stdin: str = "") -> str:
-        cluster = read()
-        assert cluster is not None
-        command = [f"{cluster.binaries}/bin/kubectl", f"--kubeconfig={KUBECONFIG}", *words]
-        done = subprocess.run(command, check=False, input=stdin, capture_output=True, text=True, timeout=90)
-        assert done.returncode == 0, f"kubectl {' '.join(words)}: {done.stderr}"
+        """Runs a command of ./fusebox cluster that must succeed, and returns its output."""
+        done = self.attempt(*words)
+        assert done.returncode == 0, done
         return done.stdout
 
+    def up(self) -> None:
+        """Provides a healthy cluster of three nodes, without faults."""
+        found = record.read()
+        if found is not None and found.node_count != 3:
+            self.cluster("down")
+        self.cluster("up", "--nodes", "3")
+
+    def kubectl(self, *words: str, stdin: str = "") -> str:
+        command = [f"{_record().binaries}/bin/kubectl", f"--kubeconfig={KUBECONFIG}", *words]
+        done = subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=DEADLINE_SECONDS + 30)
+        assert done.returncode == 0, done
+        return done.stdout
+
+    def apply(self, kind: str, name: str, spec: object, **labels: str) -> None:
+        manifest = {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "labels": labels}, "spec": spec}
+        self.kubectl("apply", "--filename=-", stdin=json.dumps(manifest))
+
+    def wait(self, what: str, condition: str) -> None:
+        self.kubectl("wait", what, f"--for={condition}", f"--timeout={DEADLINE_SECONDS}s")
+
     def image(self, content: str = "") -> Path:
-        """A busybox image whose file /content says so."""
+        """A busybox image with that text in the file /content."""
         marker = self.folder / "content"
         marker.write_text(content)
         path = self.folder / "busybox.tar"
@@ -73,92 +92,97 @@ class Fixture:
         archive.write(path, IMAGE, files, ["/bin/sh"], {f"bin/{name}": "busybox" for name in _APPLETS})
         return path
 
-    def pods(self, renew: str = "") -> list[Pod]:
-        """Pods one, two and three on node1, node1 and node2: made if they are not there, Running in any case.
-
-        The pod `renew` is replaced first: the kubelet delays the restart of a pod that an earlier case has killed.
-        """
-        self.cluster("up")
-        if renew:
-            self.kubectl("delete", "pod", renew, "--ignore-not-found", "--grace-period=1")
-        wanted = {"one": "node1", "two": "node1", "three": "node2"}
-        if self.kubectl("get", "pods", "--output=name").split() != sorted(f"pod/{name}" for name in wanted):
+    def pods(self) -> list[Pod]:
+        """Provides the pods one, two and three. A pod that was ever killed is replaced: its kubelet backs off."""
+        usable = {name for name in self._addresses() if name in _NODE_OF_POD and self._is_untouched(name)}
+        if usable != set(_NODE_OF_POD):
             self.cluster("load", self.image())
-            for name, node in wanted.items():
-                self.kubectl("apply", "--filename=-", stdin=json.dumps(_manifest(name, node)))
-        self.kubectl("wait", "pod", "--all", "--for=condition=Ready", "--timeout=60s")
-        eventually(lambda: all(self.counts(name) for name in wanted), "all pods count")
-        items = json.loads(self.kubectl("get", "pods", "--output=json"))["items"]
-        found = {item["metadata"]["name"]: item["status"]["podIP"] for item in items}
-        return [Pod(name, node, found[name]) for name, node in wanted.items()]
+        for name in _NODE_OF_POD.keys() - usable:
+            self.kubectl("delete", "pod", name, "--ignore-not-found", "--grace-period=1")
+            self.apply("Pod", name, _pod_spec(_NODE_OF_POD[name]), app="counter")
+        for name in _NODE_OF_POD:
+            self.wait(f"pod/{name}", "condition=Ready")
+            self.wait_until_counting(name)
+        addresses = self._addresses()
+        return [Pod(name, node, addresses[name]) for name, node in _NODE_OF_POD.items()]
 
-    def counts(self, pod: str, seconds: float = 0.4) -> bool:
-        """Whether the pod's program runs: its log grows."""
-        before = self._count(pod)
-        time.sleep(seconds)
-        return self._count(pod) != before
+    def restarts(self, pod: str) -> int:
+        return int(
+            self.kubectl("get", "pod", pod, "--output=jsonpath={.status.containerStatuses[0].restartCount}") or 0
+        )
 
-    def _count(self, pod: str) -> str:
-        return self.kubectl("logs", pod, "--tail=1")
+    def wait_until_counting(self, pod: str) -> None:
+        """Returns when the pod's log has grown."""
+        before = self.kubectl("logs", pod, "--tail=1")
+        eventually(lambda: self.kubectl("logs", pod, "--tail=1") != before, f"the log of {pod} grows")
 
     def processes(self, pod: Pod) -> list[int]:
-        """The pids of all processes of the pod."""
-        cluster = read()
-        assert cluster is not None
-        from embedded import cgroups
-
-        return cgroups.processes(target.find(cluster, pod.target).cgroup)
+        """The pids of the pod's processes, the oldest first. The oldest belongs to the sandbox."""
+        return sorted(cgroups.processes(target.find(_record(), pod.target).cgroup), key=_start_ticks)
 
     def in_pod(self, pod: Pod) -> list[str]:
-        """Words before a command that put it into the pod's network (its oldest process lives longest), and nothing else."""
-        return ["nsenter", f"--net=/proc/{min(self.processes(pod), key=_started)}/ns/net", "--"]
+        """The words that run a command in the pod's network."""
+        return ["nsenter", f"--net=/proc/{self.processes(pod)[0]}/ns/net", "--"]
 
+    def mark_as_killed(self, pod: Pod) -> None:
+        """Makes the next call of pods() replace this pod, also if its status does not show the kill yet."""
+        self.kubectl("label", "--overwrite", "pod", pod.name, "killed=true")
 
-def _started(pid: int) -> int:
-    """When the process started, in the kernel's ticks; the latest of all if it is gone."""
-    try:
-        return int(Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[19])
-    except OSError:
-        return sys.maxsize
+    def _is_untouched(self, pod: str) -> bool:
+        killed = self.kubectl("get", "pod", pod, "--output=jsonpath={.metadata.labels.killed}")
+        return not killed and self.restarts(pod) == 0
+
+    def _addresses(self) -> dict[str, str]:
+        items = json.loads(self.kubectl("get", "pods", "--output=json"))["items"]
+        return {item["metadata"]["name"]: item["status"].get("podIP", "") for item in items}
 
 
 def in_node(node: str) -> list[str]:
+    """The words that run a command in the node's network."""
     return ["nsenter", f"--net=/run/netns/fusebox-{node}", "--"]
 
 
-ON_HOST: list[str] = []
+def request(network: list[str], address: str, port: int = 8080, seconds: float = DEADLINE_SECONDS) -> str:
+    """Sends an HTTP request. Returns `answered`, `closed`, `silence` or the error."""
+    command = [*network, sys.executable, "-c", _REQUEST, address, str(port), str(seconds)]
+    return subprocess.run(command, check=True, capture_output=True, text=True, timeout=2 * seconds + 60).stdout.strip()
 
 
-def http(enter: list[str], address: str, port: int = 8080) -> str:
-    """`answered`, or how it failed: `silence` when nothing at all came back within two seconds."""
-    script = (
-        "import socket,sys\n"
-        "try:\n"
-        f" s=socket.create_connection(({address!r},{port}),2); s.sendall(b'GET /index.html HTTP/1.0\\r\\n\\r\\n')\n"
-        " print('answered' if s.recv(99) else 'closed')\n"
-        "except TimeoutError: print('silence')\n"
-        "except OSError as e: print(e)\n"
-    )
-    done = subprocess.run(
-        [*enter, sys.executable, "-c", script], check=True, capture_output=True, text=True, timeout=20
-    )
-    return done.stdout.strip()
+def answers(network: list[str], address: str, port: int = 8080) -> bool:
+    return request(network, address, port) == "answered"
 
 
-def expect(outcome: str, enter: list[str], address: str, port: int = 8080, why: str = "") -> None:
-    """Asserts what `http` finds."""
-    found = http(enter, address, port)
-    assert found == outcome, f"{address}:{port}: {found} instead of {outcome}; {why}"
+def is_silent(network: list[str], address: str, port: int = 8080) -> bool:
+    return request(network, address, port, SILENCE_SECONDS) == "silence"
 
 
-def eventually(condition: Callable[[], bool], what: str, seconds: float = 30) -> None:
-    deadline = time.monotonic() + seconds
+def eventually(condition: Callable[[], object], what: str, poll_seconds: float = 0.1) -> None:
+    deadline = time.monotonic() + DEADLINE_SECONDS
     while not condition():
-        assert time.monotonic() < deadline, f"not within {seconds} s: {what}"
-        time.sleep(0.1)
+        assert time.monotonic() < deadline, f"not within {DEADLINE_SECONDS} s: {what}"
+        time.sleep(poll_seconds)
 
 
-def _manifest(name: str, node: str) -> dict[str, object]:
+def process_fields(pid: int) -> list[str]:
+    """The fields of /proc/PID/stat after the name, beginning with the state. Empty if the process is gone."""
+    try:
+        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    except OSError:
+        return []
+
+
+def _start_ticks(pid: int) -> int:
+    fields = process_fields(pid)
+    return int(fields[19]) if fields else sys.maxsize
+
+
+def _record() -> record.Cluster:
+    found = record.read()
+    assert found is not None, "the cluster is down"
+    return found
+
+
+def _pod_spec(node: str) -> dict[str, object]:
     container = {
         "name": "counter",
         "image": IMAGE,
@@ -166,5 +190,4 @@ def _manifest(name: str, node: str) -> dict[str, object]:
         "command": ["sh", "-c", _SCRIPT],
         "readinessProbe": {"tcpSocket": {"port": 8080}, "periodSeconds": 1},
     }
-    spec = {"nodeName": node, "terminationGracePeriodSeconds": 0, "containers": [container]}
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "labels": {"app": "counter"}}, "spec": spec}
+    return {"nodeName": node, "terminationGracePeriodSeconds": 0, "containers": [container]}

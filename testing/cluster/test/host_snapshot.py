@@ -77,4 +77,4 @@ def _lines(*words: str) -> list[str]:
 
 
 def _text(*words: str) -> str:
-    return subprocess.run(words, check=True, capture_output=True, text=True).stdout
+    return subprocess.run(words, check=True, capture_output=True, text=True, timeout=60).stdout

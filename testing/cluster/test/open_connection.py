@@ -5,10 +5,10 @@ import sys
 
 _SCRIPT = """
 import socket, sys
-connection = socket.create_connection((sys.argv[1], 8080), 2)
+connection = socket.create_connection((sys.argv[1], 8080), 180)
 print("open", flush=True)
 for line in sys.stdin:
-    if line == "say\\n":
+    if line == "send\\n":
         connection.sendall(b"GET /index.html HTTP/1.0\\r\\n\\r\\n")
         continue
     connection.settimeout(float(line))
@@ -21,26 +21,26 @@ for line in sys.stdin:
 """
 
 
-class Held:
-    def __init__(self, enter: list[str], address: str) -> None:
+class OpenConnection:
+    def __init__(self, network: list[str], address: str) -> None:
         self._process = subprocess.Popen(
-            [*enter, sys.executable, "-c", _SCRIPT, address], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+            [*network, sys.executable, "-c", _SCRIPT, address], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
         )
         assert self._read() == "open"
 
-    def __enter__(self) -> "Held":
+    def __network__(self) -> "OpenConnection":
         return self
 
     def __exit__(self, *_: object) -> None:
         self._process.kill()
         self._process.communicate()
 
-    def say(self) -> None:
+    def send_request(self) -> None:
         """Sends a request; does not wait for the answer."""
-        self._write("say")
+        self._write("send")
 
-    def hear(self, seconds: float) -> str:
-        """`answered`, `closed`, `silence`, or how the connection broke, within this time."""
+    def receive(self, seconds: float) -> str:
+        """Waits at most this long. Returns `answered`, `closed`, `silence` or the error."""
         self._write(str(seconds))
         return self._read()
 

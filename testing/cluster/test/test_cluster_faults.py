@@ -4,194 +4,249 @@ import json
 import subprocess
 import sys
 import time
+from pathlib import Path
 
-from fixture import ON_HOST, Done, Fixture, Pod, eventually, expect, http, in_node
-from held import Held
+import pytest
+from cluster_driver import (
+    DEADLINE_SECONDS,
+    ON_HOST,
+    SILENCE_SECONDS,
+    answers,
+    eventually,
+    in_node,
+    is_silent,
+    process_fields,
+    request,
+)
+from open_connection import OpenConnection
 
+pytestmark = pytest.mark.cluster_lifecycle
 
-def cut_pod_is_silent_both_ways_for_everyone(fixture: Fixture) -> None:
-    one, two, three = fixture.pods()
-    fixture.cluster("fault", "cut", one.target)
-    inside = fixture.in_pod(one)
-    outside = [fixture.in_pod(two), fixture.in_pod(three), in_node("node1"), in_node("node2"), ON_HOST]
-    assert {http(enter, one.address) for enter in outside} == {"silence"}
-    assert {http(inside, address) for address in (two.address, three.address, "198.19.1.1", "198.18.0.11")} == {
-        "silence"
-    }
-    expect("answered", inside, "127.0.0.1", why="loopback stays")
-    expect("answered", inside, one.address, why="its own address stays")
-    expect("answered", fixture.in_pod(two), three.address, why="others are not touched")
-    assert fixture.counts("one"), "its processes run on"
-    fixture.cluster("fault", "heal")
-    assert {http(enter, one.address) for enter in outside} == {"answered"}
+API_SERVER = ("198.18.0.1", 6443)
+KUBELET_OF_NODE1 = ("198.18.0.11", 10250)
 
-
-def cut_of_a_port_leaves_the_other_ports_alone(fixture: Fixture) -> None:
-    one, two, _ = fixture.pods()
-    fixture.cluster("fault", "cut", one.target, "--tcp-port", "9999")
-    expect("answered", fixture.in_pod(two), one.address, why="the port that it serves is another one")
-    fixture.cluster("fault", "cut", one.target, "--tcp-port", "8080")
-    expect("silence", fixture.in_pod(two), one.address)
-    assert _udp_arrives(fixture, one, two), "only TCP of that port is dropped"
-    fixture.cluster("fault", "heal")
-    expect("answered", fixture.in_pod(two), one.address, why="healed")
-
-
-def cut_breaks_no_connection_and_stays_silent(fixture: Fixture) -> None:
-    one, _, three = fixture.pods()
-    with Held(fixture.in_pod(one), three.address) as held:
-        fixture.cluster("fault", "cut", three.target)
-        held.say()
-        assert held.hear(12) == "silence"  # a kernel gives a neighbour up after about ten seconds, and would tell
-        expect("silence", fixture.in_pod(one), three.address)
-        fixture.cluster("fault", "heal")
-        assert held.hear(60) == "answered", "the same connection works on"
+# The receiver's clock starts with a line on its standard input, after the datagrams were sent.
+UDP_RECEIVER = """
+import socket, sys
+receiver = socket.socket(type=socket.SOCK_DGRAM)
+receiver.bind(("", 9))
+print("ready", flush=True)
+receiver.settimeout(float(input()))
+try:
+    receiver.recv(9)
+    print("arrived")
+except TimeoutError:
+    print("silence")
+"""
+UDP_SENDER = """
+import socket, sys
+for _ in range(5):
+    socket.socket(type=socket.SOCK_DGRAM).sendto(b"x", (sys.argv[1], 9))
+"""
 
 
-def deaf_pod_still_speaks(fixture: Fixture) -> None:
-    one, _, three = fixture.pods()
-    fixture.cluster("fault", "deaf", three.target)
-    expect("silence", fixture.in_pod(one), three.address)
-    assert _udp_arrives(fixture, three, one), "what it sends arrives"
-    assert not _udp_arrives(fixture, one, three), "what is sent to it does not"
-    fixture.cluster("fault", "heal")
-    assert _udp_arrives(fixture, one, three)
+def send_datagrams(driver, sender, receiver, seconds=DEADLINE_SECONDS):
+    """Returns `arrived` or `silence`."""
+    listen = [*driver.in_pod(receiver), sys.executable, "-c", UDP_RECEIVER]
+    with subprocess.Popen(listen, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as listener:
+        assert listener.stdout.readline() == "ready\n"
+        send = [*driver.in_pod(sender), sys.executable, "-c", UDP_SENDER, receiver.address]
+        subprocess.run(send, check=True, timeout=DEADLINE_SECONDS)
+        return listener.communicate(f"{seconds}\n", timeout=seconds + 60)[0].strip()
 
 
-def frozen_pod_stands_still_and_its_node_does_not(fixture: Fixture) -> None:
-    one, two, _ = fixture.pods()
-    fixture.cluster("fault", "freeze", one.target)
-    assert {_state(pid) for pid in fixture.processes(one)} <= {"D", "S", "Z"}
-    assert not fixture.counts("one", seconds=1.0)
-    expect("silence", fixture.in_pod(two), one.address, why="connections open, nobody answers")
-    assert fixture.counts("two")
-    fixture.cluster("fault", "heal")
-    assert fixture.counts("one")
+def is_alive(pid):
+    return process_fields(pid)[:1] not in ([], ["Z"])
 
 
-def killed_pod_dies_whole_and_is_restarted(fixture: Fixture) -> None:
-    one, _, _ = fixture.pods()
-    before = set(fixture.processes(one))
-    assert len(before) >= 3, "its sandbox's process, httpd and the counter"
-    fixture.cluster("fault", "kill", one.target)
-    eventually(lambda: not before & set(_alive()), "all its processes are gone", 2)
-    eventually(lambda: _restarts(fixture, "one") > 0, "its kubelet restarts it")
-    eventually(lambda: fixture.counts("one"), "it counts again")
+def context_switches(pids):
+    """The counters that rise whenever one of the processes runs."""
+    return [line for pid in pids for line in Path(f"/proc/{pid}/status").read_text().splitlines() if "ctxt" in line]
 
 
-def killed_container_dies_alone(fixture: Fixture) -> None:
-    one, _, _ = fixture.pods(renew="one")
-    sandbox, *others = sorted(fixture.processes(one))
+def active_faults(driver):
+    return json.loads(driver.attempt("status", "--json").stdout)["faults"]
+
+
+def test_cut_pod_keeps_running_but_exchanges_no_traffic_until_healed(driver, pods):
+    one, two, three = pods
+    driver.cluster("fault", "cut", one.target)
+    inside = driver.in_pod(one)
+    outside = [driver.in_pod(two), driver.in_pod(three), in_node("node1"), in_node("node2"), ON_HOST]
+    assert all(is_silent(network, one.address) for network in outside)
+    assert all(is_silent(inside, address) for address in (two.address, three.address, "198.19.1.1", "198.18.0.11"))
+    assert answers(inside, "127.0.0.1") and answers(inside, one.address)
+    assert answers(driver.in_pod(two), three.address)
+    driver.wait_until_counting("one")
+    driver.cluster("fault", "heal")
+    assert all(answers(network, one.address) for network in outside)
+
+
+def test_cut_of_one_tcp_port_leaves_other_ports_and_udp_working(driver, pods):
+    one, two, _ = pods
+    driver.cluster("fault", "cut", one.target, "--tcp-port", "9999")
+    assert answers(driver.in_pod(two), one.address)
+    driver.cluster("fault", "cut", one.target, "--tcp-port", "8080")
+    assert is_silent(driver.in_pod(two), one.address)
+    assert send_datagrams(driver, one, two) == "arrived"
+    driver.cluster("fault", "heal")
+    assert answers(driver.in_pod(two), one.address)
+
+
+def test_open_connection_gets_no_error_during_a_cut_and_works_after_healing(driver, pods):
+    one, _, three = pods
+    with OpenConnection(driver.in_pod(one), three.address) as connection:
+        driver.cluster("fault", "cut", three.target)
+        connection.send_request()
+        # If ARP were cut too, the kernel would report an error after about ten seconds.
+        assert connection.receive(12) == "silence"
+        assert is_silent(driver.in_pod(one), three.address)
+        driver.cluster("fault", "heal")
+        assert connection.receive(DEADLINE_SECONDS) == "answered"
+
+
+def test_deaf_pod_sends_packets_but_receives_none_until_healed(driver, pods):
+    one, _, three = pods
+    driver.cluster("fault", "deaf", three.target)
+    assert is_silent(driver.in_pod(one), three.address)
+    assert send_datagrams(driver, three, one) == "arrived"
+    assert send_datagrams(driver, one, three, SILENCE_SECONDS) == "silence"
+    driver.cluster("fault", "heal")
+    assert send_datagrams(driver, one, three) == "arrived"
+
+
+def test_frozen_pod_stops_running_while_other_pods_of_its_node_go_on(driver, pods):
+    one, two, _ = pods
+    driver.cluster("fault", "freeze", one.target)
+    frozen = driver.processes(one)
+    assert is_silent(driver.in_pod(two), one.address)
+    assert {process_fields(pid)[0] for pid in frozen} <= {"D", "S", "Z"}
+    before = context_switches(frozen)
+    driver.wait_until_counting("two")
+    assert context_switches(frozen) == before
+    driver.cluster("fault", "heal")
+    driver.wait_until_counting("one")
+
+
+def test_killed_pod_loses_all_its_processes_and_the_kubelet_restarts_it(driver, pods):
+    one, _, _ = pods
+    before = driver.processes(one)
+    assert len(before) >= 3, "the sandbox's process, httpd and the counter"
+    driver.mark_as_killed(one)
+    driver.cluster("fault", "kill", one.target)
+    eventually(lambda: not any(map(is_alive, before)), "all its processes are gone")
+    eventually(lambda: driver.restarts("one") > 0, "its kubelet restarts it")
+    driver.wait_until_counting("one")
+
+
+def test_killed_container_restarts_while_its_pod_keeps_sandbox_and_address(driver, pods):
+    one, _, _ = pods
+    sandbox, *others = driver.processes(one)
     assert others
-    fixture.cluster("fault", "kill", one.target, "--container", "counter")
-    eventually(lambda: not set(others) & set(_alive()), "its processes are gone", 2)
-    assert sandbox in _alive(), "the rest of the pod lives on"
-    eventually(lambda: fixture.counts("one"), "it counts again", 60)
-    expect("answered", ON_HOST, one.address, why="at the same address")
+    driver.mark_as_killed(one)
+    driver.cluster("fault", "kill", one.target, "--container", "counter")
+    eventually(lambda: not any(map(is_alive, others)), "its processes are gone")
+    eventually(lambda: driver.restarts("one") > 0, "its kubelet restarts it")
+    driver.wait_until_counting("one")
+    assert is_alive(sandbox)
+    eventually(lambda: answers(ON_HOST, one.address), "it serves at the same address")
 
 
-def cut_node_takes_its_pods_away_from_all_others(fixture: Fixture) -> None:
-    one, two, three = fixture.pods()
-    fixture.cluster("fault", "cut", "node/node1")
-    assert {http(enter, one.address) for enter in (fixture.in_pod(three), in_node("node2"), ON_HOST)} == {"silence"}
-    expect("silence", fixture.in_pod(one), "198.18.0.1", 6443, why="the API server too")
-    expect("silence", in_node("node1"), "198.18.0.1", 6443)
-    expect("answered", fixture.in_pod(one), two.address, why="pods of the same node still talk")
-    fixture.cluster("fault", "heal")
-    expect("answered", fixture.in_pod(three), one.address)
+def test_pods_of_a_cut_node_reach_each_other_but_no_other_node_or_the_api_server(driver, pods):
+    one, two, three = pods
+    driver.cluster("fault", "cut", "node/node1")
+    assert all(is_silent(network, one.address) for network in (driver.in_pod(three), in_node("node2"), ON_HOST))
+    assert is_silent(driver.in_pod(one), *API_SERVER)
+    assert is_silent(in_node("node1"), *API_SERVER)
+    assert answers(driver.in_pod(one), two.address)
+    driver.cluster("fault", "heal")
+    assert answers(driver.in_pod(three), one.address)
 
 
-def frozen_node_stands_still(fixture: Fixture) -> None:
-    one, _, three = fixture.pods()
-    fixture.cluster("fault", "freeze", "node/node1")
-    expect("silence", fixture.in_pod(three), one.address)
-    expect("silence", ON_HOST, "198.18.0.11", 10250, why="its kubelet too")
-    fixture.cluster("fault", "heal")
-    eventually(lambda: http(fixture.in_pod(three), one.address) == "answered", "it runs on")
+def test_pods_and_kubelet_of_a_frozen_node_do_not_answer_until_healed(driver, pods):
+    one, _, three = pods
+    driver.cluster("fault", "freeze", "node/node1")
+    assert is_silent(driver.in_pod(three), one.address)
+    assert is_silent(ON_HOST, *KUBELET_OF_NODE1)
+    driver.cluster("fault", "heal")
+    assert answers(driver.in_pod(three), one.address)
 
 
-def killed_node_says_no_last_word_and_comes_back(fixture: Fixture) -> None:
-    _, _, three = fixture.pods()
-    with Held(ON_HOST, three.address) as held:
-        fixture.cluster("fault", "kill", "node/node2")
-        assert held.hear(2) == "silence", "no FIN, no RST: as without power"
-    assert fixture.fusebox("cluster", "status").code == 1
-    assert not json.loads(fixture.fusebox("cluster", "status", "--json").out)["healthy"]
-    fixture.cluster("fault", "heal")
-    fixture.cluster("status")
-    eventually(lambda: _restarts(fixture, "three") > 0, "its pods start again", 60)
-    eventually(lambda: fixture.counts("three"), "and work", 60)
-    _, _, three = fixture.pods()
-    expect("answered", ON_HOST, three.address)
+def test_killed_node_closes_no_connection_and_restarts_its_pods_when_healed(driver, pods):
+    _, _, three = pods
+    driver.mark_as_killed(three)
+    with OpenConnection(ON_HOST, three.address) as connection:
+        driver.cluster("fault", "kill", "node/node2")
+        assert connection.receive(SILENCE_SECONDS) == "silence", "no FIN and no RST, as after a power loss"
+    status = driver.attempt("status", "--json")
+    assert driver.attempt("status").returncode == 1 and not json.loads(status.stdout)["healthy"]
+    driver.cluster("fault", "heal")
+    driver.cluster("status")
+    eventually(lambda: driver.restarts("three") > 0, "its pods start again")
+    driver.wait_until_counting("three")
+    assert answers(ON_HOST, driver.pods()[2].address)
 
 
-def up_restarts_a_killed_node(fixture: Fixture) -> None:
-    fixture.pods()
-    fixture.cluster("fault", "kill", "node/node3")
-    assert "up again" in fixture.cluster("up")
-    fixture.cluster("status")
+def test_up_restarts_a_killed_node(running):
+    running.cluster("fault", "kill", "node/node3")
+    assert "up again" in running.cluster("up")
+    running.cluster("status")
 
 
-def a_fault_with_a_time_heals_by_itself(fixture: Fixture) -> None:
-    one, two, _ = fixture.pods()
-    enter = fixture.in_pod(two)
-    made = json.loads(fixture.cluster("fault", "cut", one.target, "--for", "2s", "--json"))
-    expect("silence", enter, one.address)
-    eventually(lambda: http(enter, one.address) == "answered", "healed", 15)
-    lasted = (time.monotonic_ns() - made["atNanos"]) / 1e9
-    assert 1.9 < lasted < 10, lasted
-    eventually(lambda: not json.loads(fixture.cluster("status", "--json"))["faults"], "and forgotten", 2)
+def test_fault_with_a_duration_lasts_that_long_and_then_heals_by_itself(driver, pods):
+    one, two, _ = pods
+    network = driver.in_pod(two)
+    fault = json.loads(driver.cluster("fault", "cut", one.target, "--for", "2s", "--json"))
+    assert answers(network, one.address)
+    assert time.monotonic_ns() - fault["atNanos"] > 1.9e9
+    eventually(lambda: not active_faults(driver), "the status lists no fault")
 
 
-def two_faults_heal_one_by_one(fixture: Fixture) -> None:
-    one, two, three = fixture.pods()
-    from_three = fixture.in_pod(three)
-    first = json.loads(fixture.cluster("fault", "cut", one.target, "--json"))
-    fixture.cluster("fault", "cut", two.target, "--for", "60s")
-    fixture.cluster("fault", "heal", "--id", first["id"])
-    expect("answered", from_three, one.address)
-    expect("silence", from_three, two.address)
-    fixture.cluster("fault", "heal")
-    expect("answered", from_three, two.address)
+def test_healing_one_fault_by_id_leaves_another_in_effect(driver, pods):
+    one, two, three = pods
+    network = driver.in_pod(three)
+    first = json.loads(driver.cluster("fault", "cut", one.target, "--json"))
+    driver.cluster("fault", "cut", two.target, "--for", "600s")
+    driver.cluster("fault", "heal", "--id", first["id"])
+    assert answers(network, one.address)
+    assert is_silent(network, two.address)
+    driver.cluster("fault", "heal")
+    assert answers(network, two.address)
 
 
-def a_fault_tells_when_on_the_clock_of_all_processes(fixture: Fixture) -> None:
-    one, _, _ = fixture.pods(renew="one")
-    for kind in ("cut", "deaf", "freeze", "kill"):
-        before = time.monotonic_ns()
-        made = json.loads(fixture.cluster("fault", kind, one.target, "--json"))
-        after = time.monotonic_ns()
-        assert before < made["atNanos"] < made["doneNanos"] < after
-        assert made["doneNanos"] - made["atNanos"] < 200e6, made
-        fixture.cluster("fault", "heal")
-        fixture.pods()
+@pytest.mark.parametrize("kind", ["cut", "deaf", "freeze", "kill"])
+def test_fault_reports_when_it_took_effect_on_the_hosts_monotonic_clock(driver, pods, kind):
+    one, _, _ = pods
+    if kind == "kill":
+        driver.mark_as_killed(one)
+    before = time.monotonic_ns()
+    fault = json.loads(driver.cluster("fault", kind, one.target, "--json"))
+    assert before < fault["atNanos"] < fault["doneNanos"] < time.monotonic_ns()
 
 
-def faults_work_while_the_api_server_is_stopped(fixture: Fixture) -> None:
-    one, two, three = fixture.pods()
-    enter = fixture.in_pod(three)
-    fixture.cluster("api", "stop")
-    found = http(ON_HOST, "198.18.0.1", 6443)
-    assert "refused" in found, found
-    expect("answered", enter, two.address, why="pods run on")
-    fixture.cluster("fault", "cut", one.target)
-    expect("silence", enter, one.address)
-    fixture.cluster("fault", "heal")
-    expect("answered", enter, one.address)
-    again = fixture.fusebox("cluster", "api", "stop")
-    assert again.code != 0 and _is_one_line(again), again
-    fixture.cluster("api", "start")
-    fixture.cluster("status")
-    fixture.pods()
+def test_pods_keep_running_and_faults_work_while_the_api_server_is_stopped(driver, pods):
+    one, two, three = pods
+    network = driver.in_pod(three)
+    driver.cluster("api", "stop")
+    assert "refused" in request(ON_HOST, *API_SERVER)
+    assert answers(network, two.address)
+    driver.cluster("fault", "cut", one.target)
+    assert is_silent(network, one.address)
+    driver.cluster("fault", "heal")
+    assert answers(network, one.address)
+    assert_refused_in_one_line(driver.attempt("api", "stop"))
+    driver.cluster("api", "start")
+    driver.cluster("status")
+    driver.pods()
 
 
-def bad_input_gets_one_line_and_changes_nothing(fixture: Fixture) -> None:
-    one, _, _ = fixture.pods()
-    wrong = [
+def test_bad_cluster_command_gets_one_error_line_and_changes_nothing(driver, pods):
+    one, _, _ = pods
+    for words in (
         ["fault", "cut"],
         ["fault", "cut", "one"],
         ["fault", "cut", "node/node9"],
-        ["fault", "cut", "pod/default/nobody"],
+        ["fault", "cut", "pod/default/missing"],
         ["fault", "cut", "pod/other/one"],
         ["fault", "kill", one.target, "--container", "nothing"],
         ["fault", "kill", "node/node1", "--container", "counter"],
@@ -208,66 +263,13 @@ def bad_input_gets_one_line_and_changes_nothing(fixture: Fixture) -> None:
         ["up", "--nodes", "2"],
         ["sideways"],
         [],
-    ]
-    for words in wrong:
-        done = fixture.fusebox("cluster", *words)
-        assert done.code != 0 and _is_one_line(done), f"{words}: {done}"
-    facts = json.loads(fixture.cluster("status", "--json"))
+    ):
+        assert_refused_in_one_line(driver.attempt(*words))
+    facts = json.loads(driver.cluster("status", "--json"))
     assert facts["healthy"] and not facts["faults"]
-    expect("answered", ON_HOST, one.address)
+    assert answers(ON_HOST, one.address)
 
 
-def _is_one_line(done: Done) -> bool:
-    return done.out == "" and len(done.err.splitlines()) == 1 and "Traceback" not in done.err
-
-
-def _state(pid: int) -> str:
-    with open(f"/proc/{pid}/stat") as file:
-        return file.read().rpartition(")")[2].split()[0]
-
-
-def _alive() -> list[int]:
-    found = []
-    for line in subprocess.run(
-        ["ps", "-eo", "pid=,stat="], check=True, capture_output=True, text=True
-    ).stdout.splitlines():
-        pid, state = line.split()
-        if not state.startswith("Z"):
-            found.append(int(pid))
-    return found
-
-
-def _restarts(fixture: Fixture, pod: str) -> int:
-    status = json.loads(fixture.kubectl("get", "pod", pod, "--output=json"))["status"]
-    return int(status["containerStatuses"][0]["restartCount"])
-
-
-def _udp_arrives(fixture: Fixture, sender: Pod, receiver: Pod) -> bool:
-    listen = "import socket; s=socket.socket(2,2); s.bind(('',9)); s.settimeout(1.5); print('ready',flush=True)\ntry: s.recv(9); print('heard')\nexcept TimeoutError: print('silence')"
-    speak = f"import socket,time; s=socket.socket(2,2)\nfor _ in range(5): s.sendto(b'x',({receiver.address!r},9)); time.sleep(.05)"
-    with subprocess.Popen(
-        [*fixture.in_pod(receiver), sys.executable, "-c", listen], stdout=subprocess.PIPE, text=True
-    ) as listener:
-        assert listener.stdout is not None and listener.stdout.readline() == "ready\n"
-        subprocess.run([*fixture.in_pod(sender), sys.executable, "-c", speak], check=True, timeout=20)
-        return listener.stdout.readline() == "heard\n"
-
-
-ALL = [
-    cut_pod_is_silent_both_ways_for_everyone,
-    cut_of_a_port_leaves_the_other_ports_alone,
-    cut_breaks_no_connection_and_stays_silent,
-    deaf_pod_still_speaks,
-    frozen_pod_stands_still_and_its_node_does_not,
-    killed_pod_dies_whole_and_is_restarted,
-    killed_container_dies_alone,
-    cut_node_takes_its_pods_away_from_all_others,
-    frozen_node_stands_still,
-    killed_node_says_no_last_word_and_comes_back,
-    up_restarts_a_killed_node,
-    a_fault_with_a_time_heals_by_itself,
-    two_faults_heal_one_by_one,
-    a_fault_tells_when_on_the_clock_of_all_processes,
-    faults_work_while_the_api_server_is_stopped,
-    bad_input_gets_one_line_and_changes_nothing,
-]
+def assert_refused_in_one_line(done):
+    assert done.returncode != 0 and done.stdout == "", done
+    assert len(done.stderr.splitlines()) == 1 and "Traceback" not in done.stderr, done

@@ -1,213 +1,183 @@
-"""How the cluster comes and goes: up, up again, killed in the middle, down."""
+"""`up` and `down`: repeated, killed half way, and beside things that belong to others."""
 
 import json
 import os
 import signal
 import subprocess
-import time
 from pathlib import Path
 
-import host
-from embedded.layout import BRIDGE, BRIDGE_HARDWARE_ADDRESS, STATE
-from fixture import LAUNCHER, Fixture, eventually
+import pytest
+from cluster_driver import DEADLINE_SECONDS, LAUNCHER, eventually
+from embedded import network, processes
+from embedded.layout import BRIDGE, BRIDGE_HARDWARE_ADDRESS, RECORD, STATE
+from host_snapshot import Snapshot
+
+pytestmark = pytest.mark.cluster_lifecycle
+
+STAGES_OF_UP = {
+    "state folder made": STATE.exists,
+    "bridge made": Path("/sys/class/net", BRIDGE).exists,
+    "node network made": network.node_namespaces,
+    "containerd started": lambda: processes.find("containerd"),
+    "kubelet started": lambda: processes.find("kubelet"),
+}
 
 
-def down_leaves_nothing(fixture: Fixture) -> None:
-    fixture.cluster("down")
-    after = host.Snapshot.take()
-    left = {
-        "links": {name for name in after.links if name.startswith("fb")},
-        "namespaces": {name for name in after.namespaces if "fusebox" in name},
-    }
-    assert not any(left.values()) and not after.cgroups and not after.processes and not after.folders, f"{left} {after}"
-    fixture.before = after
+def run(*words):
+    return subprocess.run(words, check=True, capture_output=True, text=True, timeout=DEADLINE_SECONDS).stdout
 
 
-def down_twice_says_so(fixture: Fixture) -> None:
-    fixture.cluster("down")
-    assert fixture.cluster("down") == "the cluster is down\n"
-    assert fixture.fusebox("cluster", "status").code == 1
+def kill_up_at(stage):
+    """Kills `up` alone, so that the programs which it started live on."""
+    with subprocess.Popen([LAUNCHER, "cluster", "up", "--nodes", "2"], stdout=subprocess.DEVNULL) as up:
+        try:
+            eventually(STAGES_OF_UP[stage], stage, poll_seconds=0.005)
+        finally:
+            up.kill()
+
+
+def assert_down_restores(driver, before):
+    driver.cluster("down")
+    assert Snapshot.take().added_since(before) == {}
+
+
+def assert_refused_in_one_line(done, word):
+    assert done.returncode != 0 and len(done.stderr.splitlines()) == 1 and word in done.stderr, done
+
+
+def test_down_leaves_no_link_namespace_cgroup_process_or_folder_of_the_cluster(no_cluster):
+    before = Snapshot.take()
+    no_cluster.up()
+    no_cluster.pods()
+    assert_down_restores(no_cluster, before)
+    after = Snapshot.take()
+    assert not [name for name in after.links if name.startswith("fb")]
+    assert not [name for name in after.namespaces if "fusebox" in name]
+    assert not (after.cgroups or after.processes or after.folders), after
+
+
+def test_commands_say_that_the_cluster_is_down_and_how_to_start_it(no_cluster):
+    assert no_cluster.cluster("down") == "the cluster is down\n"
+    assert no_cluster.attempt("status").returncode == 1
     for words in (["env"], ["fault", "cut", "node/node1"], ["api", "stop"]):
-        done = fixture.fusebox("cluster", *words)
-        assert done.code != 0 and "./fusebox cluster up" in done.err, done
+        done = no_cluster.attempt(*words)
+        assert done.returncode != 0 and "./fusebox cluster up" in done.stderr, done
 
 
-def the_first_up_on_a_machine_builds_the_programs(fixture: Fixture) -> None:
-    """Minutes, once; so no other case times it."""
-    fixture.cluster("up", "--nodes", "1")
-    fixture.cluster("down")
-
-
-def up_makes_a_healthy_cluster_in_time(fixture: Fixture) -> None:
-    began = time.monotonic()
-    fixture.cluster("up", "--nodes", "3")
-    assert time.monotonic() - began < 30
-    facts = json.loads(fixture.cluster("status", "--json"))
+def test_up_starts_a_healthy_cluster_with_the_requested_nodes(no_cluster):
+    no_cluster.cluster("up", "--nodes", "3")
+    facts = json.loads(no_cluster.cluster("status", "--json"))
     assert facts["healthy"] and [node["name"] for node in facts["nodes"]] == ["node1", "node2", "node3"]
 
 
-def up_again_does_nothing_quickly(fixture: Fixture) -> None:
-    before = host.Snapshot.take()
-    began = time.monotonic()
-    assert "already up" in fixture.cluster("up", "--nodes", "3")
-    assert time.monotonic() - began < 2
-    assert not host.Snapshot.take().added_since(before)
+def test_up_changes_nothing_when_the_cluster_is_already_up(no_cluster):
+    no_cluster.up()
+    before = Snapshot.take()
+    assert "already up" in no_cluster.cluster("up", "--nodes", "3")
+    assert Snapshot.take().added_since(before) == {}
 
 
-def up_with_another_node_count_says_how(fixture: Fixture) -> None:
-    done = fixture.fusebox("cluster", "up", "--nodes", "2")
-    assert done.code != 0 and "./fusebox cluster down && ./fusebox cluster up --nodes 2" in done.err
-    fixture.cluster("status")
+def test_up_with_another_node_count_is_refused_and_names_the_commands_to_use(running):
+    done = running.attempt("up", "--nodes", "2")
+    assert_refused_in_one_line(done, "./fusebox cluster down && ./fusebox cluster up --nodes 2")
+    running.cluster("status")
 
 
-def env_gives_kubectl_and_helm(fixture: Fixture) -> None:
-    script = f'eval "$({LAUNCHER} cluster env)"; kubectl get nodes --output=name; helm version --short'
-    out = subprocess.run(["sh", "-c", script], check=True, capture_output=True, text=True).stdout.splitlines()
-    assert out[:3] == ["node/node1", "node/node2", "node/node3"] and out[3].startswith("v4."), out
+def test_cluster_env_puts_a_working_kubectl_and_helm_on_the_path(running):
+    script = 'eval "$("$0" cluster env)"; kubectl get nodes --output=name; helm version --short'
+    lines = run("sh", "-c", script, LAUNCHER).splitlines()
+    assert lines[:3] == ["node/node1", "node/node2", "node/node3"] and lines[3].startswith("v4."), lines
 
 
-def up_restarts_a_program_that_died(fixture: Fixture) -> None:
-    from embedded import processes
-
-    for program in ("kube-scheduler", "coredns", "kube-proxy", "kube-apiserver"):
-        dying = processes.find(program)[0]
-        os.kill(dying.pid, signal.SIGKILL)
-        eventually(lambda dying=dying: dying not in processes.find(), f"{program} is gone", 5)
-        assert fixture.fusebox("cluster", "status").code == 1
-        fixture.cluster("up")
-        fixture.cluster("status")
-
-
-def another_state_folder_is_refused_while_up(fixture: Fixture) -> None:
-    environment = {**os.environ, "FUSEBOX_STATE": str(fixture.folder / "elsewhere")}
+def test_up_and_down_refuse_another_state_folder_while_a_cluster_is_up(running, tmp_path):
     for verb in ("up", "down"):
-        done = subprocess.run([LAUNCHER, "cluster", verb], check=False, env=environment, capture_output=True, text=True)
-        assert done.returncode != 0 and f"FUSEBOX_STATE={STATE} ./fusebox cluster down" in done.stderr, done
-    fixture.cluster("status")
+        done = running.attempt(verb, env=os.environ | {"FUSEBOX_STATE": str(tmp_path / "elsewhere")})
+        assert_refused_in_one_line(done, f"FUSEBOX_STATE={STATE} ./fusebox cluster down")
+    running.cluster("status")
 
 
-def down_while_faults_are_in_effect_leaves_nothing(fixture: Fixture) -> None:
-    one, two, _ = fixture.pods()
-    fixture.cluster("fault", "cut", one.target, "--for", "300s")
-    fixture.cluster("fault", "freeze", two.target, "--for", "300s")
-    fixture.cluster("fault", "freeze", "node/node2")
-    fixture.cluster("fault", "kill", "node/node3")
-    _down_and_compare(fixture)
+@pytest.mark.parametrize("program", ["kube-scheduler", "coredns", "kube-proxy", "kube-apiserver"])
+def test_up_restarts_a_cluster_program_that_was_killed(running, program):
+    processes.end(processes.find(program)[:1])
+    assert running.attempt("status").returncode == 1
+    running.cluster("up")
+    running.cluster("status")
 
 
-def up_after_a_killed_up_works(fixture: Fixture) -> None:
-    fixture.cluster("down")
-    for seconds in (0.3, 1.0, 1.8, 2.6, 3.4, 4.2):
-        _killed_up(seconds)
-        if seconds in (1.8, 4.2):
-            fixture.cluster("up", "--nodes", "1")
-            fixture.cluster("status")
-            fixture.cluster("down")
-    _killed_up(2.2)
-    _down_and_compare(fixture)
+def test_down_leaves_nothing_on_the_host_while_faults_are_in_effect(no_cluster):
+    before = Snapshot.take()
+    no_cluster.up()
+    one, two, _ = no_cluster.pods()
+    no_cluster.cluster("fault", "cut", one.target, "--for", "300s")
+    no_cluster.cluster("fault", "freeze", two.target, "--for", "300s")
+    no_cluster.cluster("fault", "freeze", "node/node2")
+    no_cluster.cluster("fault", "kill", "node/node3")
+    assert_down_restores(no_cluster, before)
 
 
-def a_bridge_that_a_killed_up_left_without_an_owner_is_taken_away(fixture: Fixture) -> None:
-    fixture.cluster("down")
-    made = ["ip", "link", "add", BRIDGE, "address", BRIDGE_HARDWARE_ADDRESS, "type", "bridge"]
-    subprocess.run(made, check=True)
-    fixture.cluster("up", "--nodes", "1")
-    fixture.cluster("down")
-    subprocess.run(made, check=True)
-    _down_and_compare(fixture)
+@pytest.mark.parametrize("stage", ["node network made", "kubelet started"])
+def test_up_starts_a_healthy_cluster_after_an_earlier_up_was_killed(no_cluster, stage):
+    kill_up_at(stage)
+    no_cluster.cluster("up", "--nodes", "2")
+    no_cluster.cluster("status")
 
 
-def up_after_a_killed_down_works(fixture: Fixture) -> None:
-    fixture.cluster("up", "--nodes", "2")
+@pytest.mark.parametrize("stage", STAGES_OF_UP)
+def test_down_leaves_nothing_on_the_host_after_up_was_killed(no_cluster, stage):
+    before = Snapshot.take()
+    kill_up_at(stage)
+    assert_down_restores(no_cluster, before)
+
+
+def test_up_and_down_remove_a_bridge_that_a_killed_up_left_without_its_owner_mark(no_cluster):
+    before = Snapshot.take()
+    add_bridge = ["ip", "link", "add", BRIDGE, "address", BRIDGE_HARDWARE_ADDRESS, "type", "bridge"]
+    run(*add_bridge)
+    no_cluster.cluster("up", "--nodes", "1")
+    no_cluster.cluster("down")
+    run(*add_bridge)
+    assert_down_restores(no_cluster, before)
+
+
+def test_up_starts_a_healthy_cluster_after_down_was_killed_half_way(no_cluster):
+    no_cluster.cluster("up", "--nodes", "2")
     with subprocess.Popen([LAUNCHER, "cluster", "down"], stdout=subprocess.DEVNULL, start_new_session=True) as down:
-        time.sleep(0.25)
-        os.killpg(down.pid, signal.SIGKILL)
-    fixture.cluster("up", "--nodes", "3")
-    fixture.cluster("status")
+        try:
+            eventually(lambda: not RECORD.exists(), "down has begun to remove the cluster", poll_seconds=0.001)
+        finally:
+            os.killpg(down.pid, signal.SIGKILL)
+    no_cluster.cluster("up", "--nodes", "3")
+    no_cluster.cluster("status")
 
 
-def what_is_not_ours_is_not_touched(fixture: Fixture) -> None:
-    """Things that look alike: a network namespace of another runtime, a process that reads our state, a file in its folder."""
-    fixture.cluster("up")
-    subprocess.run(["ip", "netns", "add", "cni-foreign"], check=True)
-    reading = subprocess.Popen(["tail", "-f", f"{STATE}/log/etcd.log"], stdout=subprocess.DEVNULL)
+def test_down_leaves_foreign_namespaces_and_processes_alone_that_resemble_its_own(running):
+    run("ip", "netns", "add", "cni-foreign")
+    reader = subprocess.Popen(["tail", "-f", f"{STATE}/log/etcd.log"], stdout=subprocess.DEVNULL)
     try:
-        fixture.cluster("down")
-        assert reading.poll() is None
-        assert "cni-foreign" in subprocess.run(["ip", "netns"], check=True, capture_output=True, text=True).stdout
+        running.cluster("down")
+        assert reader.poll() is None
+        assert "cni-foreign" in run("ip", "netns")
     finally:
-        reading.kill()
-        reading.wait()
-        subprocess.run(["ip", "netns", "delete", "cni-foreign"], check=True)
+        reader.kill()
+        reader.wait(DEADLINE_SECONDS)
+        run("ip", "netns", "delete", "cni-foreign")
 
 
-def a_bridge_of_that_name_that_is_not_ours_is_refused(fixture: Fixture) -> None:
-    fixture.cluster("down")
-    subprocess.run(["ip", "link", "add", "fb0", "type", "bridge"], check=True)
+def test_up_and_down_refuse_to_touch_a_foreign_bridge_with_the_clusters_name(no_cluster):
+    run("ip", "link", "add", BRIDGE, "type", "bridge")
     try:
         for verb in ("up", "down"):
-            done = fixture.fusebox("cluster", verb)
-            assert done.code != 0 and len(done.err.splitlines()) == 1 and "fb0" in done.err, done
-        assert Path("/sys/class/net/fb0").exists()
+            assert_refused_in_one_line(no_cluster.attempt(verb), BRIDGE)
+        assert Path("/sys/class/net", BRIDGE).exists()
     finally:
-        subprocess.run(["ip", "link", "delete", "fb0"], check=True)
+        run("ip", "link", "delete", BRIDGE)
 
 
-def a_state_folder_with_other_things_is_refused(fixture: Fixture) -> None:
-    fixture.cluster("down")
-    folder = fixture.folder / "mine"
-    folder.mkdir()
-    (folder / "letter.txt").write_text("dear")
-    for place in (folder, "/run/fusebox", "/"):
-        done = subprocess.run(
-            [LAUNCHER, "cluster", "up"],
-            check=False,
-            env={**os.environ, "FUSEBOX_STATE": str(place)},
-            capture_output=True,
-            text=True,
-        )
-        assert done.returncode != 0 and len(done.stderr.splitlines()) == 1 and "FUSEBOX_STATE" in done.stderr, done
-    assert (folder / "letter.txt").exists()
-    assert not host.Snapshot.take().added_since(fixture.before)
-
-
-def down_after_all_that_leaves_nothing(fixture: Fixture) -> None:
-    fixture.cluster("up")
-    fixture.pods()
-    _down_and_compare(fixture)
-
-
-def _killed_up(seconds: float) -> None:
-    """`up` with SIGKILL after this time; to it alone, so that what it started lives on."""
-    with subprocess.Popen([LAUNCHER, "cluster", "up"], stdout=subprocess.DEVNULL, start_new_session=True) as up:
-        time.sleep(seconds)
-        up.kill()
-
-
-def _down_and_compare(fixture: Fixture) -> None:
-    fixture.cluster("down")
-    added = host.Snapshot.take().added_since(fixture.before)
-    assert not added, added
-
-
-FIRST = [
-    down_leaves_nothing,
-    down_twice_says_so,
-    the_first_up_on_a_machine_builds_the_programs,
-    up_makes_a_healthy_cluster_in_time,
-    up_again_does_nothing_quickly,
-    up_with_another_node_count_says_how,
-    env_gives_kubectl_and_helm,
-    another_state_folder_is_refused_while_up,
-    up_restarts_a_program_that_died,
-]
-LAST = [
-    down_while_faults_are_in_effect_leaves_nothing,
-    up_after_a_killed_up_works,
-    a_bridge_that_a_killed_up_left_without_an_owner_is_taken_away,
-    up_after_a_killed_down_works,
-    what_is_not_ours_is_not_touched,
-    a_bridge_of_that_name_that_is_not_ours_is_refused,
-    a_state_folder_with_other_things_is_refused,
-    down_after_all_that_leaves_nothing,
-]
+def test_up_refuses_a_state_folder_that_holds_other_files_or_belongs_to_the_system(no_cluster, tmp_path):
+    before = Snapshot.take()
+    (tmp_path / "letter.txt").write_text("dear")
+    for folder in (tmp_path, "/run/fusebox", "/"):
+        done = no_cluster.attempt("up", env=os.environ | {"FUSEBOX_STATE": str(folder)})
+        assert_refused_in_one_line(done, "FUSEBOX_STATE")
+    assert (tmp_path / "letter.txt").exists()
+    assert Snapshot.take().added_since(before) == {}

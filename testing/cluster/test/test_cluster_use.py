@@ -1,121 +1,81 @@
 """What a user of the cluster relies on: pods run, find each other by name, and are reached by kubectl."""
 
-import json
+import pytest
+from cluster_driver import IMAGE, ON_HOST, SILENCE_SECONDS, answers, eventually, in_node, request
 
-from fixture import Fixture, eventually, expect, http, in_node
-
-
-def pods_reach_each_other_on_one_node_and_across_nodes(fixture: Fixture) -> None:
-    one, two, three = fixture.pods()
-    for other in (two, three):
-        expect("answered", fixture.in_pod(one), other.address)
-    expect("answered", fixture.in_pod(three), one.address)
+pytestmark = pytest.mark.cluster_lifecycle
 
 
-def exec_and_logs_work(fixture: Fixture) -> None:
-    fixture.pods()
-    assert fixture.kubectl("exec", "one", "--", "cat", "/index.html") == "one\n"
-    assert fixture.kubectl("logs", "one", "--tail=1").strip().isdigit()
+def container(name, script, **more):
+    return {"name": name, "image": IMAGE, "imagePullPolicy": "Never", "command": ["sh", "-c", script], **more}
 
 
-def a_service_resolves_and_answers(fixture: Fixture) -> None:
-    one, _, _ = fixture.pods()
-    ports = [{"port": 80, "targetPort": 8080}]
-    service = {
-        "apiVersion": "v1",
-        "kind": "Service",
-        "metadata": {"name": "counter"},
-        "spec": {"selector": {"app": "counter"}, "ports": ports},
-    }
-    fixture.kubectl("apply", "--filename=-", stdin=json.dumps(service))
-    address = json.loads(fixture.kubectl("get", "service", "counter", "--output=json"))["spec"]["clusterIP"]
-    looked_up = fixture.kubectl("exec", "one", "--", "nslookup", "counter.default.svc.cluster.local")
-    assert address in looked_up, looked_up
-    enter = fixture.in_pod(one)
-    eventually(lambda: http(enter, address, 80) == "answered", "kube-proxy knows the service", 10)
-    assert {http(enter, address, 80) for _ in range(9)} == {"answered"}
+def test_pods_reach_each_other_on_one_node_and_across_nodes(driver, pods):
+    one, two, three = pods
+    assert answers(driver.in_pod(one), two.address)
+    assert answers(driver.in_pod(one), three.address)
+    assert answers(driver.in_pod(three), one.address)
 
 
-def a_loaded_image_replaces_the_one_with_its_tag(fixture: Fixture) -> None:
-    fixture.pods()
+def test_host_and_every_node_reach_a_pod(pods):
+    for network in (ON_HOST, in_node("node1"), in_node("node2")):
+        assert answers(network, pods[0].address)
+
+
+def test_kubectl_exec_and_logs_work_on_a_running_pod(driver, pods):
+    assert driver.kubectl("exec", "one", "--", "cat", "/index.html") == "one\n"
+    assert driver.kubectl("logs", "one", "--tail=1").strip().isdigit()
+
+
+def test_service_name_resolves_in_a_pod_and_its_address_answers(driver, pods):
+    driver.apply("Service", "counter", {"selector": {"app": "counter"}, "ports": [{"port": 80, "targetPort": 8080}]})
+    try:
+        address = driver.kubectl("get", "service", "counter", "--output=jsonpath={.spec.clusterIP}")
+        look_up = ["exec", "one", "--", "sh", "-c", "nslookup counter.default.svc.cluster.local; exit 0"]
+        eventually(lambda: address in driver.kubectl(*look_up), "CoreDNS knows the service")
+        network = driver.in_pod(pods[0])
+        eventually(lambda: request(network, address, 80, SILENCE_SECONDS) == "answered", "kube-proxy knows the service")
+        assert all(answers(network, address, 80) for _ in range(9))
+    finally:
+        driver.kubectl("delete", "service", "counter")
+
+
+def test_loaded_image_replaces_an_earlier_image_with_the_same_tag(running):
     for content in ("first", "second"):
-        fixture.cluster("load", fixture.image(content))
-        fixture.kubectl(
-            "run",
-            "reader",
-            "--image=busybox.test/busybox:1",
-            "--image-pull-policy=Never",
-            "--restart=Never",
-            "--",
-            "-c",
-            "cat /content",
-        )
-        fixture.kubectl("wait", "pod/reader", "--for=jsonpath={.status.phase}=Succeeded", "--timeout=30s")
-        said = fixture.kubectl("logs", "reader")
-        fixture.kubectl("delete", "pod", "reader", "--now")
-        assert said == content
+        running.cluster("load", running.image(content))
+        running.apply("Pod", "reader", {"restartPolicy": "Never", "containers": [container("reader", "cat /content")]})
+        try:
+            running.wait("pod/reader", "jsonpath={.status.phase}=Succeeded")
+            assert running.kubectl("logs", "reader") == content
+        finally:
+            running.kubectl("delete", "pod", "reader", "--now")
 
 
-def the_api_server_shows_its_request_metrics(fixture: Fixture) -> None:
-    fixture.pods()
-    assert "apiserver_request_total{" in fixture.kubectl("get", "--raw", "/metrics")
+def test_api_server_serves_its_request_metrics(running):
+    assert "apiserver_request_total{" in running.kubectl("get", "--raw", "/metrics")
 
 
-def the_api_the_product_needs_is_served(fixture: Fixture) -> None:
-    fixture.pods()
-    assert "mutatingadmissionpolicies" in fixture.kubectl(
-        "api-resources", "--api-group=admissionregistration.k8s.io", "--output=name"
+def test_cluster_supports_mutating_admission_policies_and_restarts_in_place(running):
+    resources = running.kubectl("api-resources", "--api-group=admissionregistration.k8s.io", "--output=name")
+    assert "mutatingadmissionpolicies" in resources
+    running.cluster("load", running.image())
+    idle = "while :; do sleep 1; done"
+    mounts = [{"name": "shared", "mountPath": "/shared"}]
+    # The first container fails only once the second runs, so that there is something to restart.
+    fails_once = container(
+        "fails-once",
+        f"[ -e /shared/failed ] && {idle}; until [ -e /shared/started ]; do sleep 1; done;"
+        " echo >/shared/failed; exit 88",
+        volumeMounts=mounts,
+        restartPolicy="Never",
+        restartPolicyRules=[{"action": "RestartAllContainers", "exitCodes": {"operator": "In", "values": [88]}}],
     )
-    rule = {"action": "RestartAllContainers", "exitCodes": {"operator": "In", "values": [88]}}
-    once = {
-        "name": "once",
-        "image": "busybox.test/busybox:1",
-        "imagePullPolicy": "Never",
-        "restartPolicy": "Never",
-        "restartPolicyRules": [rule],
-    }
-    once["command"] = ["sh", "-c", "[ -e /shared/been ] && while :; do sleep 1; done; echo >/shared/been; exit 88"]
-    beside = {
-        "name": "beside",
-        "image": "busybox.test/busybox:1",
-        "imagePullPolicy": "Never",
-        "command": ["sh", "-c", "while :; do sleep 1; done"],
-    }
-    for container in (once, beside):
-        container["volumeMounts"] = [{"name": "shared", "mountPath": "/shared"}]
-    spec = {
-        "containers": [once, beside],
-        "volumes": [{"name": "shared", "emptyDir": {}}],
-        "terminationGracePeriodSeconds": 0,
-    }
-    fixture.kubectl(
-        "apply",
-        "--filename=-",
-        stdin=json.dumps({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "restarts"}, "spec": spec}),
+    beside = container("beside", f"echo >/shared/started; {idle}", volumeMounts=mounts)
+    volumes = [{"name": "shared", "emptyDir": {}}]
+    running.apply(
+        "Pod", "restarts", {"containers": [fails_once, beside], "volumes": volumes, "terminationGracePeriodSeconds": 0}
     )
     try:
-        fixture.kubectl(
-            "wait",
-            "pod/restarts",
-            "--for=jsonpath={.status.containerStatuses[?(@.name=='beside')].restartCount}=1",
-            "--timeout=60s",
-        )
+        running.wait("pod/restarts", "jsonpath={.status.containerStatuses[?(@.name=='beside')].restartCount}=1")
     finally:
-        fixture.kubectl("delete", "pod", "restarts", "--now")
-
-
-def host_and_nodes_reach_pods(fixture: Fixture) -> None:
-    one, _, _ = fixture.pods()
-    for enter in ([], in_node("node1"), in_node("node2")):
-        expect("answered", enter, one.address)
-
-
-ALL = [
-    pods_reach_each_other_on_one_node_and_across_nodes,
-    host_and_nodes_reach_pods,
-    exec_and_logs_work,
-    a_service_resolves_and_answers,
-    a_loaded_image_replaces_the_one_with_its_tag,
-    the_api_server_shows_its_request_metrics,
-    the_api_the_product_needs_is_served,
-]
+        running.kubectl("delete", "pod", "restarts", "--now")

@@ -1,8 +1,9 @@
 """Drops frames at a bridge's port, silently: the cable keeps its carrier and nobody gets an answer.
 
-All hooks are those of the bridge on which the cable ends, `prerouting` for what comes out of the target and `postrouting`
-for what goes to it. They see frames that the bridge forwards and also those from and to the bridge's own address, which is
-how a node reaches its pods. ARP passes: else the kernels around would soon answer "no route to host", which is not silent.
+All hooks are those of the bridge on which the cable ends, `prerouting` for what comes out of the target and
+`postrouting` for what goes to it. They see frames that the bridge forwards and also those from and to the
+bridge's own address, which is how a node reaches its pods. ARP passes: otherwise the kernels around would soon answer
+"no route to host", which is not silent.
 """
 
 from ..command import run
@@ -45,4 +46,5 @@ def _rules(match: str, fault: Fault) -> list[str]:
 
 def _chain(hook: str, rules: list[str]) -> str:
     lines = "".join(f"    {rule}\n" for rule in rules)
-    return f"  chain {hook} {{\n    type filter hook {hook} priority -400; policy accept;\n    ether type arp accept\n{lines}  }}\n"
+    header = f"type filter hook {hook} priority -400; policy accept;"
+    return f"  chain {hook} {{\n    {header}\n    ether type arp accept\n{lines}  }}\n"

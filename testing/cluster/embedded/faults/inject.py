@@ -60,7 +60,7 @@ def inject(
 
 @contextlib.contextmanager
 def _ahead_of_all() -> Iterator[None]:
-    """On full nodes the commands that make a fault would wait for a processor for seconds, and the fault would be later than its time says."""
+    """Without priority, a fault command would wait seconds for a processor on full nodes, and report a wrong time."""
     policy, parameters = os.sched_getscheduler(0), os.sched_getparam(0)
     with contextlib.suppress(PermissionError):
         os.sched_setscheduler(0, os.SCHED_RR, os.sched_param(os.sched_get_priority_min(os.SCHED_RR)))

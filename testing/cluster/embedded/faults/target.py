@@ -1,4 +1,4 @@
-"""Finds what a fault is aimed at. Reads files of containerd only, so that it also works while the API server is stopped."""
+"""Finds the target of a fault. It reads only containerd's files, so it works while the API server is stopped."""
 
 import json
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ from ..record import Cluster
 
 @dataclass(frozen=True)
 class Target:
-    """`bridge`: whose network namespace holds the bridge that the cable ends at, None for the host; `port`: that end."""
+    """`port` is the cable's end at a bridge. `bridge` names the node that holds the bridge; None is the host."""
 
     name: str
     node: Node
