@@ -32,6 +32,7 @@ is_present() {
     python3-venv) python3 -c 'import ensurepip' ;;
     iproute2) command -v ip ;;
     maven) command -v mvn ;;
+    nodejs) command -v node ;;
     nftables) command -v nft ;;
     *) command -v "$1" ;;
   esac >/dev/null 2>&1

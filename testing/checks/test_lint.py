@@ -1,0 +1,83 @@
+"""The linters and type checkers for shell, Python and Go. Java has its own in the Maven build."""
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).resolve().parents[2]
+
+# The Python sources, in groups whose module names do not collide. Tests need no type annotations.
+TYPED_SOURCES = {
+    "embedded cluster": ["testing/cluster/embedded"],
+    "warm start": ["run/internal/warm/python"],
+    "test runner": ["tools/test"],
+    "tools": ["tools/image/join", "tools/image/parts", "tools/mutation", "tools/record-demo"],
+    "cost measurement": ["testing/measure/cost/run", "testing/measure/cost/flood", "testing/measure/cluster.py"],
+    "framework measurement": ["testing/measure/frameworks/run"],
+    "client": ["client/python/src/fusebox", "client/python/measure_guard.py"],
+}
+MODULE_PATH = "testing/cluster:testing/measure:testing/measure/cost:testing/measure/frameworks:client/python/src"
+
+
+def run(*command, cwd=ROOT, **variables):
+    done = subprocess.run(command, cwd=cwd, env=os.environ | variables, capture_output=True, text=True, timeout=900)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+def sources(suffix, interpreter):
+    """The files with that suffix, and the scripts whose first line names that interpreter."""
+    found = []
+    for name in run("git", "ls-files", "--cached", "--others", "--exclude-standard", "-z").split("\0"):
+        if (ROOT / name).is_file():
+            with (ROOT / name).open("rb") as file:
+                if name.endswith(suffix) or re.match(rb"#!.*\b" + interpreter + rb"\b", file.readline(200)):
+                    found.append(name)
+    assert found
+    return found
+
+
+def mypy(cache, *arguments):
+    options = ["--strict", "--scripts-are-modules", f"--cache-dir={cache}"]
+    run(sys.executable, "-m", "mypy", *options, *arguments, MYPYPATH=MODULE_PATH)
+
+
+@pytest.fixture(scope="module")
+def mypy_cache(tmp_path_factory):
+    return tmp_path_factory.mktemp("mypy")
+
+
+def test_shell_scripts_pass_shellcheck():
+    run("shellcheck", *sources(".sh", rb"(sh|bash)"))
+
+
+def test_python_files_pass_ruff_check():
+    run(sys.executable, "-m", "ruff", "check", "--no-cache", *sources(".py", rb"python3"))
+
+
+def test_python_files_are_formatted_with_ruff():
+    run(sys.executable, "-m", "ruff", "format", "--no-cache", "--check", *sources(".py", rb"python3"))
+
+
+@pytest.mark.parametrize("group", TYPED_SOURCES)
+def test_python_sources_pass_strict_mypy(group, mypy_cache):
+    mypy(mypy_cache, *TYPED_SOURCES[group])
+
+
+@pytest.mark.parametrize("framework", sorted(path.name for path in (ROOT / "deploy/samples/frameworks").iterdir()))
+def test_training_sample_passes_mypy_without_its_framework_installed(framework, mypy_cache):
+    sample = f"deploy/samples/frameworks/{framework}/train.py"
+    mypy(mypy_cache, "--ignore-missing-imports", "--allow-subclassing-any", sample)
+
+
+def test_go_files_are_formatted_with_gofmt():
+    go_root = run(ROOT / "tools/go", "env", "GOROOT", cwd=ROOT / "run").strip()
+    assert run(f"{go_root}/bin/gofmt", "-l", "run", "testing") == ""
+
+
+def test_go_packages_pass_go_vet():
+    run(ROOT / "tools/go", "vet", "./...", cwd=ROOT / "run")

@@ -1,0 +1,47 @@
+"""Adds up the JUnit reports of all three test runners. No other code prints the line `N passed, N failed`."""
+
+from dataclasses import dataclass, field
+from pathlib import Path
+from xml.etree import ElementTree
+
+
+@dataclass
+class Results:
+    passed: int = 0
+    # The name of each such test, with the reason.
+    failed: list[str] = field(default_factory=list)
+    skipped: list[str] = field(default_factory=list)
+
+    def add(self, other: "Results") -> None:
+        self.passed += other.passed
+        self.failed += other.failed
+        self.skipped += other.skipped
+
+    def summary(self) -> str:
+        """Names each skipped and each failed test, and ends with the counts."""
+        lines = [f"skipped: {test}" for test in self.skipped] + [f"FAILED: {test}" for test in self.failed]
+        return "\n".join([*lines, f"{self.passed} passed, {len(self.failed)} failed"])
+
+
+def read(reports: list[Path]) -> Results:
+    results = Results()
+    for report in reports:
+        try:
+            cases = list(ElementTree.parse(report).iter("testcase"))
+        except ElementTree.ParseError as error:
+            results.failed.append(f"{report}: the report is incomplete ({error})")
+            continue
+        for case in cases:
+            problems = [*case.findall("failure"), *case.findall("error")]
+            if problems:
+                results.failed.append(_describe(case, problems[0]))
+            elif (skipped := case.find("skipped")) is not None:
+                results.skipped.append(_describe(case, skipped))
+            else:
+                results.passed += 1
+    return results
+
+
+def _describe(case: ElementTree.Element, outcome: ElementTree.Element) -> str:
+    reason = " ".join((outcome.get("message") or outcome.text or "").split())
+    return f"{case.get('classname')} {case.get('name')}: {reason[:200]}"
