@@ -96,7 +96,7 @@
         <configuration>
           <outputDirectory>${project.build.directory}/fusebox-agent/lib</outputDirectory>
           <archive>
-            <!-- The version that the agent tells. -->
+            <!-- The agent reports its image's tag as its version. -->
             <manifestEntries>
               <Implementation-Version>${fusebox.image.tag}</Implementation-Version>
             </manifestEntries>
@@ -145,8 +145,10 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>sh</executable>
+              <!-- The launcher splits these options at spaces, so the archive's path is relative. -->
+              <workingDirectory>${project.build.directory}/fusebox-agent/lib</workingDirectory>
               <environmentVariables>
-                <FUSEBOX_JAVA_OPTIONS>-XX:ArchiveClassesAtExit=${project.build.directory}/fusebox-agent/lib/agent.jsa -Xlog:cds=error -Xlog:cds+dynamic=error</FUSEBOX_JAVA_OPTIONS>
+                <FUSEBOX_JAVA_OPTIONS>-XX:ArchiveClassesAtExit=agent.jsa</FUSEBOX_JAVA_OPTIONS>
               </environmentVariables>
               <arguments>
                 <argument>${project.basedir}/src/main/image/train</argument>
