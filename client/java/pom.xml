@@ -11,10 +11,25 @@
   </parent>
   <artifactId>fusebox-client</artifactId>
   <name>Fusebox client</name>
-  <description>What an application says to the agent beside it, and hears from it, on the JDK alone.</description>
+  <description>Java client for the Fusebox agent, which notifies a distributed job when a member fails.</description>
 
   <build>
+    <resources>
+      <resource>
+        <directory>../..</directory>
+        <includes><include>LICENSE</include></includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
     <plugins>
+      <!-- The client's published pom has no parent, so the jar and this one pom are all that a user needs. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <flattenMode>oss</flattenMode>
+        </configuration>
+      </plugin>
       <!-- Against real agents, which the module agent builds. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
