@@ -1,0 +1,260 @@
+"""Each file of a release does its job outside the checkout, in a folder with a space in its name."""
+
+import json
+import os
+import shlex
+import signal
+import socket
+import subprocess
+import sys
+import tarfile
+import uuid
+import zipfile
+from contextlib import ExitStack
+from xml.etree import ElementTree
+
+import pytest
+import yaml
+from release_support import DEADLINE_SECONDS, free_port, objects_in, run, wait_until
+
+CRD = "customresourcedefinition/failuregroups.fusebox.dev"
+TIMEOUT = f"--timeout={DEADLINE_SECONDS - 60}s"
+ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}[os.uname().machine]
+
+
+@pytest.fixture(scope="session")
+def release(root, image_archives, helm, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("release") / "My Downloads"
+    run(root / "fusebox", "release", "--output", folder.name, cwd=folder.parent)
+    return folder
+
+
+@pytest.fixture(scope="session")
+def agent_program(release, version, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("My Tools")
+    run("tar", "-xzf", release / f"fusebox-agent-{version}.tar.gz", "-C", folder)
+    return folder / f"fusebox-agent-{version}/bin/fusebox-agent"
+
+
+@pytest.fixture
+def agent_environment(agent_program, tmp_path):
+    """The environment in which a client reaches a released agent, which is the only member of the group trainer."""
+    member = {"id": "a", "address": f"127.0.0.1:{free_port()}", "node": "n1"}
+    roster, output = tmp_path / "roster.json", tmp_path / "endpoint"
+    roster.write_text(json.dumps({"group": "trainer", "epoch": 1, "members": [member]}))
+    options = ["--self", "a", "--insecure", "--local-port", "0", "--health-port", "0", "--print-endpoint"]
+    with (
+        output.open("w") as file,
+        subprocess.Popen([agent_program, "--roster", roster, *options], stdout=file) as agent,
+    ):
+        try:
+            wait_until(lambda: output.read_text().endswith("\n") or agent.poll() is not None, "the agent listens")
+            assert agent.poll() is None
+            yield os.environ | {"FUSEBOX_ENDPOINT": output.read_text().strip(), "PYTHONPATH": ""}
+        finally:
+            agent.kill()
+
+
+def test_checksums_cover_every_file_and_verify(release):
+    verified = run("sha256sum", "--check", "--strict", "SHA256SUMS", cwd=release, env=os.environ | {"LC_ALL": "C"})
+    files = {file.name for file in release.iterdir()} - {"SHA256SUMS"}
+    assert set(verified.stdout.splitlines()) == {f"{name}: OK" for name in files}
+
+
+def test_folder_chart_agent_wheel_and_jar_each_hold_the_licence(release, root, version):
+    licence = (root / "LICENSE").read_bytes()
+    assert (release / "LICENSE").read_bytes() == licence
+    with tarfile.open(release / f"fusebox-{version}.tgz") as chart:
+        assert chart.extractfile("fusebox/LICENSE").read() == licence
+    with tarfile.open(release / f"fusebox-agent-{version}.tar.gz") as agent:
+        assert agent.extractfile(f"fusebox-agent-{version}/LICENSE").read() == licence
+    with zipfile.ZipFile(release / f"fusebox_client-{version}-py3-none-any.whl") as wheel:
+        assert [wheel.read(name) for name in wheel.namelist() if name.endswith("/LICENSE")] == [licence]
+    with zipfile.ZipFile(release / f"fusebox-client-{version}.jar") as jar:
+        assert jar.read("META-INF/LICENSE") == licence
+
+
+def test_third_party_notices_name_go_and_every_library_of_the_agent(agent_program):
+    home = agent_program.parents[1]
+    notices = (home / "THIRD-PARTY-NOTICES.txt").read_text()
+    listed = ["-".join(line.split(":")[1:3]) for line in notices.splitlines() if line.count(":") >= 3]
+    libraries = [jar.name for jar in home.glob("lib/*.jar") if not jar.name.startswith("fusebox-")]
+    assert libraries
+    assert [name for name in libraries if not name.startswith(tuple(listed))] == []
+    assert "The Go Authors" in notices
+
+
+def test_agent_prints_its_version_and_nothing_on_standard_error(agent_program, version):
+    done = run(agent_program, "--version")
+    assert (done.stdout.split()[-1], done.stderr) == (version, "")
+
+
+def test_agent_with_a_class_archive_that_does_not_fit_prints_nothing_on_standard_error(agent_program, tmp_path):
+    # A plain copy changes the jars' times, which the class archive has recorded.
+    run("cp", "-R", agent_program.parents[1], tmp_path / "a copy")
+    assert run(tmp_path / "a copy/bin/fusebox-agent", "--version").stderr == ""
+
+
+@pytest.mark.parametrize(("architecture", "elf_machine"), [("amd64", 62), ("arm64", 183)])
+def test_fusebox_run_is_built_for_the_architecture_in_its_name(release, architecture, elf_machine):
+    header = (release / f"fusebox-run-linux-{architecture}").read_bytes()[:20]
+    assert (header[:4], header[18]) == (b"\x7fELF", elf_machine)
+
+
+def test_fusebox_run_and_plugin_print_the_version(release, version):
+    assert run(release / f"fusebox-run-linux-{ARCHITECTURE}", "--version").stdout.split()[-1] == version
+    assert run(release / "kubectl-fusebox", "version", cwd=release).stdout.split()[-1] == version
+
+
+def two_free_ports():
+    """Returns a port that is free, like the next one, on the two addresses of the next test."""
+    while True:
+        port = free_port()
+        try:
+            for address in ((host, port + offset) for host in ("127.0.0.2", "127.0.0.3") for offset in (0, 1)):
+                socket.create_server(address).close()
+        except OSError:
+            continue
+        return port
+
+
+def test_fusebox_run_with_members_gives_two_hosts_their_ranks_through_the_released_agent(release, agent_program):
+    hosts = ["127.0.0.2", "127.0.0.3"]
+    job = [release / f"fusebox-run-linux-{ARCHITECTURE}", "--members", ",".join(hosts), "--wait-for-all"]
+    job += ["--members-port", str(two_free_ports())]
+    command = ["--", "sh", "-c", 'echo "$FUSEBOX_RANK of $FUSEBOX_WORLD_SIZE"']
+    options = {"env": os.environ | {"FUSEBOX_AGENT": str(agent_program)}, "cwd": release, "stdout": subprocess.PIPE}
+    with ExitStack() as started:
+        members = []
+        for host in hosts:
+            members.append(started.enter_context(subprocess.Popen([*job, "--self", host, *command], **options)))
+            started.callback(members[-1].send_signal, signal.SIGKILL)
+        outputs = [member.communicate(timeout=DEADLINE_SECONDS)[0] for member in members]
+    assert [output.splitlines()[-1:] for output in outputs] == [[b"0 of 2"], [b"1 of 2"]]
+    assert [member.returncode for member in members] == [0, 0]
+
+
+def test_wheel_replaces_the_previous_client_and_talks_to_the_released_agent(
+    release, root, version, agent_environment, tmp_path
+):
+    previous = (root / "testing/compat/releases.tsv").read_text().split()[-1]
+    run("git", "archive", "--output", tmp_path / "previous.tar", previous, "client/python", cwd=root)
+    run("tar", "-xf", "previous.tar", cwd=tmp_path)
+    run(sys.executable, "-m", "venv", "--without-pip", tmp_path / "my venv")
+    python = tmp_path / "my venv/bin/python"
+    install = [sys.executable, "-m", "pip", "--python", python, "install", "--upgrade"]
+    run(*install, tmp_path / "client/python")
+    run(*install, release / f"fusebox_client-{version}-py3-none-any.whl")
+
+    program = (
+        "import fusebox; print(fusebox.__version__, fusebox.Agent(timeout=300).await_('trainer', timeout=300).rank)"
+    )
+    assert run(python, "-c", program, cwd=tmp_path, env=agent_environment).stdout == f"{version} 0\n"
+
+
+def test_java_program_compiles_against_the_jar_and_talks_to_the_released_agent(
+    release, root, version, agent_environment, tmp_path
+):
+    (tmp_path / "Rank.java").write_text("""
+        import dev.fusebox.client.Agent;
+        import java.time.Duration;
+
+        class Rank {
+            public static void main(String[] arguments) throws Exception {
+                Duration timeout = Duration.ofMinutes(5);
+                int rank = Agent.local().withTimeout(timeout).await("trainer", 1, timeout).rank();
+                System.out.println(Agent.class.getPackage().getImplementationVersion() + " " + rank);
+            }
+        }""")
+    java = run(root / "tools/image/jdk").stdout.strip() + "/bin/java"
+    done = run(java, "-cp", release / f"fusebox-client-{version}.jar", "Rank.java", cwd=tmp_path, env=agent_environment)
+    assert done.stdout == f"{version} 0\n"
+
+
+def test_java_clients_pom_names_its_version_and_needs_no_other_pom_of_fusebox(release, version):
+    text = (release / f"fusebox-client-{version}.pom").read_text()
+    pom = ElementTree.fromstring(text)
+    coordinates = [pom.findtext("{*}" + name) for name in ("groupId", "artifactId", "version")]
+    assert coordinates == ["dev.fusebox", "fusebox-client", version]
+    assert "${" not in text
+    assert pom.find("{*}parent") is None
+    assert "dev.fusebox" not in [group.text for group in pom.findall("{*}dependencies/*/{*}groupId")]
+
+
+@pytest.fixture
+def in_release(release, cluster):
+    """Runs a command line in the release's folder, against the embedded cluster."""
+    return lambda line, **options: run(*shlex.split(line), cwd=release, env=cluster, **options).stdout
+
+
+@pytest.fixture
+def install_chart(in_release, version):
+    """Installs the chart's archive into a new namespace, beside any other installation, and returns the namespace."""
+    name = f"release-{uuid.uuid4().hex[:8]}"
+    crds = "crds.enabled=false" if in_release(f"kubectl get {CRD} --ignore-not-found") else "crds.keep=false"
+
+    def install(options):
+        values = f"--set {crds},replicas=1,watchNamespaces={{{name}}}"
+        in_release(f"helm install {name} fusebox-{version}.tgz -n {name} {values} {options}")
+        return name
+
+    in_release(f"kubectl create namespace {name}")
+    try:
+        yield install
+    finally:
+        in_release(f"helm uninstall {name} -n {name} --ignore-not-found --wait {TIMEOUT}")
+        in_release(f"kubectl delete namespace {name} {TIMEOUT}")
+
+
+@pytest.mark.parametrize("name", ["agent", "operator", "sample"])
+def test_image_archive_loads_into_the_nodes_under_its_default_name(release, root, cluster, version, name):
+    loaded = run(root / "fusebox", "cluster", "load", f"{name}-image.tar", cwd=release)
+    assert loaded.stdout.endswith(f"fusebox/{name}:{version}\n")
+
+
+def test_chart_archive_installs_becomes_ready_and_passes_the_plugins_check(install_chart, in_release):
+    name = install_chart(f"--wait {TIMEOUT}")
+    assert in_release(f"kubectl -n {name} get deployment {name}-operator -o jsonpath={{.status.readyReplicas}}") == "1"
+    assert "operator" in in_release("./kubectl-fusebox check")
+
+
+def test_operator_is_not_pulled_by_default_when_the_node_lacks_its_image(install_chart, in_release):
+    name = install_chart("--set image.tag=absent")
+    reason = f"kubectl -n {name} get pods -o jsonpath={{..waiting.reason}}"
+    wait_until(lambda: in_release(reason) not in ("", "ContainerCreating"), "the kubelet has looked for the image")
+    assert in_release(reason) == "ErrImageNeverPull"
+
+
+def test_snippet_adds_an_agent_that_starts_beside_the_sample_application(release, in_release):
+    name = f"release-{uuid.uuid4().hex[:8]}"
+    (sample,) = (found for found in objects_in((release / "trainer.yaml").read_text()) if found["kind"] == "Deployment")
+    sample["metadata"]["namespace"] = name
+    sample["spec"]["replicas"] = 0
+    del sample["spec"]["template"]["spec"]["initContainers"]
+    in_release(f"kubectl create namespace {name}")
+    try:
+        in_release("kubectl create -f -", input=json.dumps(sample))
+        in_release(f"kubectl -n {name} patch deployment trainer --patch-file sidecar-snippet.yaml")
+        in_release(f"kubectl -n {name} scale deployment trainer --replicas=1")
+        started = f"kubectl -n {name} get pods -o jsonpath={{..initContainerStatuses[*].started}}"
+        wait_until(lambda: in_release(started) == "true", "the agent has passed its startup probe")
+    finally:
+        in_release(f"kubectl delete namespace {name} {TIMEOUT}")
+
+
+def test_plain_manifest_applies_and_its_operator_becomes_ready(release, in_release):
+    if in_release("kubectl get namespace fusebox-system --ignore-not-found"):
+        # The manifest would replace the installation that is there, so the API server only validates it.
+        applied = in_release("kubectl apply --server-side --force-conflicts --dry-run=server -f fusebox.yaml")
+        assert "deployment.apps/fusebox-operator serverside-applied" in applied
+        return
+    objects = objects_in((release / "fusebox.yaml").read_text())
+    if in_release(f"kubectl get {CRD} --ignore-not-found"):
+        objects = [found for found in objects if found["kind"] != "CustomResourceDefinition"]
+    manifest = yaml.safe_dump_all(objects)
+    try:
+        in_release("kubectl apply --server-side -f -", input=manifest)
+        rollout = in_release(f"kubectl -n fusebox-system rollout status deployment/fusebox-operator {TIMEOUT}")
+        assert "successfully rolled out" in rollout
+    finally:
+        in_release(f"kubectl delete --ignore-not-found {TIMEOUT} -f -", input=manifest)

@@ -1,0 +1,61 @@
+"""Writes the notices for third-party software, from the images' lists of parts and the licence files in the jars."""
+
+import json
+import re
+import zipfile
+from collections.abc import Iterator
+from pathlib import Path
+
+from release_steps import IMAGES, ROOT, ReleaseError, output_of
+
+INTRODUCTION = """Third-party software in Fusebox
+
+Fusebox itself is under the Apache License 2.0, in the file LICENSE. Its images and the agent's archive bundle the
+libraries below, unchanged. fusebox-run and the other Go programs contain Go's standard library. The clients and the
+kubectl plugin bundle nothing.
+
+The images also hold a Java runtime (OpenJDK, GPL-2.0 with the Classpath Exception), the GNU C Library (LGPL-2.1) and
+GCC's runtime libraries (GPL-3.0 with the GCC Runtime Library Exception). Their licences are below /java/legal and
+/fusebox/native in each image, and /fusebox/bom.json gives the versions of Java and of the C library."""
+JAR_FOLDERS = ("agent/target/fusebox-agent/lib", "operator/target/fusebox-operator/lib", "testing/sample/target/lib")
+LICENCE_FILE = re.compile(r"(META-INF/(license/)?)?[^/]*(LICENSE|NOTICE)[^/]*(?<!\.class)", re.IGNORECASE)
+
+
+def libraries() -> Iterator[str]:
+    """Yields one line for each library of each image, with its licences."""
+    for module in IMAGES.values():
+        for part in json.loads((ROOT / module / "target/bom.json").read_text(encoding="utf-8"))["components"]:
+            if part["group"] == "dev.fusebox":
+                continue
+            name = f"{part['group']}:{part['name']}:{part['version']}"
+            licences = [entry.get("license") or {"id": entry["expression"]} for entry in part.get("licenses", [])]
+            if not licences:
+                raise ReleaseError(f"the pom of {name} names no licence. Find out whether Fusebox may bundle it")
+            names = (f"{found.get('id') or found['name']} {found.get('url', '')}".strip() for found in licences)
+            yield f"{name}: {', '.join(names)}"
+
+
+def licence_files() -> Iterator[tuple[str, str]]:
+    """Yields the origin and the text of each licence and notice that the bundled software comes with."""
+    go_root = Path(output_of(ROOT / "tools/go", "env", "GOROOT", cwd=ROOT / "run"))
+    # Debian moves Go's licence to its own documentation folder.
+    for file in (go_root / "LICENSE", Path(f"/usr/share/doc/golang-{go_root.name.removeprefix('go-')}-go/copyright")):
+        if file.exists():
+            yield "Go's standard library", file.read_text(encoding="utf-8")
+            break
+    else:
+        raise ReleaseError(f"the Go in {go_root} has no LICENSE, which a release must include. Use an official Go")
+    jars = {jar.name: jar for folder in JAR_FOLDERS for jar in (ROOT / folder).glob("*.jar")}
+    for name in sorted(name for name in jars if not name.startswith("fusebox-")):
+        with zipfile.ZipFile(jars[name]) as jar:
+            for entry in filter(LICENCE_FILE.fullmatch, sorted(jar.namelist())):
+                yield f"{name}, {entry}", jar.read(entry).decode(errors="replace")
+
+
+def third_party_notices() -> str:
+    origins_of_text: dict[str, list[str]] = {}
+    for origin, text in licence_files():
+        origins_of_text.setdefault(text.replace("\r\n", "\n").strip("\n"), []).append(origin)
+    sections = [INTRODUCTION, "\n".join(sorted(set(libraries())))]
+    sections += ["\n".join([*origins, "", text]) for text, origins in origins_of_text.items()]
+    return f"\n\n{'=' * 120}\n".join(sections) + "\n"
