@@ -20,8 +20,8 @@ import (
 	"fusebox.dev/run/internal/supervise"
 )
 
-// version is set by the build.
-var version = "development"
+// version is written by tools/generate, so that a plain go install has it too.
+var version = "0.3.0"
 
 // The command dies with the thread that started it: that must be the first, which ends with the process.
 func init() { runtime.LockOSThread() }
