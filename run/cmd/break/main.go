@@ -1,5 +1,4 @@
-// Breaks the pod in which it runs, for demonstrations on clusters whose nodes are out of reach: see usage. The pod's containers must share
-// their processes (shareProcessNamespace) and their user.
+// Command break breaks the pod in which it runs, for demonstrations on clusters whose nodes cannot be reached. The pod's containers must share their process namespace (shareProcessNamespace) and their user.
 package main
 
 import (
@@ -13,8 +12,8 @@ import (
 
 const usage = `usage: break app | kill | hang | heal
 
-app kills the processes of this container, kill those of all containers of the pod, hang stops them, and heal lets them go on. Prints when it
-began, in nanoseconds since 1970.`
+app kills the processes of this container, kill those of all containers of the pod. hang stops them, and heal
+continues them. Prints the time of the first signal, in nanoseconds since 1970.`
 
 func main() {
 	signals := map[string]syscall.Signal{"app": syscall.SIGKILL, "kill": syscall.SIGKILL, "hang": syscall.SIGSTOP, "heal": syscall.SIGCONT}
@@ -23,36 +22,35 @@ func main() {
 		fmt.Fprintln(os.Stderr, usage)
 		os.Exit(2)
 	}
-	victims := others(os.Args[1] == "app")
-	if len(victims) == 0 {
-		fmt.Fprintln(os.Stderr, "break: no other process is to be seen: the pod needs shareProcessNamespace: true")
+	targets := otherProcesses(os.Args[1] == "app")
+	if len(targets) == 0 {
+		fmt.Fprintln(os.Stderr, "break: no other process is visible: the pod needs shareProcessNamespace: true")
 		os.Exit(1)
 	}
 	fmt.Println(time.Now().UnixNano())
-	for _, victim := range victims {
-		if err := syscall.Kill(victim, signal); err != nil && err != syscall.ESRCH {
-			fmt.Fprintf(os.Stderr, "break: process %d: %v\n", victim, err)
+	for _, target := range targets {
+		if err := syscall.Kill(target, signal); err != nil && err != syscall.ESRCH {
+			fmt.Fprintf(os.Stderr, "break: process %d: %v\n", target, err)
 			os.Exit(1)
 		}
 	}
 }
 
-// others are all processes but this one and the first, which keeps the pod's namespaces. Those that see the same files are of this container:
-// they come last, for this process ends with them, or they are all that is wanted.
-func others(sameContainer bool) []int {
-	var found, here []int
+// otherProcesses returns all processes except this one and process 1, which holds the pod's namespaces. Those in the same mount namespace belong to this container. They come last, because this process ends with them. With sameContainer, only they are returned.
+func otherProcesses(sameContainer bool) []int {
+	var otherContainers, thisContainer []int
 	own, _ := os.Readlink("/proc/self/ns/mnt")
 	entries, _ := filepath.Glob("/proc/[0-9]*")
 	for _, entry := range entries {
 		pid, _ := strconv.Atoi(filepath.Base(entry))
-		files, _ := os.Readlink(filepath.Join(entry, "ns/mnt"))
+		namespace, _ := os.Readlink(filepath.Join(entry, "ns/mnt"))
 		switch {
 		case pid == 1 || pid == os.Getpid():
-		case files == own:
-			here = append(here, pid)
+		case namespace == own:
+			thisContainer = append(thisContainer, pid)
 		case !sameContainer:
-			found = append(found, pid)
+			otherContainers = append(otherContainers, pid)
 		}
 	}
-	return append(found, here...)
+	return append(otherContainers, thisContainer...)
 }

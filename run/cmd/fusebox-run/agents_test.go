@@ -103,7 +103,7 @@ func (g *group) burnt(i, epoch int) {
 }
 
 func (g *group) client(i int) agent.Client {
-	client, err := agent.At(g.endpoint(i))
+	client, err := agent.NewClient(g.endpoint(i))
 	if err != nil {
 		g.t.Fatal(err)
 	}

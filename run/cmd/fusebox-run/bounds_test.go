@@ -26,19 +26,19 @@ func TestItIsSmall(t *testing.T) {
 }
 
 func TestBesideACommandItTakesNoProcessorAndLittleMemory(t *testing.T) {
-	large := agenttest.Trio(4)
+	large := agenttest.GroupOfThree(4)
 	for i := range 997 {
 		large.Members = append(large.Members, agent.Member{
 			ID: fmt.Sprintf("00000000-0000-0000-0000-%012d", i), Name: fmt.Sprint("trainer-", i+100), Address: "127.0.0.3:7946", JoinedRevision: 1,
 		})
 	}
-	for name, group := range map[string]agent.Group{"3 members": agenttest.Trio(4), "1000 members": large} {
+	for name, group := range map[string]agent.Group{"3 members": agenttest.GroupOfThree(4), "1000 members": large} {
 		t.Run(name, func(t *testing.T) {
-			beside := agenttest.Start(t, group)
+			fake := agenttest.Start(t, group)
 			out := filepath.Join(t.TempDir(), "out")
-			r := prepare(t, beside.Endpoint, "sh", "-c", "echo ready >"+out+"; exec sleep 1000").start(t)
+			r := prepare(t, fake.Endpoint, "sh", "-c", "echo ready >"+out+"; exec sleep 1000").start(t)
 			lines(t, out, 1)
-			beside.Until(t, "lifeline opened")
+			fake.AwaitCall(t, "lifeline opened")
 			// sum adds up a field of a file that each of its threads has.
 			sum := func(pattern string, field int) (total int) {
 				files, _ := filepath.Glob(fmt.Sprintf("/proc/%d/%s", r.Process.Pid, pattern))
@@ -69,7 +69,7 @@ func TestBesideACommandItTakesNoProcessorAndLittleMemory(t *testing.T) {
 func TestACommandStartsAtOnce(t *testing.T) {
 	var with, without, busy []time.Duration
 	for range 20 {
-		r := prepare(t, agenttest.Start(t, agenttest.Trio(4)).Endpoint, "true")
+		r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "true")
 		begun := time.Now()
 		r.start(t).code(t)
 		with = append(with, time.Since(begun))

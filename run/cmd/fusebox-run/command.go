@@ -16,7 +16,7 @@ type command struct {
 	file        string
 	words       []string
 	environment []string
-	dialects    ranks.Dialects
+	conventions    ranks.Conventions
 	grace       time.Duration
 	// checkWarm is nil without --warm.
 	checkWarm func()
@@ -40,7 +40,7 @@ func (c *command) keepWarm() func() {
 }
 
 func (c *command) Start(world ranks.World) (<-chan int, error) {
-	return c.Host.Start(c.file, c.words, world.Environment(c.environment, c.dialects))
+	return c.Host.Start(c.file, c.words, world.Environment(c.environment, c.conventions))
 }
 
 func (c *command) End() error {

@@ -38,13 +38,13 @@ func TestTheActivityOfAHungProcess(t *testing.T) {
 
 // hangWith runs a command that prints three error lines, and names its pod in a hang.
 func hangWith(t *testing.T, options ...string) *agenttest.Agent {
-	beside := agenttest.Start(t, agenttest.Trio(1))
+	fake := agenttest.Start(t, agenttest.GroupOfThree(1))
 	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer log.Close()
-	r := prepare(t, beside.Endpoint, append(options, "--", "sh", "-c", `printf 'one\ntwo\n\033[31mthree\033[0m\n' >&2; exec sleep 600`)...)
+	r := prepare(t, fake.Endpoint, append(options, "--", "sh", "-c", `printf 'one\ntwo\n\033[31mthree\033[0m\n' >&2; exec sleep 600`)...)
 	r.Stderr = log
 	r.start(t)
 	t.Cleanup(func() { r.Process.Signal(syscall.SIGKILL); r.Wait() })
@@ -52,25 +52,25 @@ func hangWith(t *testing.T, options ...string) *agenttest.Agent {
 		text, _ := os.ReadFile(log.Name())
 		return strings.Contains(string(text), "one\ntwo\n\033[31mthree\033[0m\n")
 	})
-	beside.Hang()
+	fake.Hang()
 	return beside
 }
 
 func TestAHangIsReportedWithErrorLinesAndTheOutputOfACommand(t *testing.T) {
-	beside := hangWith(t, "--error-lines=2", `--on-hang=kill -0 "$FUSEBOX_PID" && echo stack >&2`)
-	beside.Until(t, `diagnosis "two\nthree" "stack"`)
+	fake := hangWith(t, "--error-lines=2", `--on-hang=kill -0 "$FUSEBOX_PID" && echo stack >&2`)
+	fake.AwaitCall(t, `diagnosis "two\nthree" "stack"`)
 }
 
 func TestErrorLinesCanBeTurnedOff(t *testing.T) {
-	hangWith(t, "--error-lines=0").Until(t, `diagnosis "" ""`)
+	hangWith(t, "--error-lines=0").AwaitCall(t, `diagnosis "" ""`)
 }
 
 func TestEndlessOutputOfOnHangIsCut(t *testing.T) {
-	hangWith(t, "--error-lines=0", "--on-hang=yes").Until(t, fmt.Sprintf(`diagnosis "" %q`, strings.Repeat("y\n", 1024)))
+	hangWith(t, "--error-lines=0", "--on-hang=yes").AwaitCall(t, fmt.Sprintf(`diagnosis "" %q`, strings.Repeat("y\n", 1024)))
 }
 
 func TestADiagnosisFitsIntoARequest(t *testing.T) {
-	client, _ := agent.At(agenttest.Start(t).Endpoint)
+	client, _ := agent.NewClient(agenttest.Start(t).Endpoint)
 	escaped := strings.Repeat("<", 2000)
 	if err := client.Diagnose(t.Context(), agent.Diagnosis{ErrorLines: escaped, Output: escaped}); err != nil {
 		t.Error(err)
@@ -78,8 +78,8 @@ func TestADiagnosisFitsIntoARequest(t *testing.T) {
 }
 
 func TestErrorOutputIsCompleteAndMergedOutputKeepsItsOrder(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(1))
-	r := prepare(t, beside.Endpoint, "--", "sh", "-c", `for i in $(seq 500); do echo out; echo err >&2; done; head -c 9000000 /dev/zero >&2`)
+	fake := agenttest.Start(t, agenttest.GroupOfThree(1))
+	r := prepare(t, fake.Endpoint, "--", "sh", "-c", `for i in $(seq 500); do echo out; echo err >&2; done; head -c 9000000 /dev/zero >&2`)
 	r.Stderr = r.Stdout
 
 	if code := r.start(t).code(t); code != 0 || !strings.HasSuffix(r.out.String(), strings.Repeat("out\nerr\n", 500)+string(make([]byte, 9000000))) {

@@ -12,7 +12,7 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/diagnose"
-	"fusebox.dev/run/internal/meeting"
+	"fusebox.dev/run/internal/rendezvous"
 	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
@@ -23,7 +23,7 @@ import (
 // version is written by tools/generate, so that a plain go install has it too.
 var version = "0.3.0"
 
-// The command dies with the thread that started it: that must be the first, which ends with the process.
+// The command is killed when the thread that started it ends. Only the main thread lives as long as the process.
 func init() { runtime.LockOSThread() }
 
 func main() { os.Exit(run()) }
@@ -34,7 +34,7 @@ func run() int {
 	case errors.Is(err, flag.ErrHelp):
 		return 0
 	case err != nil:
-		return failed(err)
+		return logFailure(err)
 	case o.Version:
 		os.Stdout.WriteString("fusebox-run " + version + "\n")
 		return 0
@@ -43,7 +43,7 @@ func run() int {
 	}
 	file, err := process.Find(o.Command[0], os.Getenv("PATH"))
 	if err != nil {
-		return failed(err)
+		return logFailure(err)
 	}
 	if o.Members.Hosts != nil {
 		return runStandalone(o, file)
@@ -52,12 +52,12 @@ func run() int {
 }
 
 func preStop(o options.Options) int {
-	client, err := agent.At(o.Endpoint)
+	client, err := agent.NewClient(o.Endpoint)
 	if err == nil {
 		err = client.Terminating(context.Background())
 	}
 	if err != nil {
-		return failed(err)
+		return logFailure(err)
 	}
 	return 0
 }
@@ -67,31 +67,31 @@ func runInPod(o options.Options, file string) int {
 	if err == nil {
 		err = group.Begin(context.Background())
 	}
-	var none meeting.NoAgentError
-	if errors.As(err, &none) && o.AgentOptional {
+	var noAgent rendezvous.NoAgentError
+	if errors.As(err, &noAgent) && o.AgentOptional {
 		log(err.Error() + ": the command runs alone")
-		return failed(process.Become(file, o.Command, ranks.Alone().Environment(os.Environ(), o.Dialects)))
+		return logFailure(process.Exec(file, o.Command, ranks.Alone().Environment(os.Environ(), o.Conventions)))
 	}
 	if err != nil {
-		return failed(err)
+		return logFailure(err)
 	}
-	return superviseCommand(o, file, group, &group.Client, process.PassedOn())
+	return superviseCommand(o, file, group, &group.Client, process.ForwardedSignals())
 }
 
 func runStandalone(o options.Options, file string) int {
 	o.Group = cmp.Or(o.Group, "job")
-	signals := process.PassedOn()
+	signals := process.ForwardedSignals()
 	ctx, release := supervise.UntilTold(signals)
 	job, err := standalone.Join(ctx, o.Members, o.Group, o.Wait, log)
 	release()
 	if err != nil {
-		return failed(err)
+		return logFailure(err)
 	}
 	// For a command that uses the agent's local API itself.
 	os.Setenv("FUSEBOX_ENDPOINT", job.Endpoint())
 	var code int
 	if job.Group, err = groupAt(job.Endpoint(), o); err != nil {
-		code = failed(err)
+		code = logFailure(err)
 	} else {
 		code = superviseCommand(o, file, job, &job.Client, signals)
 	}
@@ -101,10 +101,10 @@ func runStandalone(o options.Options, file string) int {
 	return code
 }
 
-func groupAt(endpoint string, o options.Options) (*meeting.Group, error) {
-	client, err := agent.At(endpoint)
-	return &meeting.Group{
-		Client: client, Name: o.Group, Patience: o.Wait, ContactPatience: o.AgentWait, Quiet: 5 * time.Second, TakesJoiners: o.TakesJoiners, Log: log,
+func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
+	client, err := agent.NewClient(endpoint)
+	return &rendezvous.Group{
+		Client: client, Name: o.Group, Timeout: o.Wait, AgentTimeout: o.AgentWait, LogDelay: 5 * time.Second, ContinueOnJoin: o.ContinueOnJoin, Log: log,
 	}, err
 }
 
@@ -113,13 +113,13 @@ func superviseCommand(o options.Options, file string, group supervise.Group, cli
 	host := process.NewHost()
 	host.KeptErrorLines = o.ErrorLines
 	client.OnHang = (&diagnose.Reporter{Client: *client, Host: host, OnHang: o.OnHang, Log: log}).Report
-	toRun := &command{Host: host, file: file, words: o.Command, environment: os.Environ(), dialects: o.Dialects, grace: o.Grace}
+	cmd := &command{Host: host, file: file, words: o.Command, environment: os.Environ(), conventions: o.Conventions, grace: o.Grace}
 	if o.Warm {
-		defer toRun.keepWarm()()
+		defer cmd.keepWarm()()
 	}
 	supervisor := &supervise.Supervisor{
 		Group:       group,
-		Command:     toRun,
+		Command:     cmd,
 		Signals:     signals,
 		Lifeline:    client.Hold(),
 		Restarts:    o.Restarts,
@@ -132,7 +132,7 @@ func superviseCommand(o options.Options, file string, group supervise.Group, cli
 	return supervisor.Run()
 }
 
-func failed(err error) int {
+func logFailure(err error) int {
 	log(err.Error())
 	return supervise.ExitCode(err)
 }

@@ -72,8 +72,8 @@ func (r *running) code(t *testing.T) int {
 }
 
 func TestTheCommandKnowsItsGroup(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	r := prepare(t, beside.Endpoint, "--torchrun", "--", "sh", "-c",
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	r := prepare(t, fake.Endpoint, "--torchrun", "--", "sh", "-c",
 		`cat; echo "$FUSEBOX_EPOCH $FUSEBOX_RANK $FUSEBOX_WORLD_SIZE $FUSEBOX_MEMBERS $FUSEBOX_LEADER_ADDRESS $RANK $MASTER_ADDR:$MASTER_PORT"`)
 	r.Stdin = strings.NewReader("from outside\n")
 
@@ -84,8 +84,8 @@ func TestTheCommandKnowsItsGroup(t *testing.T) {
 	if said := r.out.String(); said != "from outside\n4 1 3 127.0.0.1,127.0.0.2,127.0.0.10 127.0.0.1 1 127.0.0.1:29500\n" {
 		t.Errorf("%q", said)
 	}
-	if !slices.Contains(beside.Story(), "left") {
-		t.Errorf("no leave: %q", beside.Story())
+	if !slices.Contains(fake.Calls(), "left") {
+		t.Errorf("no leave: %q", fake.Calls())
 	}
 }
 
@@ -108,7 +108,7 @@ func TestExitCodes(t *testing.T) {
 		for _, word := range strings.Fields(strings.ReplaceAll(story.words, "\t", "~")) {
 			words = append(words, strings.ReplaceAll(word, "~", " "))
 		}
-		r := prepare(t, agenttest.Start(t, agenttest.Trio(4)).Endpoint, words...).start(t)
+		r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, words...).start(t)
 		if code := r.code(t); code != story.code || !strings.Contains(r.err.String(), story.says) {
 			t.Errorf("%q: %d, %s", words, code, r.err.String())
 		}
@@ -116,17 +116,17 @@ func TestExitCodes(t *testing.T) {
 }
 
 func TestABurntFuseEndsEvenWhoResistsAndTheNextEpochBegins(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	beside.Reform(t)
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	fake.AutoAdvanceEpochs(t)
 	out := filepath.Join(t.TempDir(), "out")
-	r := prepare(t, beside.Endpoint, "--grace", "200ms", "sh", "-c",
+	r := prepare(t, fake.Endpoint, "--grace", "200ms", "sh", "-c",
 		`trap "" TERM
 		setsid sh -c 'trap "" TERM; while :; do sleep 1000; done' &
 		echo "$FUSEBOX_EPOCH $$ $!" >>`+out+`
 		[ $FUSEBOX_EPOCH = 5 ] || while :; do sleep 1000; done`).start(t)
 	first := lines(t, out, 1)[0]
 
-	beside.Burn("Unreachable")
+	fake.Burn("Unreachable")
 
 	if code := r.code(t); code != 0 {
 		t.Error(code, r.err.String())
@@ -142,19 +142,19 @@ func TestABurntFuseEndsEvenWhoResistsAndTheNextEpochBegins(t *testing.T) {
 }
 
 func TestAFailureIsToldAndTheGroupBeginsAgain(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	beside.Reform(t)
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	fake.AutoAdvanceEpochs(t)
 
-	r := prepare(t, beside.Endpoint, "sh", "-c", `[ $FUSEBOX_EPOCH = 5 ] || exit 3`).start(t)
+	r := prepare(t, fake.Endpoint, "sh", "-c", `[ $FUSEBOX_EPOCH = 5 ] || exit 3`).start(t)
 
-	if code := r.code(t); code != 0 || !slices.Contains(beside.Story(), "burnt 4: rank 1 ended with exit code 3") {
-		t.Errorf("%d, %q, %s", code, beside.Story(), r.err.String())
+	if code := r.code(t); code != 0 || !slices.Contains(fake.Calls(), "burnt 4: rank 1 ended with exit code 3") {
+		t.Errorf("%d, %q, %s", code, fake.Calls(), r.err.String())
 	}
 }
 
 func TestNothingOfAGigabyteIsLost(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	r := prepare(t, beside.Endpoint, "head", "-c", "1000000000", "/dev/zero")
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	r := prepare(t, fake.Endpoint, "head", "-c", "1000000000", "/dev/zero")
 	r.Stdout = nil
 	out, err := r.StdoutPipe()
 	if err != nil {
@@ -171,9 +171,9 @@ func TestNothingOfAGigabyteIsLost(t *testing.T) {
 }
 
 func TestSignalsReachTheCommandAndItsAnswerComesBack(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 	out := filepath.Join(t.TempDir(), "out")
-	r := prepare(t, beside.Endpoint, "sh", "-c",
+	r := prepare(t, fake.Endpoint, "sh", "-c",
 		`trap 'echo asked >>`+out+`' USR1; trap 'exit 9' TERM; echo ready >>`+out+`; while :; do sleep 0.01; done`).start(t)
 	lines(t, out, 1)
 
@@ -181,8 +181,8 @@ func TestSignalsReachTheCommandAndItsAnswerComesBack(t *testing.T) {
 	lines(t, out, 2)
 	r.Process.Signal(syscall.SIGTERM)
 
-	if code := r.code(t); code != 9 || slices.Contains(beside.Story(), "left") {
-		t.Errorf("%d, %q", code, beside.Story())
+	if code := r.code(t); code != 9 || slices.Contains(fake.Calls(), "left") {
+		t.Errorf("%d, %q", code, fake.Calls())
 	}
 }
 
@@ -192,7 +192,7 @@ func TestAScriptWithoutAnInterpreterLineRunsInAShell(t *testing.T) {
 		if err := os.WriteFile(file, []byte(text), 0o755); err != nil {
 			t.Fatal(err)
 		}
-		r := prepare(t, agenttest.Start(t, agenttest.Trio(4)).Endpoint, "--restarts", "0", file, "7").start(t)
+		r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "--restarts", "0", file, "7").start(t)
 		if code := r.code(t); code != expected {
 			t.Errorf("%q: %d, %s", text, code, r.err.String())
 		}
@@ -200,16 +200,16 @@ func TestAScriptWithoutAnInterpreterLineRunsInAShell(t *testing.T) {
 }
 
 func TestItKnowsItsVersion(t *testing.T) {
-	r := prepare(t, agenttest.Nobody(t), "--version").start(t)
+	r := prepare(t, agenttest.RefusingEndpoint(t), "--version").start(t)
 	if code := r.code(t); code != 0 || !regexp.MustCompile(`^fusebox-run \d+\.\d+\.\d+.*\n$`).MatchString(r.out.String()) {
 		t.Errorf("%d, %q", code, r.out.String())
 	}
 }
 
 func TestACommandDoesNotOutliveAKilledProgram(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 	out := filepath.Join(t.TempDir(), "out")
-	r := prepare(t, beside.Endpoint, "sh", "-c", "echo $$ >"+out+"; exec sleep 1000").start(t)
+	r := prepare(t, fake.Endpoint, "sh", "-c", "echo $$ >"+out+"; exec sleep 1000").start(t)
 	pid := lines(t, out, 1)[0]
 
 	r.Process.Kill()
@@ -219,11 +219,11 @@ func TestACommandDoesNotOutliveAKilledProgram(t *testing.T) {
 		stat, err := os.ReadFile("/proc/" + pid + "/stat")
 		return err != nil || strings.Contains(string(stat), ") Z ")
 	})
-	beside.Until(t, "lifeline closed")
+	fake.AwaitCall(t, "lifeline closed")
 }
 
 func TestWithoutAnAgent(t *testing.T) {
-	nobody := agenttest.Nobody(t)
+	nobody := agenttest.RefusingEndpoint(t)
 	alone := prepare(t, nobody, "--agent-optional", "sh", "-c", "echo $FUSEBOX_RANK of $FUSEBOX_WORLD_SIZE; exit 4").start(t)
 	r := prepare(t, nobody, "true").start(t)
 
@@ -236,22 +236,22 @@ func TestWithoutAnAgent(t *testing.T) {
 }
 
 func TestAPreStopHookTellsTheAgentThatThePodTerminates(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	r := prepare(t, beside.Endpoint, "--prestop").start(t)
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	r := prepare(t, fake.Endpoint, "--prestop").start(t)
 
 	if code := r.code(t); code != 0 || r.out.Len()+r.err.Len() > 0 {
 		t.Errorf("%d, %s%s", code, r.out.String(), r.err.String())
 	}
 
-	if story := beside.Story(); !slices.Equal(story, []string{"terminating"}) {
+	if story := fake.Calls(); !slices.Equal(story, []string{"terminating"}) {
 		t.Errorf("%q", story)
 	}
 }
 
 func TestAPreStopHookThatFailsSaysWhyOnOneLine(t *testing.T) {
-	away := agenttest.Start(t, agenttest.Trio(4))
-	away.GoAway()
-	for endpoint, why := range map[string]string{agenttest.Nobody(t): "connection refused", away.Endpoint: "unexpected EOF"} {
+	away := agenttest.Start(t, agenttest.GroupOfThree(4))
+	away.DropConnections()
+	for endpoint, why := range map[string]string{agenttest.RefusingEndpoint(t): "connection refused", away.Endpoint: "unexpected EOF"} {
 		r := prepare(t, endpoint, "--prestop").start(t)
 		code, said := r.code(t), r.err.String()
 		if code != 125 || strings.Count(said, "\n") != 1 || !strings.Contains(said, "does not know that this pod terminates") || !strings.Contains(said, why) {
@@ -264,8 +264,8 @@ func TestAsProcess1ItCollectsOrphans(t *testing.T) {
 	if said, err := exec.Command("unshare", "--pid", "--fork", "--mount-proc", "true").CombinedOutput(); err != nil {
 		t.Skipf("this machine allows no process namespaces: %s", said)
 	}
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	r := prepare(t, beside.Endpoint, "--pid", "--fork", "--mount-proc", program, "sh", "-c",
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	r := prepare(t, fake.Endpoint, "--pid", "--fork", "--mount-proc", program, "sh", "-c",
 		`(sleep 0.01 &); (sleep 0.01 &); sleep 0.3; echo "parent $PPID"; grep -l "^State:.Z" /proc/[0-9]*/status; true`)
 	r.Path, _ = exec.LookPath("unshare")
 

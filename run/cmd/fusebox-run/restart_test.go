@@ -11,56 +11,56 @@ import (
 )
 
 // untilEpoch starts a command that ends with 0 in that epoch, and runs on in any other. It returns the first command's pid.
-func untilEpoch(t *testing.T, beside *agenttest.Agent, epoch string) (*running, string) {
+func untilEpoch(t *testing.T, fake *agenttest.Agent, epoch string) (*running, string) {
 	out := filepath.Join(t.TempDir(), "out")
-	r := prepare(t, beside.Endpoint, "sh", "-c", "echo $$ >>"+out+"; [ $FUSEBOX_EPOCH = "+epoch+" ] || exec sleep 1000").start(t)
+	r := prepare(t, fake.Endpoint, "sh", "-c", "echo $$ >>"+out+"; [ $FUSEBOX_EPOCH = "+epoch+" ] || exec sleep 1000").start(t)
 	return r, lines(t, out, 1)[0]
 }
 
 func TestOneLifelineLastsAcrossRestarts(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	checkRestart(t, beside, "lifeline opened", "restarting", "restarted", "left")
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	checkRestart(t, fake, "lifeline opened", "restarting", "restarted", "left")
 }
 
 func TestAnOlderAgentGetsANewLifelineAfterItSawTheFirstClose(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	beside.Downgrade()
-	checkRestart(t, beside, "lifeline opened", "lifeline closed", "lifeline opened", "left")
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	fake.Downgrade()
+	checkRestart(t, fake, "lifeline opened", "lifeline closed", "lifeline opened", "left")
 }
 
-func checkRestart(t *testing.T, beside *agenttest.Agent, expected ...string) {
-	beside.Reform(t)
-	r, _ := untilEpoch(t, beside, "5")
+func checkRestart(t *testing.T, fake *agenttest.Agent, expected ...string) {
+	fake.AutoAdvanceEpochs(t)
+	r, _ := untilEpoch(t, fake, "5")
 
-	beside.Burn("Unreachable")
+	fake.Burn("Unreachable")
 
-	code, story := r.code(t), beside.Story()
+	code, story := r.code(t), fake.Calls()
 	if code != 0 || !slices.Equal(story[:slices.Index(story, "left")+1], expected) {
 		t.Errorf("%d, %q", code, story)
 	}
 }
 
 func TestARemovedMemberEndsItsCommandAndWaitsForTheGroup(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	r, pid := untilEpoch(t, beside, "1")
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	r, pid := untilEpoch(t, fake, "1")
 
-	beside.Remove()
+	fake.Remove()
 
 	eventually(t, "the command has ended", func() bool {
 		_, err := os.Stat("/proc/" + pid)
 		return err != nil
 	})
-	beside.Become(agenttest.Trio(1))
+	fake.SetGroup(agenttest.GroupOfThree(1))
 	if code := r.code(t); code != 0 || !strings.Contains(r.err.String(), "removed from team/trainer (deleted)") {
 		t.Errorf("%d, %s", code, r.err.String())
 	}
 }
 
 func TestExitCode130WithoutASignalIsAFailure(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	beside.Reform(t)
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	fake.AutoAdvanceEpochs(t)
 
-	r := prepare(t, beside.Endpoint, "sh", "-c", `[ $FUSEBOX_EPOCH = 5 ] || exit 130`).start(t)
+	r := prepare(t, fake.Endpoint, "sh", "-c", `[ $FUSEBOX_EPOCH = 5 ] || exit 130`).start(t)
 
 	if code := r.code(t); code != 0 {
 		t.Errorf("%d, %s", code, r.err.String())
@@ -68,7 +68,7 @@ func TestExitCode130WithoutASignalIsAFailure(t *testing.T) {
 }
 
 func TestProcessesInTheBackgroundAreNotEndedSilently(t *testing.T) {
-	r := prepare(t, agenttest.Start(t, agenttest.Trio(4)).Endpoint, "sh", "-c", "sleep 1000 &").start(t)
+	r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "sh", "-c", "sleep 1000 &").start(t)
 
 	if code := r.code(t); code != 0 || !strings.Contains(r.err.String(), "keep the command in the foreground") {
 		t.Errorf("%d, %s", code, r.err.String())
@@ -76,17 +76,17 @@ func TestProcessesInTheBackgroundAreNotEndedSilently(t *testing.T) {
 }
 
 func TestAJobThatFailsTheSameWayIsGivenUp(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	beside.Reform(t)
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	fake.AutoAdvanceEpochs(t)
 
-	r := prepare(t, beside.Endpoint, "--give-up-after", "2", "sh", "-c", `echo $FUSEBOX_EPOCH; echo no space left >&2; exit $((FUSEBOX_EPOCH == 4 ? 9 : 3))`).start(t)
+	r := prepare(t, fake.Endpoint, "--give-up-after", "2", "sh", "-c", `echo $FUSEBOX_EPOCH; echo no space left >&2; exit $((FUSEBOX_EPOCH == 4 ? 9 : 3))`).start(t)
 
 	if code := r.code(t); code != 123 || r.out.String() != "4\n5\n6\n" {
 		t.Errorf("%d after the epochs %q", code, r.out.String())
 	}
 	last := "epoch 6 ended because trainer-2 failed first, with exit code 3, at step 7; its last error lines:\n  | no space left\n" +
 		"fusebox-run: the job has failed 2 times with the same exit code at the same step: ending with exit code 123"
-	if !strings.Contains(r.err.String(), last) || !slices.Contains(beside.Story(), "left") {
-		t.Errorf("%q, %s", beside.Story(), r.err.String())
+	if !strings.Contains(r.err.String(), last) || !slices.Contains(fake.Calls(), "left") {
+		t.Errorf("%q, %s", fake.Calls(), r.err.String())
 	}
 }

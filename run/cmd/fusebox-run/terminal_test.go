@@ -20,7 +20,7 @@ func onTerminal(t *testing.T, line string) (r *running, keys io.Writer, out stri
 		t.Skip("this machine has no script, which makes a terminal")
 	}
 	out = filepath.Join(t.TempDir(), "out")
-	r = prepare(t, agenttest.Start(t, agenttest.Trio(4)).Endpoint, "--quiet", "--return", "--command", line, "/dev/null")
+	r = prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "--quiet", "--return", "--command", line, "/dev/null")
 	r.Path, r.Env = terminal, append(r.Env, "RUN="+program, "OUT="+out)
 	if keys, err = r.StdinPipe(); err != nil {
 		t.Fatal(err)
@@ -77,7 +77,7 @@ func TestOnATerminalEachInterruptReachesTheCommandOnce(t *testing.T) {
 
 func TestAStoppedCommandEndsOnASignalToo(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "out")
-	r := prepare(t, agenttest.Start(t, agenttest.Trio(4)).Endpoint, "sh", "-c", "echo $$ >"+out+"; kill -STOP $$; exec sleep 1000").start(t)
+	r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "sh", "-c", "echo $$ >"+out+"; kill -STOP $$; exec sleep 1000").start(t)
 	pid := lines(t, out, 1)[0]
 	eventually(t, "the command has stopped", func() bool {
 		stat, _ := os.ReadFile("/proc/" + pid + "/stat")

@@ -27,7 +27,7 @@ time.sleep(1000)
 type warmJob struct {
 	*running
 	t           *testing.T
-	beside      *agenttest.Agent
+	fake      *agenttest.Agent
 	folder, log string
 }
 
@@ -48,8 +48,8 @@ func startWarm(t *testing.T, scene warmScene) *warmJob {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { os.RemoveAll(folder) })
-	j := &warmJob{t: t, beside: agenttest.Start(t, agenttest.Trio(4)), folder: folder}
-	j.beside.Reform(t)
+	j := &warmJob{t: t, fake: agenttest.Start(t, agenttest.GroupOfThree(4)), folder: folder}
+	j.fake.AutoAdvanceEpochs(t)
 	write := func(name, text string) {
 		os.MkdirAll(filepath.Dir(filepath.Join(j.folder, name)), 0o755)
 		if err := os.WriteFile(filepath.Join(j.folder, name), []byte(text), 0o644); err != nil {
@@ -64,7 +64,7 @@ func startWarm(t *testing.T, scene warmScene) *warmJob {
 	if scene.words == nil {
 		scene.words = []string{"python3", "job.py"}
 	}
-	j.running = prepare(t, j.beside.Endpoint, append([]string{"--warm", "--restarts", "0", "--"}, scene.words...)...)
+	j.running = prepare(t, j.fake.Endpoint, append([]string{"--warm", "--restarts", "0", "--"}, scene.words...)...)
 	j.Dir, j.log = j.folder, filepath.Join(j.folder, "log")
 	j.Env = append(j.Env, "PYTHONPATH="+filepath.Join(j.folder, "site-packages"), "TMPDIR="+j.folder)
 	log, err := os.Create(j.log)
@@ -103,7 +103,7 @@ func (j *warmJob) until(times int, pattern string) []string {
 func (j *warmJob) restart(expected string) int {
 	j.t.Helper()
 	j.until(1, "successor of job.py is ready")
-	j.beside.Burn("Unreachable")
+	j.fake.Burn("Unreachable")
 	return j.started(5, expected)
 }
 
@@ -135,7 +135,7 @@ func TestASuccessorRunsTheProgramInEachLaterEpoch(t *testing.T) {
 	})
 	j.restart("warm")
 	j.until(2, "successor of job.py is ready")
-	j.beside.Burn("Unreachable")
+	j.fake.Burn("Unreachable")
 	j.started(6, "warm")
 
 	if code := j.code(t); code != 7 || strings.Count(j.out.String(), "__main__ ['job.py'] kept\n") != 2 || strings.Count(j.out.String(), "imported") > 1 {
@@ -181,7 +181,7 @@ workers = [subprocess.Popen([sys.executable, "job.py"], env=os.environ | {"LOCAL
 print([worker.wait() for worker in workers])`},
 	})
 	j.until(2, "successor of job.py is ready")
-	j.beside.Burn("Unreachable")
+	j.fake.Burn("Unreachable")
 	j.until(2, "job 5 warm")
 	if code := j.code(t); code != 0 || !strings.HasSuffix(j.out.String(), "[10, 11]\n") {
 		t.Errorf("%d, %q", code, j.out.String())
@@ -228,7 +228,7 @@ func TestASuccessorStepsAsideIfItCannotImportAsTheProgramDid(t *testing.T) {
 			j := startWarm(t, scene)
 			j.until(1, "steps aside.*"+reason)
 			os.Remove(filepath.Join(j.folder, "lock"))
-			j.beside.Burn("Unreachable")
+			j.fake.Burn("Unreachable")
 			j.started(5, "cold")
 		})
 	}
@@ -240,7 +240,7 @@ func TestASuccessorStepsAsideIfAnImportOpensAGPU(t *testing.T) {
 		library: "import os, fusebox_warm.resources as r; r._GPUS += (os.path.abspath('gpu'),); held = open('gpu')", files: map[string]string{"gpu": ""},
 	})
 	j.until(1, "steps aside.*importing library opens a GPU")
-	j.beside.Burn("Unreachable")
+	j.fake.Burn("Unreachable")
 	j.started(5, "cold")
 }
 
@@ -263,7 +263,7 @@ func TestASuccessorStepsAsideIfMemoryIsShort(t *testing.T) {
 		files:   map[string]string{"full/memory.max": "1000", "full/memory.current": "900", "full/memory.stat": "inactive_file 10"},
 	})
 	j.until(1, "steps aside.*memory is short")
-	j.beside.Burn("Unreachable")
+	j.fake.Burn("Unreachable")
 	j.started(5, "cold")
 }
 

@@ -30,7 +30,7 @@ func TestTheProbeWaitsForAnAgentThatDoesNotListenYet(t *testing.T) {
 	if err := check(listener.Addr().String(), deadline); err == nil {
 		t.Error("a closed port passed")
 	}
-	if left := time.Until(deadline); left > 2*pause {
+	if left := time.AwaitCall(deadline); left > 2*pause {
 		t.Errorf("gave up %v before the deadline", left)
 	}
 }

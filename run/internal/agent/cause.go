@@ -13,21 +13,21 @@ type Cause struct {
 	Detail string `json:"detail"`
 }
 
-// String is the cause on one line, for people.
+// String describes the cause on one line, for a log.
 func (c Cause) String() string {
-	what := c.Kind
+	kind := c.Kind
 	if c.Verdict != "" {
-		what = c.Verdict
+		kind = c.Verdict
 	}
-	var who []string
+	var subjects []string
 	for _, subject := range c.Subjects {
 		if subject.Name != "" {
-			who = append(who, subject.Name)
+			subjects = append(subjects, subject.Name)
 		} else {
-			who = append(who, subject.ID)
+			subjects = append(subjects, subject.ID)
 		}
 	}
-	text := strings.TrimSpace(what + " " + strings.Join(who, ", "))
+	text := strings.TrimSpace(kind + " " + strings.Join(subjects, ", "))
 	if c.Detail != "" {
 		text += ": " + c.Detail
 	}

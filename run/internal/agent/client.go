@@ -13,7 +13,10 @@ import (
 	"time"
 )
 
-// Client asks the agent at one address. Each call has a deadline and a connection of its own.
+// terminatingTimeout is short because the pod's preStop hook waits for the call.
+const terminatingTimeout = time.Second
+
+// Client calls the agent at one address. Each call has its own deadline and connection.
 type Client struct {
 	// OnHang, if set, runs in a goroutine of its own when a watched group waits for this member.
 	OnHang func(context.Context, Hang)
@@ -21,8 +24,8 @@ type Client struct {
 	address string
 	// process identifies this process to the agent, so that its leave applies to its own lifeline.
 	process string
-	// patience is the time within which the agent connects and begins to answer.
-	patience time.Duration
+	// timeout limits the time to connect and to get a response.
+	timeout time.Duration
 }
 
 // Group is what the agent knows of one group.
@@ -42,7 +45,7 @@ type Member struct {
 	// Address is host:port of its agent; the host is the pod's.
 	Address string `json:"address"`
 	Self    bool   `json:"self"`
-	// JoinedRevision is 1 for those that the epoch began with.
+	// JoinedRevision is 1 for the members that the epoch began with.
 	JoinedRevision int64 `json:"joinedRevision"`
 	// State is Left for a member that has left.
 	State string `json:"state"`
@@ -64,16 +67,16 @@ type Removal struct {
 	Reason string `json:"reason"`
 }
 
-// Refusal is a response with an error status.
-type Refusal struct {
+// StatusError is a response with an error status.
+type StatusError struct {
 	Status int
 	Reason string
 }
 
-func (r Refusal) Error() string { return r.Reason }
+func (r StatusError) Error() string { return r.Reason }
 
-// At returns a client for an endpoint such as http://127.0.0.1:7117.
-func At(endpoint string) (Client, error) {
+// NewClient returns a client for an endpoint such as http://127.0.0.1:7117.
+func NewClient(endpoint string) (Client, error) {
 	parsed, err := url.Parse(endpoint)
 	if err != nil || parsed.Scheme != "http" || parsed.Hostname() == "" || (parsed.Path != "" && parsed.Path != "/") {
 		return Client{}, fmt.Errorf("FUSEBOX_ENDPOINT must be like http://127.0.0.1:7117, not %q", endpoint)
@@ -82,31 +85,31 @@ func At(endpoint string) (Client, error) {
 	if port == "" {
 		port = "80"
 	}
-	return Client{address: net.JoinHostPort(parsed.Hostname(), port), process: fmt.Sprintf("%x", rand.Uint64()), patience: 5 * time.Second}, nil
+	return Client{address: net.JoinHostPort(parsed.Hostname(), port), process: fmt.Sprintf("%x", rand.Uint64()), timeout: 5 * time.Second}, nil
 }
 
-// Groups says which groups this pod is in.
+// Groups returns the groups that this pod is in.
 func (c Client) Groups(ctx context.Context) (groups Groups, err error) {
-	err = c.ask(ctx, "GET", "/v1/groups", "", c.patience, &groups)
+	err = c.call(ctx, "GET", "/v1/groups", "", c.timeout, &groups)
 	return groups, err
 }
 
-// Await waits until the group is intact in that epoch or a later one. A timeout is a Refusal with status 504.
-func (c Client) Await(ctx context.Context, group string, epoch int64, patience time.Duration) (whole Group, err error) {
+// Await waits until the group is intact in that epoch or a later one. A timeout is a StatusError with status 504.
+func (c Client) Await(ctx context.Context, group string, epoch int64, timeout time.Duration) (intact Group, err error) {
 	path := fmt.Sprintf("/v1/groups/%s/await?epoch=%d&timeoutMilliseconds=%d",
-		url.PathEscape(group), epoch, max(1, patience.Milliseconds()))
-	err = c.ask(ctx, "GET", path, "", patience+c.patience, &whole)
-	var refusal Refusal
-	if errors.As(err, &refusal) && refusal.Status == 404 {
-		return whole, fmt.Errorf("%w that knows /await: upgrade the agent", errRubbish)
+		url.PathEscape(group), epoch, max(1, timeout.Milliseconds()))
+	err = c.call(ctx, "GET", path, "", timeout+c.timeout, &intact)
+	var statusErr StatusError
+	if errors.As(err, &statusErr) && statusErr.Status == 404 {
+		return intact, fmt.Errorf("%w that knows /await: upgrade the agent", errNotAnAgent)
 	}
-	if err == nil && (whole.Name == "" || whole.Epoch < epoch || len(whole.Members) == 0) {
-		err = fmt.Errorf("%w: it answers without a group", errRubbish)
+	if err == nil && (intact.Name == "" || intact.Epoch < epoch || len(intact.Members) == 0) {
+		err = fmt.Errorf("%w: it answers without a group", errNotAnAgent)
 	}
-	return whole, err
+	return intact, err
 }
 
-// Burn burns the fuse of that epoch, and returns the cause, which is an earlier one if the fuse had burnt before. A Refusal
+// Burn burns the fuse of that epoch, and returns the cause, which is an earlier one if the fuse had burnt before. A StatusError
 // with status 409 means that there is nothing to burn.
 func (c Client) Burn(ctx context.Context, group string, epoch int64, reason string) (Cause, error) {
 	body, err := json.Marshal(map[string]any{"reason": reason, "epoch": epoch})
@@ -114,53 +117,53 @@ func (c Client) Burn(ctx context.Context, group string, epoch int64, reason stri
 		return Cause{}, err
 	}
 	var burnt Group
-	err = c.ask(ctx, "POST", "/v1/groups/"+url.PathEscape(group)+"/signal", string(body), c.patience, &burnt)
+	err = c.call(ctx, "POST", "/v1/groups/"+url.PathEscape(group)+"/signal", string(body), c.timeout, &burnt)
 	return burnt.Cause, err
 }
 
-// Leave says that this member ends as planned.
+// Leave tells the agent that this member ends as planned.
 func (c Client) Leave(ctx context.Context) error {
-	return c.ask(ctx, "POST", "/v1/leave", `{"reason":"its work is done"}`, c.patience, nil)
+	return c.call(ctx, "POST", "/v1/leave", `{"reason":"its work is done"}`, c.timeout, nil)
 }
 
-// Terminating says that the termination of this pod has begun. It takes a second at most, since the pod's preStop hook waits for it.
+// Terminating tells the agent that the termination of this pod has begun.
 func (c Client) Terminating(ctx context.Context) error {
-	c.patience = time.Second
-	if err := c.ask(ctx, "POST", "/v1/terminating", "", c.patience, nil); err != nil {
+	c.timeout = terminatingTimeout
+	if err := c.call(ctx, "POST", "/v1/terminating", "", c.timeout, nil); err != nil {
 		return fmt.Errorf("the agent at %s does not know that this pod terminates, and may report a failure when the application ends: %w", c.address, err)
 	}
 	return nil
 }
 
-// ask makes one exchange with a short answer; into takes its JSON, if there is any.
-func (c Client) ask(ctx context.Context, method, path, body string, patience time.Duration, into any) error {
-	a, err := c.exchange(ctx, method, path, body, patience)
+// call sends one request, and decodes the JSON response into into, unless that is nil.
+func (c Client) call(ctx context.Context, method, path, body string, timeout time.Duration, into any) error {
+	resp, err := c.send(ctx, method, path, body, timeout)
 	if err != nil {
 		return err
 	}
-	defer a.close()
-	text, err := io.ReadAll(io.LimitReader(a.body, maxBodyBytes))
+	defer resp.close()
+	text, err := io.ReadAll(io.LimitReader(resp.body, maxBodyBytes))
 	if err != nil {
 		return err
 	}
-	if a.status >= 300 {
-		var said struct{ Error string }
-		if json.Unmarshal(text, &said) != nil || said.Error == "" {
-			return fmt.Errorf("%w: it answers with status %d", errRubbish, a.status)
+	if resp.status >= 300 {
+		var failure struct{ Error string }
+		if json.Unmarshal(text, &failure) != nil || failure.Error == "" {
+			return fmt.Errorf("%w: it answers with status %d", errNotAnAgent, resp.status)
 		}
-		return Refusal{Status: a.status, Reason: said.Error}
+		return StatusError{Status: resp.status, Reason: failure.Error}
 	}
 	if into != nil && json.Unmarshal(text, into) != nil {
-		return fmt.Errorf("%w: it answers %.40q", errRubbish, text)
+		return fmt.Errorf("%w: it answers %.40q", errNotAnAgent, text)
 	}
 	return nil
 }
 
 // IsFinal returns whether a retry cannot help.
 func IsFinal(err error) bool {
-	var refusal Refusal
-	if errors.As(err, &refusal) {
-		return refusal.Status != 429 && refusal.Status != 504
+	var statusErr StatusError
+	if errors.As(err, &statusErr) {
+		return statusErr.Status != 429 && statusErr.Status != 504
 	}
-	return errors.Is(err, errRubbish)
+	return errors.Is(err, errNotAnAgent)
 }

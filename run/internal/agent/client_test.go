@@ -14,7 +14,7 @@ import (
 
 func client(t *testing.T, endpoint string) agent.Client {
 	t.Helper()
-	client, err := agent.At(endpoint)
+	client, err := agent.NewClient(endpoint)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -22,22 +22,22 @@ func client(t *testing.T, endpoint string) agent.Client {
 }
 
 func TestAGroupIsAwaitedWithItsMembers(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 
-	whole, err := client(t, beside.Endpoint).Await(t.Context(), "team/trainer", 4, time.Minute)
+	intact, err := client(t, fake.Endpoint).Await(t.Context(), "team/trainer", 4, time.Minute)
 
-	if err != nil || whole.Epoch != 4 || len(whole.Members) != 3 || !whole.Members[1].Self {
-		t.Fatalf("%+v, %v", whole, err)
+	if err != nil || intact.Epoch != 4 || len(intact.Members) != 3 || !intact.Members[1].Self {
+		t.Fatalf("%+v, %v", intact, err)
 	}
 }
 
 func TestAGroupThatIsNotWholeInTimeIsARefusalToAskAgainAfter(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 
-	_, err := client(t, beside.Endpoint).Await(t.Context(), "team/trainer", 5, time.Millisecond)
+	_, err := client(t, fake.Endpoint).Await(t.Context(), "team/trainer", 5, time.Millisecond)
 
-	var refusal agent.Refusal
-	if !errors.As(err, &refusal) || refusal.Status != 504 || agent.IsFinal(err) {
+	var statusErr agent.StatusError
+	if !errors.As(err, &statusErr) || statusErr.Status != 504 || agent.IsFinal(err) {
 		t.Fatal(err)
 	}
 }
@@ -123,7 +123,7 @@ func TestAnAgentThatDoesNotAnswerIsGivenUp(t *testing.T) {
 	}
 	defer silent.Close()
 
-	_, err = client(t, "http://"+silent.Addr().String()).Within(20 * time.Millisecond).Groups(t.Context())
+	_, err = client(t, "http://"+silent.Addr().String()).WithTimeout(20 * time.Millisecond).Groups(t.Context())
 
 	var slow net.Error
 	if !errors.As(err, &slow) || !slow.Timeout() {
@@ -136,7 +136,7 @@ func TestEndpoints(t *testing.T) {
 		"http://127.0.0.1:7117": true, "http://127.0.0.1:7117/": true, "http://[::1]:7117": true,
 		"127.0.0.1:7117": false, "https://127.0.0.1:7117": false, "http://": false, "": false, "http://127.0.0.1:7117/v1": false,
 	} {
-		if _, err := agent.At(endpoint); (err == nil) != good {
+		if _, err := agent.NewClient(endpoint); (err == nil) != good {
 			t.Errorf("%q: %v", endpoint, err)
 		}
 	}

@@ -19,11 +19,11 @@ const (
 	maxBodyBytes = 4 << 20
 )
 
-// errRubbish marks a response that cannot come from an agent. A retry does not help.
-var errRubbish = errors.New("the server is not a Fusebox agent")
+// errNotAnAgent marks a response that cannot come from an agent. A retry does not help.
+var errNotAnAgent = errors.New("the server is not a Fusebox agent")
 
-// answer is an HTTP/1.1 response whose body is still to be read.
-type answer struct {
+// response is an HTTP/1.1 response whose body is still to be read.
+type response struct {
 	status int
 	body   io.Reader
 	conn   net.Conn
@@ -31,21 +31,21 @@ type answer struct {
 	close func()
 }
 
-// exchange sends one request on its own connection, and reads the response headers. The timeout and the context also apply
+// send sends one request on its own connection, and reads the response headers. The timeout and the context also apply
 // to the body. net/http is not used because it would more than double the program's size.
-func (c Client) exchange(ctx context.Context, method, path, body string, patience time.Duration) (answer, error) {
-	deadline := time.Now().Add(patience)
-	dialer := net.Dialer{Timeout: c.patience}
+func (c Client) send(ctx context.Context, method, path, body string, timeout time.Duration) (response, error) {
+	deadline := time.Now().Add(timeout)
+	dialer := net.Dialer{Timeout: c.timeout}
 	conn, err := dialer.DialContext(ctx, "tcp", c.address)
 	if err != nil {
-		return answer{}, err
+		return response{}, err
 	}
 	closed := make(chan struct{})
 	stop := context.AfterFunc(ctx, func() {
 		conn.Close()
 		close(closed)
 	})
-	a := answer{conn: conn, close: func() {
+	resp := response{conn: conn, close: func() {
 		if stop() {
 			conn.Close()
 		} else {
@@ -56,35 +56,35 @@ func (c Client) exchange(ctx context.Context, method, path, body string, patienc
 	request := fmt.Sprintf("%s %s HTTP/1.1\r\nHost: %s\r\nFusebox-Client: run\r\nFusebox-Process: %s\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s",
 		method, path, c.address, c.process, len(body), body)
 	if _, err = io.WriteString(conn, request); err == nil {
-		err = a.readHead(bufio.NewReaderSize(conn, maxLineBytes))
+		err = resp.readHead(bufio.NewReaderSize(conn, maxLineBytes))
 	}
 	if err != nil {
-		a.close()
-		return answer{}, err
+		resp.close()
+		return response{}, err
 	}
-	return a, nil
+	return resp, nil
 }
 
-func (a *answer) readHead(in *bufio.Reader) error {
-	first, err := line(in)
+func (resp *response) readHead(in *bufio.Reader) error {
+	first, err := readLine(in)
 	if err != nil {
 		return err
 	}
 	version, rest, _ := strings.Cut(first, " ")
 	code, _, _ := strings.Cut(rest, " ")
-	if a.status, err = strconv.Atoi(code); err != nil || !strings.HasPrefix(version, "HTTP/1.") {
-		return fmt.Errorf("%w: it answers %.40q", errRubbish, first)
+	if resp.status, err = strconv.Atoi(code); err != nil || !strings.HasPrefix(version, "HTTP/1.") {
+		return fmt.Errorf("%w: it answers %.40q", errNotAnAgent, first)
 	}
 	length, chunked := int64(0), false
 	for range maxHeaders {
-		header, err := line(in)
+		header, err := readLine(in)
 		if err != nil {
 			return err
 		}
 		if header == "" {
-			a.body = io.LimitReader(in, length)
+			resp.body = io.LimitReader(in, length)
 			if chunked {
-				a.body = &chunks{in: in}
+				resp.body = &chunkedReader{in: in}
 			}
 			return nil
 		}
@@ -93,61 +93,62 @@ func (a *answer) readHead(in *bufio.Reader) error {
 		switch strings.ToLower(name) {
 		case "content-length":
 			if length, err = strconv.ParseInt(value, 10, 64); err != nil || length < 0 || length > maxBodyBytes {
-				return fmt.Errorf("%w: its answer has the invalid length %.20q", errRubbish, value)
+				return fmt.Errorf("%w: its answer has the invalid length %.20q", errNotAnAgent, value)
 			}
 		case "transfer-encoding":
 			chunked = strings.EqualFold(value, "chunked")
 		}
 	}
-	return fmt.Errorf("%w: its answer has too many headers", errRubbish)
+	return fmt.Errorf("%w: its answer has too many headers", errNotAnAgent)
 }
 
-// line reads one line without its end.
-func line(in *bufio.Reader) (string, error) {
+// readLine returns the next line without its line break.
+func readLine(in *bufio.Reader) (string, error) {
 	text, err := in.ReadSlice('\n')
 	if errors.Is(err, bufio.ErrBufferFull) {
-		return "", fmt.Errorf("%w: a line of its answer is too long", errRubbish)
+		return "", fmt.Errorf("%w: a line of its answer is too long", errNotAnAgent)
 	}
 	if err != nil {
-		return "", unexpected(err)
+		return "", unexpectedEOF(err)
 	}
 	return strings.TrimRight(string(text), "\r\n"), nil
 }
 
-// chunks reads a body that comes in chunks.
-type chunks struct {
+// chunkedReader decodes a body with chunked transfer encoding.
+type chunkedReader struct {
 	in   *bufio.Reader
 	left int64
-	ends bool
+	// afterChunk is whether the line break that ends a chunk comes before the next size.
+	afterChunk bool
 }
 
-func (c *chunks) Read(into []byte) (int, error) {
+func (c *chunkedReader) Read(into []byte) (int, error) {
 	for c.left == 0 {
-		if c.ends {
-			if _, err := line(c.in); err != nil {
+		if c.afterChunk {
+			if _, err := readLine(c.in); err != nil {
 				return 0, err
 			}
 		}
-		size, err := line(c.in)
+		size, err := readLine(c.in)
 		if err != nil {
 			return 0, err
 		}
 		c.left, err = strconv.ParseInt(size, 16, 64)
 		if err != nil || c.left < 0 {
-			return 0, fmt.Errorf("%w: a chunk has the invalid length %.20q", errRubbish, size)
+			return 0, fmt.Errorf("%w: a chunk has the invalid length %.20q", errNotAnAgent, size)
 		}
 		if c.left == 0 {
 			return 0, io.EOF
 		}
-		c.ends = true
+		c.afterChunk = true
 	}
 	n, err := c.in.Read(into[:min(int64(len(into)), c.left)])
 	c.left -= int64(n)
-	return n, unexpected(err)
+	return n, unexpectedEOF(err)
 }
 
-// unexpected turns an end of file into an error.
-func unexpected(err error) error {
+// unexpectedEOF turns io.EOF into io.ErrUnexpectedEOF.
+func unexpectedEOF(err error) error {
 	if err == io.EOF {
 		return io.ErrUnexpectedEOF
 	}

@@ -2,8 +2,10 @@ package agent
 
 import "time"
 
-// Within is the same client with less patience.
-func (c Client) Within(patience time.Duration) Client {
-	c.patience = patience
+const TerminatingTimeout = terminatingTimeout
+
+// WithTimeout returns a copy of the client with another timeout.
+func (c Client) WithTimeout(timeout time.Duration) Client {
+	c.timeout = timeout
 	return c
 }

@@ -53,7 +53,7 @@ func (c Client) ReportFailure(ctx context.Context, group string, failure Failure
 			return err
 		}
 		if len(body) <= maxRequestBytes {
-			return c.ask(ctx, "POST", "/v1/groups/"+url.PathEscape(group)+"/failure", string(body), shortTimeout, nil)
+			return c.call(ctx, "POST", "/v1/groups/"+url.PathEscape(group)+"/failure", string(body), shortTimeout, nil)
 		}
 		failure.ErrorLines = failure.ErrorLines[len(failure.ErrorLines)/4:]
 	}
@@ -61,6 +61,6 @@ func (c Client) ReportFailure(ctx context.Context, group string, failure Failure
 
 // FirstError returns the error that ended the group's previous epoch.
 func (c Client) FirstError(ctx context.Context, group string) (first FirstError, err error) {
-	err = c.ask(ctx, "GET", "/v1/groups/"+url.PathEscape(group)+"/first-error", "", shortTimeout, &first)
+	err = c.call(ctx, "GET", "/v1/groups/"+url.PathEscape(group)+"/first-error", "", shortTimeout, &first)
 	return first, err
 }

@@ -17,7 +17,7 @@ type Hang struct {
 	Members []Member `json:"members"`
 }
 
-func (h Hang) names(id string) bool {
+func (h Hang) waitsFor(id string) bool {
 	return slices.ContainsFunc(h.Members, func(member Member) bool { return member.ID == id })
 }
 
@@ -37,7 +37,7 @@ func (c Client) Diagnose(ctx context.Context, found Diagnosis) error {
 			return err
 		}
 		if len(body) <= maxRequestBytes {
-			return c.ask(ctx, "POST", "/v1/diagnosis", string(body), c.patience, nil)
+			return c.call(ctx, "POST", "/v1/diagnosis", string(body), c.timeout, nil)
 		}
 		found.Output, found.ErrorLines = found.Output[:len(found.Output)*3/4], found.ErrorLines[len(found.ErrorLines)/4:]
 	}

@@ -21,8 +21,7 @@ type Lifeline struct {
 	held   sync.WaitGroup
 }
 
-// Hold opens a lifeline, and reopens it whenever the agent was away. It returns after the first attempt: a leave must not overtake
-// its lifeline.
+// Hold opens a lifeline, and reopens it whenever the connection is lost. It returns after the first attempt, so that a leave cannot reach the agent before the lifeline does.
 func (c Client) Hold() *Lifeline {
 	l := &Lifeline{client: c}
 	l.open()
@@ -32,14 +31,14 @@ func (c Client) Hold() *Lifeline {
 // Restarting announces that the command is about to be ended, so that the end of its own lifelines is no failure. An agent that
 // misses this burns one more epoch at worst.
 func (l *Lifeline) Restarting() {
-	l.client.ask(context.Background(), "POST", "/v1/restarting", "", shortTimeout, nil)
+	l.client.call(context.Background(), "POST", "/v1/restarting", "", shortTimeout, nil)
 }
 
 // Restarted announces that the command has ended and will start again. Older agents learn that only from a new lifeline.
 func (l *Lifeline) Restarted() {
-	err := l.client.ask(context.Background(), "POST", "/v1/restarted", "", l.client.patience, nil)
-	var refusal Refusal
-	if errors.As(err, &refusal) {
+	err := l.client.call(context.Background(), "POST", "/v1/restarted", "", l.client.timeout, nil)
+	var statusErr StatusError
+	if errors.As(err, &statusErr) {
 		l.Close()
 		l.open()
 	}
@@ -57,8 +56,8 @@ func (l *Lifeline) open() {
 	attempted := make(chan struct{})
 	onAttempt := sync.OnceFunc(func() { close(attempted) })
 	l.held.Go(func() {
-		pause := reconnecting()
-		for l.hold(ctx, pause, onAttempt); pause.Rest(ctx) && ctx.Err() == nil; {
+		pause := reconnectBackoff()
+		for l.hold(ctx, pause, onAttempt); pause.Wait(ctx) && ctx.Err() == nil; {
 			l.hold(ctx, pause, onAttempt)
 		}
 	})
@@ -67,25 +66,25 @@ func (l *Lifeline) open() {
 
 // hold has no deadline once the agent has answered: if the agent dies, the operating system ends the connection.
 func (l *Lifeline) hold(ctx context.Context, pause *backoff.Backoff, onAttempt func()) {
-	a, err := l.client.exchange(context.WithoutCancel(ctx), "GET", "/v1/lifeline", "", l.client.patience)
+	resp, err := l.client.send(context.WithoutCancel(ctx), "GET", "/v1/lifeline", "", l.client.timeout)
 	onAttempt()
 	if err != nil {
 		return
 	}
-	defer a.close()
-	if a.status != 200 {
+	defer resp.close()
+	if resp.status != 200 {
 		return
 	}
-	a.conn.SetDeadline(time.Time{})
+	resp.conn.SetDeadline(time.Time{})
 	pause.Reset()
 	stop := context.AfterFunc(ctx, func() {
-		a.conn.(*net.TCPConn).CloseWrite()
-		a.conn.SetDeadline(time.Now().Add(shortTimeout))
+		resp.conn.(*net.TCPConn).CloseWrite()
+		resp.conn.SetDeadline(time.Now().Add(shortTimeout))
 	})
 	defer stop()
-	io.Copy(io.Discard, a.body)
+	io.Copy(io.Discard, resp.body)
 }
 
-func reconnecting() *backoff.Backoff {
-	return &backoff.Backoff{First: 50 * time.Millisecond, Most: 2 * time.Second}
+func reconnectBackoff() *backoff.Backoff {
+	return &backoff.Backoff{Initial: 50 * time.Millisecond, Max: 2 * time.Second}
 }

@@ -10,8 +10,8 @@ import (
 	"time"
 )
 
-// beatPatience is longer than two of the agent's beats, one every 10 s.
-const beatPatience = 25 * time.Second
+// streamIdleTimeout is longer than two of the agent's keep-alive intervals of 10 s.
+const streamIdleTimeout = 25 * time.Second
 
 // EpochEnd says why an epoch is over for this member. The zero value means that it is not over.
 type EpochEnd struct {
@@ -25,84 +25,84 @@ type EpochEnd struct {
 // Watch returns when that epoch of the group is over, or the context ends. An absent agent does not end the epoch. Each stream
 // begins with a snapshot, so nothing is lost between two streams.
 func (c Client) Watch(ctx context.Context, group string, epoch int64, log func(string)) EpochEnd {
-	pause := reconnecting()
-	away := false
+	pause := reconnectBackoff()
+	disconnected := false
 	for {
-		end, err := c.follow(ctx, group, epoch, func() {
+		end, err := c.readEvents(ctx, group, epoch, func() {
 			pause.Reset()
-			if away {
-				away = false
+			if disconnected {
+				disconnected = false
 				log("the agent is back")
 			}
 		})
 		if end != (EpochEnd{}) || ctx.Err() != nil {
 			return end
 		}
-		if !pause.Rest(ctx) {
+		if !pause.Wait(ctx) {
 			return EpochEnd{}
 		}
-		if !away {
-			away = true
+		if !disconnected {
+			disconnected = true
 			log(fmt.Sprintf("lost the agent; the command keeps running while fusebox-run reconnects: %v", err))
 		}
 	}
 }
 
-// follow reads one stream of events until the epoch is over or the stream is.
-func (c Client) follow(ctx context.Context, group string, epoch int64, heard func()) (EpochEnd, error) {
-	a, err := c.exchange(ctx, "GET", "/v1/events", "", c.patience)
+// readEvents reads one event stream until the epoch is over or the stream ends.
+func (c Client) readEvents(ctx context.Context, group string, epoch int64, onEvent func()) (EpochEnd, error) {
+	resp, err := c.send(ctx, "GET", "/v1/events", "", c.timeout)
 	if err != nil {
 		return EpochEnd{}, err
 	}
-	defer a.close()
-	if a.status != 200 {
-		return EpochEnd{}, fmt.Errorf("events: status %d", a.status)
+	defer resp.close()
+	if resp.status != 200 {
+		return EpochEnd{}, fmt.Errorf("events: status %d", resp.status)
 	}
-	lines := bufio.NewScanner(a.body)
+	lines := bufio.NewScanner(resp.body)
 	lines.Buffer(nil, maxBodyBytes)
 	name, self := "", ""
 	for lines.Scan() {
-		a.conn.SetDeadline(time.Now().Add(beatPatience))
+		resp.conn.SetDeadline(time.Now().Add(streamIdleTimeout))
 		field, value, _ := strings.Cut(lines.Text(), ": ")
 		switch field {
 		case "event":
 			name = value
 		case "data":
-			heard()
-			state := stateIn(name, value)
-			if end := endIn(state, group, epoch); end != (EpochEnd{}) {
+			onEvent()
+			state := parseEvent(name, value)
+			if end := findEpochEnd(state, group, epoch); end != (EpochEnd{}) {
 				return end, nil
 			}
 			self = cmp.Or(state.Self.ID, self)
-			for _, now := range state.Groups {
-				if now.Name == group && now.Hang.names(self) && c.OnHang != nil {
-					go c.OnHang(ctx, now.Hang)
+			for _, current := range state.Groups {
+				if current.Name == group && current.Hang.waitsFor(self) && c.OnHang != nil {
+					go c.OnHang(ctx, current.Hang)
 				}
 			}
 		}
 	}
-	return EpochEnd{}, unexpected(lines.Err())
+	return EpochEnd{}, unexpectedEOF(lines.Err())
 }
 
-func endIn(state Groups, group string, epoch int64) EpochEnd {
+func findEpochEnd(state Groups, group string, epoch int64) EpochEnd {
 	for _, removal := range state.Removed {
 		if removal.Group == group {
 			return EpochEnd{Reason: removal.Reason, Removed: true}
 		}
 	}
-	for _, now := range state.Groups {
-		if now.Name == group && now.Epoch > epoch {
-			return EpochEnd{Reason: fmt.Sprintf("epoch %d has begun", now.Epoch)}
+	for _, current := range state.Groups {
+		if current.Name == group && current.Epoch > epoch {
+			return EpochEnd{Reason: fmt.Sprintf("epoch %d has begun", current.Epoch)}
 		}
-		if now.Name == group && now.Epoch == epoch && now.Fuse == "Burnt" {
-			return EpochEnd{Reason: now.Cause.String(), ByLeave: now.Cause.Verdict == "Left"}
+		if current.Name == group && current.Epoch == epoch && current.Fuse == "Burnt" {
+			return EpochEnd{Reason: current.Cause.String(), ByLeave: current.Cause.Verdict == "Left"}
 		}
 	}
 	return EpochEnd{}
 }
 
-// stateIn returns what an event says about fuses, hangs and removals.
-func stateIn(event, data string) Groups {
+// parseEvent returns what an event says about fuses, hangs and removals.
+func parseEvent(event, data string) Groups {
 	var groups Groups
 	var group Group
 	switch event {

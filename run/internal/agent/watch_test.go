@@ -42,33 +42,33 @@ func TestAnEpochIsOver(t *testing.T) {
 }
 
 func TestNothingIsOverWhileTheAgentIsAway(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	var said []string
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	var response []string
 	log := func(line string) {
-		said = append(said, line)
+		response = append(response, line)
 		if line == "the agent is back" {
-			beside.Burn("Unreachable")
+			fake.Burn("Unreachable")
 		} else {
-			beside.Return()
+			fake.AcceptConnections()
 		}
 	}
-	beside.GoAway()
+	fake.DropConnections()
 
-	reason := client(t, beside.Endpoint).Watch(t.Context(), "team/trainer", 4, log).Reason
+	reason := client(t, fake.Endpoint).Watch(t.Context(), "team/trainer", 4, log).Reason
 
-	if reason != "Unreachable" || len(said) != 2 || !slices.Contains(said, "the agent is back") {
-		t.Fatalf("%s, %q", reason, said)
+	if reason != "Unreachable" || len(response) != 2 || !slices.Contains(response, "the agent is back") {
+		t.Fatalf("%s, %q", reason, response)
 	}
 }
 
 func TestALifelineIsOpenedAgainWhenTheAgentWasAway(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	beside.GoAway()
-	line := client(t, beside.Endpoint).Hold()
-	beside.Return()
-	beside.Until(t, "lifeline opened")
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	fake.DropConnections()
+	line := client(t, fake.Endpoint).Hold()
+	fake.AcceptConnections()
+	fake.AwaitCall(t, "lifeline opened")
 
 	line.Close()
 
-	beside.Until(t, "lifeline closed")
+	fake.AwaitCall(t, "lifeline closed")
 }

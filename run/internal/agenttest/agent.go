@@ -1,4 +1,4 @@
-// Package agenttest stands for an agent: its local API, and what a test wants the group to do.
+// Package agenttest provides a fake agent: it serves the local API, and a test controls the state of its group.
 package agenttest
 
 import (
@@ -17,15 +17,15 @@ import (
 	"fusebox.dev/run/internal/agent"
 )
 
-// Agent is one whose group a test moves on.
+// Agent is a fake agent.
 type Agent struct {
 	Endpoint string
 
 	mutex   sync.Mutex
 	changed chan struct{}
 	groups  agent.Groups
-	away    bool
-	story   []string
+	dropping    bool
+	calls   []string
 	old     atomic.Bool
 	first   agent.FirstError
 }
@@ -42,8 +42,8 @@ func Start(t testing.TB, groups ...agent.Group) *Agent {
 	return a
 }
 
-// Nobody is an endpoint that refuses connections: a port that the test holds until its end, and does not listen on.
-func Nobody(t testing.TB) string {
+// RefusingEndpoint returns an endpoint that refuses connections until the test ends.
+func RefusingEndpoint(t testing.TB) string {
 	socket, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM|syscall.SOCK_CLOEXEC, 0)
 	if err != nil {
 		t.Fatal(err)
@@ -59,8 +59,8 @@ func Nobody(t testing.TB) string {
 	return fmt.Sprintf("http://127.0.0.1:%d", bound.(*syscall.SockaddrInet4).Port)
 }
 
-// Trio is a whole group of three, of which this pod is the second.
-func Trio(epoch int64) agent.Group {
+// GroupOfThree returns an intact group of three members, in which this pod has rank 1.
+func GroupOfThree(epoch int64) agent.Group {
 	return agent.Group{Name: "team/trainer", Epoch: epoch, Fuse: "Intact", Members: []agent.Member{
 		{ID: "c", Name: "trainer-10", Address: "127.0.0.10:7946", JoinedRevision: 1},
 		{ID: "b", Name: "trainer-2", Address: "127.0.0.2:7946", JoinedRevision: 1, Self: true},
@@ -68,8 +68,8 @@ func Trio(epoch int64) agent.Group {
 	}}
 }
 
-// Become is what the group is from now on.
-func (a *Agent) Become(group agent.Group) {
+// SetGroup replaces the agent's groups with this one.
+func (a *Agent) SetGroup(group agent.Group) {
 	a.change("", func() { a.groups.Groups, a.groups.Removed = []agent.Group{group}, nil })
 }
 
@@ -88,11 +88,11 @@ func (a *Agent) Hang() {
 	})
 }
 
-// Downgrade makes the agent one of a release that does not know of a command's restarts.
+// Downgrade makes the agent behave like a release without /v1/restarting and /v1/restarted.
 func (a *Agent) Downgrade() { a.old.Store(true) }
 
-// Reform begins the next epoch whenever one has burnt, as the operator does.
-func (a *Agent) Reform(t testing.TB) {
+// AutoAdvanceEpochs begins the next epoch whenever one has burnt, as the operator does.
+func (a *Agent) AutoAdvanceEpochs(t testing.TB) {
 	done := make(chan struct{})
 	t.Cleanup(func() { close(done) })
 	go func() {
@@ -101,7 +101,7 @@ func (a *Agent) Reform(t testing.TB) {
 			changed, group := a.changed, a.groups.Groups[0]
 			a.mutex.Unlock()
 			if group.Fuse == "Burnt" {
-				a.Become(Trio(group.Epoch + 1))
+				a.SetGroup(GroupOfThree(group.Epoch + 1))
 				continue
 			}
 			select {
@@ -118,23 +118,23 @@ func (a *Agent) Burn(verdict string) {
 	a.change("", func() { a.groups.Groups[0].Fuse, a.groups.Groups[0].Cause.Verdict = "Burnt", verdict })
 }
 
-// GoAway is for an agent that hangs up on whoever asks, until it returns.
-func (a *Agent) GoAway() { a.change("", func() { a.away = true }) }
+// DropConnections makes the agent close each new connection without an answer.
+func (a *Agent) DropConnections() { a.change("", func() { a.dropping = true }) }
 
-// Return ends that.
-func (a *Agent) Return() { a.change("", func() { a.away = false }) }
+// AcceptConnections undoes DropConnections.
+func (a *Agent) AcceptConnections() { a.change("", func() { a.dropping = false }) }
 
-// Leaving is an agent that took its leave before.
-func (a *Agent) Leaving() { a.change("", func() { a.groups.Leaving = true }) }
+// SetLeaving makes the agent report that this member has already left.
+func (a *Agent) SetLeaving() { a.change("", func() { a.groups.Leaving = true }) }
 
-// Story is what the application said so far.
-func (a *Agent) Story() []string {
+// Calls returns one line for each call with an effect so far, such as "left".
+func (a *Agent) Calls() []string {
 	a.mutex.Lock()
 	defer a.mutex.Unlock()
-	return append([]string{}, a.story...)
+	return append([]string{}, a.calls...)
 }
 
-// Until waits for a line of the story.
+// Until waits for a line of the calls.
 func (a *Agent) Until(t testing.TB, line string) {
 	t.Helper()
 	a.UntilTimes(t, line, 1)
@@ -143,24 +143,24 @@ func (a *Agent) Until(t testing.TB, line string) {
 // UntilTimes waits until it is there so often.
 func (a *Agent) UntilTimes(t testing.TB, line string, times int) {
 	t.Helper()
-	late := time.After(30 * time.Second)
+	timedOut := time.After(30 * time.Second)
 	for {
 		a.mutex.Lock()
-		changed, story := a.changed, a.story
+		changed, calls := a.changed, a.calls
 		a.mutex.Unlock()
-		said := 0
-		for _, one := range story {
+		request := 0
+		for _, one := range calls {
 			if one == line {
-				said++
+				request++
 			}
 		}
-		if said >= times {
+		if request >= times {
 			return
 		}
 		select {
 		case <-changed:
-		case <-late:
-			t.Fatalf("no %q in %q", line, story)
+		case <-timedOut:
+			t.Fatalf("no %q in %q", line, calls)
 		}
 	}
 }
@@ -170,7 +170,7 @@ func (a *Agent) change(line string, change func()) {
 	defer a.mutex.Unlock()
 	change()
 	if line != "" {
-		a.story = append(a.story, line)
+		a.calls = append(a.calls, line)
 	}
 	close(a.changed)
 	a.changed = make(chan struct{})
@@ -226,22 +226,22 @@ func (a *Agent) handler() http.Handler {
 		w.WriteHeader(204)
 	})
 	routes.HandleFunc("POST /v1/groups/{name}/signal", func(w http.ResponseWriter, r *http.Request) {
-		var said struct {
+		var request struct {
 			Reason string
 			Epoch  int64
 		}
-		json.NewDecoder(r.Body).Decode(&said)
-		a.change(fmt.Sprintf("burnt %d: %s", said.Epoch, said.Reason), func() { a.groups.Groups[0].Fuse = "Burnt" })
-		json.NewEncoder(w).Encode(agent.Group{Cause: agent.Cause{Detail: said.Reason}})
+		json.NewDecoder(r.Body).Decode(&request)
+		a.change(fmt.Sprintf("burnt %d: %s", request.Epoch, request.Reason), func() { a.groups.Groups[0].Fuse = "Burnt" })
+		json.NewEncoder(w).Encode(agent.Group{Cause: agent.Cause{Detail: request.Reason}})
 	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		a.mutex.Lock()
-		away := a.away
+		dropping := a.dropping
 		a.mutex.Unlock()
-		if away {
+		if dropping {
 			panic(http.ErrAbortHandler)
 		}
-		// Every request names the client, so that each test of a call is one of this header, too.
+		// All tests that use this agent thereby check that the client sends the header.
 		if client := r.Header.Get("Fusebox-Client"); client != "run" {
 			w.WriteHeader(403)
 			fmt.Fprintf(w, `{"error":"the header Fusebox-Client is %q"}`, client)
@@ -251,7 +251,7 @@ func (a *Agent) handler() http.Handler {
 	})
 }
 
-// failure takes each report for the first error of its epoch, at step 7, and counts repeats as the operator does.
+// failure treats each report as the first error of its epoch, at step 7, and counts repeats as the operator does.
 func (a *Agent) failure(w http.ResponseWriter, r *http.Request) {
 	var failure agent.Failure
 	json.NewDecoder(r.Body).Decode(&failure)
@@ -270,8 +270,8 @@ func (a *Agent) failure(w http.ResponseWriter, r *http.Request) {
 
 func (a *Agent) await(w http.ResponseWriter, r *http.Request) {
 	epoch, _ := strconv.ParseInt(r.FormValue("epoch"), 10, 64)
-	patience, _ := time.ParseDuration(r.FormValue("timeoutMilliseconds") + "ms")
-	late := time.After(patience)
+	timeout, _ := time.ParseDuration(r.FormValue("timeoutMilliseconds") + "ms")
+	timedOut := time.After(timeout)
 	for {
 		a.mutex.Lock()
 		changed, groups := a.changed, slices.Clone(a.groups.Groups)
@@ -286,7 +286,7 @@ func (a *Agent) await(w http.ResponseWriter, r *http.Request) {
 		case <-changed:
 		case <-r.Context().Done():
 			return
-		case <-late:
+		case <-timedOut:
 			w.WriteHeader(504)
 			fmt.Fprint(w, `{"error":"it is Forming"}`)
 			return

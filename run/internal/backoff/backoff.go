@@ -1,4 +1,4 @@
-// Package backoff spaces out what is tried again.
+// Package backoff spaces out retries.
 package backoff
 
 import (
@@ -7,24 +7,24 @@ import (
 	"time"
 )
 
-// Backoff doubles the time between tries, from First to Most.
+// Backoff doubles the delay between attempts, from Initial to Max.
 type Backoff struct {
-	First, Most time.Duration
-	tries       int
+	Initial, Max time.Duration
+	attempts       int
 }
 
-// Next is the time until the next try, a fifth more or less by chance, so that members that failed together do not come back together.
+// Next returns the next delay. It has a jitter of 20 %, so that members that failed together do not retry together.
 func (b *Backoff) Next() time.Duration {
-	wait := min(b.First<<min(b.tries, 20), b.Most)
-	b.tries++
+	wait := min(b.Initial<<min(b.attempts, 20), b.Max)
+	b.attempts++
 	return wait + time.Duration((rand.Float64()-0.5)*0.4*float64(wait))
 }
 
-// Reset is for after a success.
-func (b *Backoff) Reset() { b.tries = 0 }
+// Reset returns to the initial delay. Call it after a success.
+func (b *Backoff) Reset() { b.attempts = 0 }
 
-// Rest waits until the next try, or until the context ends. It says whether to try.
-func (b *Backoff) Rest(ctx context.Context) bool {
+// Wait sleeps for the next delay. It returns false if the context ends first.
+func (b *Backoff) Wait(ctx context.Context) bool {
 	select {
 	case <-ctx.Done():
 		return false

@@ -6,7 +6,7 @@ import (
 )
 
 func TestPausesDoubleUpToTheMost(t *testing.T) {
-	pause := Backoff{First: time.Second, Most: 5 * time.Second}
+	pause := Backoff{Initial: time.Second, Max: 5 * time.Second}
 	for range 2 {
 		for _, about := range []time.Duration{1, 2, 4, 5, 5} {
 			if next := pause.Next(); next < about*800*time.Millisecond || next > about*1200*time.Millisecond {

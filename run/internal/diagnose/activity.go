@@ -9,13 +9,13 @@ import (
 	"time"
 )
 
-// watchTime is how long the processor time of a command is measured.
-const watchTime = 300 * time.Millisecond
+// cpuSampleTime is how long the processor time of a command is measured.
+const cpuSampleTime = 300 * time.Millisecond
 
 const waitsForChild = "waiting for a child process"
 
-// waits maps a part of the name of the kernel function in which a thread sleeps to its meaning. The first match counts.
-var waits = [][2]string{
+// waitReasons maps a part of the name of the kernel function in which a thread sleeps to its meaning. The first match counts.
+var waitReasons = [][2]string{
 	{"pipe_read", "blocked reading a pipe"},
 	{"pipe_write", "blocked writing to a pipe"},
 	{"pipe_wait", "blocked on a pipe"},
@@ -32,37 +32,37 @@ var waits = [][2]string{
 }
 
 // Inspect finds the process that does the command's work: the one with the most processor time, since launchers and shells use little.
-// The activity of its main thread completes "It is ...", and is empty if /proc does not tell.
+// The activity of its main thread completes "It is ...", and is empty if /proc does not show it.
 func Inspect(pids []int) (worker int, activity string) {
-	most := int64(-1)
+	maxTicks := int64(-1)
 	for _, pid := range pids {
 		state, ticks := stat(pid)
 		if state == "T" || state == "t" {
 			return pid, "stopped by a signal or a debugger"
 		}
-		if state != "" && ticks > most && (len(pids) == 1 || wait(pid) != waitsForChild) {
-			worker, most = pid, ticks
+		if state != "" && ticks > maxTicks && (len(pids) == 1 || waitReason(pid) != waitsForChild) {
+			worker, maxTicks = pid, ticks
 		}
 	}
 	if worker == 0 {
 		return 0, ""
 	}
 	begun := time.Now()
-	time.Sleep(watchTime)
+	time.Sleep(cpuSampleTime)
 	switch state, ticks := stat(worker); state {
 	case "R":
 		// A tick is a hundredth of a second, so ticks per second are percent.
-		return worker, fmt.Sprintf("running at %.0f %% CPU", float64(ticks-most)/time.Since(begun).Seconds())
+		return worker, fmt.Sprintf("running at %.0f %% CPU", float64(ticks-maxTicks)/time.Since(begun).Seconds())
 	case "D":
 		return worker, "blocked in the kernel, as by a disk, a network file system or a driver"
 	default:
-		return worker, wait(worker)
+		return worker, waitReason(worker)
 	}
 }
 
-func wait(pid int) string {
+func waitReason(pid int) string {
 	function, _ := os.ReadFile(fmt.Sprintf("/proc/%d/wchan", pid))
-	for _, known := range waits {
+	for _, known := range waitReasons {
 		if strings.Contains(string(function), known[0]) {
 			return known[1]
 		}

@@ -15,7 +15,7 @@ import (
 	"fusebox.dev/run/internal/standalone"
 )
 
-// Options are how to run, checked.
+// Options is the validated command line.
 type Options struct {
 	// Group may be empty where the pod is in one group only.
 	Group         string
@@ -26,7 +26,7 @@ type Options struct {
 	Grace         time.Duration
 	Restarts      int
 	GiveUpAfter   int
-	TakesJoiners  bool
+	ContinueOnJoin  bool
 	AgentOptional bool
 	Warm          bool
 	OnHang        string
@@ -34,9 +34,9 @@ type Options struct {
 	// PreStop is whether to tell the agent that the pod terminates, and to run no command.
 	PreStop bool
 	Version bool
-	// Members has no hosts in Kubernetes.
+	// Members.Hosts is nil without --members.
 	Members  standalone.Settings
-	Dialects ranks.Dialects
+	Conventions ranks.Conventions
 	Command  []string
 }
 
@@ -75,7 +75,7 @@ The command gets FUSEBOX_EPOCH, FUSEBOX_RANK, FUSEBOX_WORLD_SIZE, FUSEBOX_MEMBER
 The agent is at FUSEBOX_ENDPOINT, or http://127.0.0.1:7117. Exit codes are the command's; 125 is a failure of fusebox-run.
 `
 
-// Parse reads the words behind the program's name. With flag.ErrHelp the usage has been written.
+// Parse reads the arguments after the program's name. It returns flag.ErrHelp after it has written the usage to out.
 func Parse(words []string, environment func(string) string, out io.Writer) (Options, error) {
 	o := Options{Endpoint: environment("FUSEBOX_ENDPOINT")}
 	if o.Endpoint == "" {
@@ -84,9 +84,9 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	flags := flag.NewFlagSet("fusebox-run", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	flags.StringVar(&o.Group, "group", environment("FUSEBOX_GROUP"), "")
-	flags.BoolVar(&o.Dialects.Torch, "torchrun", false, "")
-	flags.IntVar(&o.Dialects.MasterPort, "master-port", 29500, "")
-	flags.BoolVar(&o.Dialects.OpenMPI, "openmpi", false, "")
+	flags.BoolVar(&o.Conventions.Torch, "torchrun", false, "")
+	flags.IntVar(&o.Conventions.MasterPort, "master-port", 29500, "")
+	flags.BoolVar(&o.Conventions.OpenMPI, "openmpi", false, "")
 	flags.IntVar(&o.Restarts, "restarts", 5, "")
 	flags.IntVar(&o.GiveUpAfter, "give-up-after", 0, "")
 	durationVar(flags, &o.Grace, "grace", 5*time.Second)
@@ -114,7 +114,7 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 		return o, fmt.Errorf("%v (see --help)", err)
 	}
 	o.Command = flags.Args()
-	o.TakesJoiners = *onJoin == "continue"
+	o.ContinueOnJoin = *onJoin == "continue"
 	o.Members.Agent = cmp.Or(environment("FUSEBOX_AGENT"), "fusebox-agent")
 	switch {
 	case o.Version:
@@ -125,8 +125,8 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 		return o, errors.New("a command is missing (see --help)")
 	case *onJoin != "burn" && *onJoin != "continue":
 		return o, fmt.Errorf("--on-join must be burn or continue, not %q", *onJoin)
-	case o.Dialects.MasterPort < 1 || o.Dialects.MasterPort > 65535:
-		return o, fmt.Errorf("--master-port must be from 1 to 65535, not %d", o.Dialects.MasterPort)
+	case o.Conventions.MasterPort < 1 || o.Conventions.MasterPort > 65535:
+		return o, fmt.Errorf("--master-port must be from 1 to 65535, not %d", o.Conventions.MasterPort)
 	case o.Restarts < 0:
 		return o, fmt.Errorf("--restarts must be at least 0, not %d", o.Restarts)
 	case o.GiveUpAfter < 0 || o.GiveUpAfter > maxGiveUpAfter:

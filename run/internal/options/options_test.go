@@ -20,7 +20,7 @@ func TestTheCommandIsWhatFollows(t *testing.T) {
 		{"--torchrun", "python", "-u", "--grace"},
 	} {
 		o, err := parse(words...)
-		if err != nil || !o.Dialects.Torch || !slices.Equal(o.Command, []string{"python", "-u", "--grace"}) {
+		if err != nil || !o.Conventions.Torch || !slices.Equal(o.Command, []string{"python", "-u", "--grace"}) {
 			t.Errorf("%q: %+v, %v", words, o, err)
 		}
 	}
@@ -67,7 +67,7 @@ func TestTheUsageNamesEveryOptionWithItsDefault(t *testing.T) {
 		t.Fatal(err)
 	}
 	o, _ := parse("true")
-	if o.Restarts != 5 || o.Grace != 5*time.Second || o.Wait != 10*time.Minute || o.Dialects.MasterPort != 29500 || o.TakesJoiners {
+	if o.Restarts != 5 || o.Grace != 5*time.Second || o.Wait != 10*time.Minute || o.Conventions.MasterPort != 29500 || o.ContinueOnJoin {
 		t.Errorf("%+v", o)
 	}
 	for _, said := range []string{"itself (5)", "burns (5s)", "each epoch (10m)", "MASTER_PORT (29500)"} {

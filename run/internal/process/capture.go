@@ -12,20 +12,20 @@ const maxCapturedBytes = 256 << 10
 
 // Capture runs a shell command beside the command, and returns its output. At the timeout or the size limit, its processes are killed.
 func (h *Host) Capture(script string, environment []string, timeout time.Duration) (string, error) {
-	nothing, err := os.Open(os.DevNull)
+	devNull, err := os.Open(os.DevNull)
 	if err != nil {
 		return "", err
 	}
-	defer nothing.Close()
+	defer devNull.Close()
 	from, to, err := os.Pipe()
 	if err != nil {
 		return "", err
 	}
 	defer from.Close()
-	// The host collects every child, so os/exec could not wait for this one.
+	// The host reaps every child, so os/exec could not wait for this one.
 	h.mutex.Lock()
 	pid, err := syscall.ForkExec("/bin/sh", []string{"sh", "-c", script}, &syscall.ProcAttr{
-		Env: environment, Files: []uintptr{nothing.Fd(), to.Fd(), to.Fd()}, Sys: &syscall.SysProcAttr{Setpgid: true},
+		Env: environment, Files: []uintptr{devNull.Fd(), to.Fd(), to.Fd()}, Sys: &syscall.SysProcAttr{Setpgid: true},
 	})
 	h.mutex.Unlock()
 	to.Close()

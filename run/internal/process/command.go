@@ -12,14 +12,14 @@ import (
 
 const (
 	setChildSubreaper = 36
-	// killPatience is the time after which a process that SIGKILL does not end hangs in the kernel.
-	killPatience = 10 * time.Second
+	// killTimeout is how long a process may survive SIGKILL before it counts as stuck in the kernel.
+	killTimeout = 10 * time.Second
 )
 
-// ErrUnkillable is what remains when a process does not even end by SIGKILL.
+// ErrUnkillable means that a process has survived SIGKILL.
 var ErrUnkillable = errors.New("a process of the command hangs in the kernel and cannot be killed")
 
-// Host starts commands, and collects every process that ends below this one, as process 1 of a container must.
+// Host starts commands, and reaps every descendant that ends, as process 1 of a container must.
 type Host struct {
 	// KeptErrorLines is how many lines ErrorLines returns. With 0, or on a terminal, the command writes to standard error itself.
 	KeptErrorLines int
@@ -27,13 +27,13 @@ type Host struct {
 	mutex sync.Mutex
 	// onOrphanExit may be nil.
 	onOrphanExit func(pid int, status syscall.WaitStatus)
-	// pid is that of the command, until it is collected.
+	// pid is the command's pid, or 0 once it is reaped.
 	pid    int
 	ended  chan int
 	reaped chan struct{}
-	// spared are the processes that ran before, as when a shell script became this process by exec.
-	spared map[int]bool
-	// terminal is whether commands may read from a terminal: then they stay in this process group, and the terminal's keys reach both.
+	// preexisting are the descendants that ran before NewHost, as when a shell script ends with exec fusebox-run. They are no part of the command.
+	preexisting map[int]bool
+	// terminal is whether commands may read from a terminal. They then stay in this process group, so Ctrl-C reaches both them and this process.
 	terminal bool
 	// witness is nil without a terminal.
 	witness *witness
@@ -41,15 +41,15 @@ type Host struct {
 	tail *tail
 }
 
-// NewHost makes this process the parent of all that is orphaned below it.
+// NewHost makes this process the subreaper, which adopts all orphaned descendants.
 func NewHost() *Host {
 	syscall.RawSyscall(syscall.SYS_PRCTL, setChildSubreaper, 1, 0)
-	h := &Host{reaped: make(chan struct{}, 1), spared: map[int]bool{}, terminal: isTerminal(0) || hasControllingTerminal()}
+	h := &Host{reaped: make(chan struct{}, 1), preexisting: map[int]bool{}, terminal: isTerminal(0) || hasControllingTerminal()}
 	if h.terminal {
 		h.witness = startWitness()
 	}
-	for _, one := range descendants(os.Getpid(), nil) {
-		h.spared[one.pid] = true
+	for _, child := range descendants(os.Getpid(), nil) {
+		h.preexisting[child.pid] = true
 	}
 	children := make(chan os.Signal, 1)
 	signal.Notify(children, syscall.SIGCHLD)
@@ -61,15 +61,14 @@ func NewHost() *Host {
 	return h
 }
 
-// OnOrphanExit sets a function that is called for each collected process other than the command. It must not block.
+// OnOrphanExit sets a function that is called for each reaped process other than the command. It must not block.
 func (h *Host) OnOrphanExit(exited func(pid int, status syscall.WaitStatus)) {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
 	h.onOrphanExit = exited
 }
 
-// Start runs that file; its exit code comes on the channel, 128 + n after signal n. It ends if this process is killed. Call it from one
-// locked thread that lives as long as the process: the kernel takes the thread's end for the parent's.
+// Start runs the file, and returns a channel for its exit code, which is 128 + n after signal n. The command is killed when the calling thread ends, so call Start from a locked thread that lives as long as the process.
 func (h *Host) Start(file string, arguments, environment []string) (<-chan int, error) {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
@@ -92,7 +91,7 @@ func (h *Host) Start(file string, arguments, environment []string) (<-chan int, 
 	}
 	pid, err := syscall.ForkExec(file, arguments, attributes)
 	if err == syscall.ENOEXEC && isText(file) {
-		pid, err = syscall.ForkExec(shell, byShell(file, arguments), attributes)
+		pid, err = syscall.ForkExec(shell, shellArguments(file, arguments), attributes)
 	}
 	if err != nil {
 		return nil, startError(file, err)
@@ -101,44 +100,44 @@ func (h *Host) Start(file string, arguments, environment []string) (<-chan int, 
 	return h.ended, nil
 }
 
-// Become runs that file in place of this process. It returns only if that fails.
-func Become(file string, arguments, environment []string) error {
+// Exec replaces this process with the file. It returns only if that fails.
+func Exec(file string, arguments, environment []string) error {
 	err := syscall.Exec(file, arguments, environment)
 	if err == syscall.ENOEXEC && isText(file) {
-		err = syscall.Exec(shell, byShell(file, arguments), environment)
+		err = syscall.Exec(shell, shellArguments(file, arguments), environment)
 	}
 	return startError(file, err)
 }
 
 // Signal passes a signal on to the command, as if it had been sent there.
 func (h *Host) Signal(received os.Signal) {
-	fromKeys := received == syscall.SIGINT || received == syscall.SIGQUIT
-	if fromKeys && h.witness != nil && h.witness.gotItToo() {
+	fromKeyboard := received == syscall.SIGINT || received == syscall.SIGQUIT
+	if fromKeyboard && h.witness != nil && h.witness.sawSignal() {
 		return
 	}
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
 	if h.pid > 0 {
 		syscall.Kill(h.pid, received.(syscall.Signal))
-		if fromKeys || received == syscall.SIGTERM || received == syscall.SIGHUP {
+		if fromKeyboard || received == syscall.SIGTERM || received == syscall.SIGHUP {
 			// A stopped command would never act on it.
 			syscall.Kill(h.pid, syscall.SIGCONT)
 		}
 	}
 }
 
-// End ends whatever is left of the command: SIGTERM, and after the grace SIGKILL.
+// End sends SIGTERM to all remaining processes of the command, and SIGKILL after the grace period.
 func (h *Host) End(grace time.Duration) error {
 	if h.tail != nil {
-		defer h.tail.drain(drainPatience)
+		defer h.tail.drain(drainTimeout)
 	}
 	h.signalAll(syscall.SIGTERM)
-	killing := time.After(grace)
-	for h.isAnyLeft() {
+	graceOver := time.After(grace)
+	for h.anyRunning() {
 		select {
 		case <-h.reaped:
 			continue
-		case <-killing:
+		case <-graceOver:
 		}
 		return h.kill()
 	}
@@ -147,8 +146,8 @@ func (h *Host) End(grace time.Duration) error {
 
 // kill repeats SIGKILL, because a process may start others while it is being killed.
 func (h *Host) kill() error {
-	for begun := time.Now(); h.isAnyLeft(); {
-		if time.Since(begun) > killPatience {
+	for begun := time.Now(); h.anyRunning(); {
+		if time.Since(begun) > killTimeout {
 			return ErrUnkillable
 		}
 		h.signalAll(syscall.SIGKILL)
@@ -161,12 +160,12 @@ func (h *Host) kill() error {
 }
 
 // Running returns the number of the command's processes that have not ended.
-func (h *Host) Running() int { return len(h.left()) }
+func (h *Host) Running() int { return len(h.running()) }
 
 // Processes returns the pids of the command's processes, parents first.
 func (h *Host) Processes() (pids []int) {
-	for _, one := range h.left() {
-		pids = append(pids, one.pid)
+	for _, child := range h.running() {
+		pids = append(pids, child.pid)
 	}
 	return pids
 }
@@ -191,41 +190,41 @@ func (h *Host) Traceback() (at time.Time, lines string) {
 	return h.tail.traceback(h.KeptErrorLines, time.Now())
 }
 
-// AwaitOutput gives the last output of a command that has just ended a moment to be read.
+// AwaitOutput waits briefly until the last output of a command that has just ended has been read.
 func (h *Host) AwaitOutput() {
 	if h.tail != nil {
-		h.tail.drain(outputPatience)
+		h.tail.drain(lastOutputTimeout)
 	}
 }
 
-func (h *Host) isAnyLeft() bool {
-	return len(h.left()) > 0
+func (h *Host) anyRunning() bool {
+	return len(h.running()) > 0
 }
 
-func (h *Host) left() []relative {
+func (h *Host) running() []descendant {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
-	return descendants(os.Getpid(), h.spared)
+	return descendants(os.Getpid(), h.preexisting)
 }
 
-// signalAll reaches groups at once, so that none of their processes gets away by starting another.
-func (h *Host) signalAll(which syscall.Signal) {
-	told := map[int]bool{}
-	for _, one := range h.left() {
-		if one.proxy && which == syscall.SIGTERM {
+// signalAll signals whole process groups where it can, so that a process cannot escape by forking.
+func (h *Host) signalAll(number syscall.Signal) {
+	signalled := map[int]bool{}
+	for _, child := range h.running() {
+		if child.proxy && number == syscall.SIGTERM {
 			// Its successor would get the signal twice.
 			continue
 		}
-		if one.group == syscall.Getpgrp() {
-			syscall.Kill(one.pid, which)
-		} else if !told[one.group] {
-			told[one.group] = true
-			syscall.Kill(-one.group, which)
+		if child.group == syscall.Getpgrp() {
+			syscall.Kill(child.pid, number)
+		} else if !signalled[child.group] {
+			signalled[child.group] = true
+			syscall.Kill(-child.group, number)
 		}
 	}
 }
 
-// reap collects what has ended. The lock keeps it from a process that is only being started.
+// reap reaps all children that have ended. The lock keeps it from reaping a command before Start has stored its pid.
 func (h *Host) reap() {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
@@ -238,7 +237,7 @@ func (h *Host) reap() {
 		if pid <= 0 {
 			break
 		}
-		delete(h.spared, pid)
+		delete(h.preexisting, pid)
 		if pid == h.pid {
 			h.pid = 0
 			h.ended <- exitCode(status)

@@ -10,7 +10,7 @@ import (
 	"syscall"
 )
 
-// Exit codes of a shell for what could not be started.
+// The exit codes that a shell uses for a command that it cannot start.
 const (
 	exitNotExecutable = 126
 	exitNotFound      = 127
@@ -24,10 +24,10 @@ type StartError struct {
 
 func (e StartError) Error() string { return e.Reason }
 
-// Find is the file that a shell would run for that name.
+// Find returns the file that a shell would run for the name.
 func Find(name, path string) (string, error) {
 	if strings.Contains(name, "/") {
-		return name, runnable(name)
+		return name, checkExecutable(name)
 	}
 	var found error = StartError{exitNotFound, name + ": command not found"}
 	for _, folder := range filepath.SplitList(path) {
@@ -35,7 +35,7 @@ func Find(name, path string) (string, error) {
 			break
 		}
 		file := filepath.Join(folder, name)
-		err := runnable(file)
+		err := checkExecutable(file)
 		if err == nil {
 			return file, nil
 		}
@@ -48,12 +48,12 @@ func Find(name, path string) (string, error) {
 
 const shell = "/bin/sh"
 
-// byShell returns the arguments with which a shell runs a script that has no #! line, as execvp does.
-func byShell(file string, arguments []string) []string {
+// shellArguments returns the arguments with which a shell runs a script that has no #! line, as execvp does.
+func shellArguments(file string, arguments []string) []string {
 	return append([]string{"sh", file}, arguments[1:]...)
 }
 
-// isText tells a script from a program for another processor.
+// isText distinguishes a script from a binary for another architecture.
 func isText(file string) bool {
 	opened, err := os.Open(file)
 	if err != nil {
@@ -65,7 +65,7 @@ func isText(file string) bool {
 	return !bytes.ContainsRune(start[:n], 0)
 }
 
-func runnable(file string) error {
+func checkExecutable(file string) error {
 	info, err := os.Stat(file)
 	if err != nil {
 		return startError(file, err)

@@ -64,7 +64,7 @@ func TestExitCodesAreThoseOfAShell(t *testing.T) {
 
 func TestACommandIsEndedWhole(t *testing.T) {
 	for name, script := range map[string]string{
-		"that ends when told to":        `echo $$ >>$OUT; exec sleep 1000`,
+		"that ends when signalled to":        `echo $$ >>$OUT; exec sleep 1000`,
 		"that ignores it":               `trap "" TERM; echo $$ >>$OUT; while :; do sleep 1000; done`,
 		"with children":                 `sh -c 'echo $$ >>$OUT; exec sleep 1000' & wait`,
 		"with one in a session of its":  `setsid sh -c 'trap "" TERM; echo $$ >>$OUT; while :; do sleep 1000; done' & wait`,
@@ -81,8 +81,8 @@ func TestACommandIsEndedWhole(t *testing.T) {
 			}
 
 			<-exited
-			if host.isAnyLeft() {
-				t.Errorf("%v are left", host.left())
+			if host.anyRunning() {
+				t.Errorf("%v are left", host.running())
 			}
 			// Collected, too: no zombie stays.
 			eventually(t, pid+" is gone", func() bool {
@@ -131,9 +131,9 @@ func TestSignalsArePassedOn(t *testing.T) {
 func TestWhoWasHereBeforeIsSpared(t *testing.T) {
 	exited, out := start(t, `echo $$ >>$OUT; exec sleep 1000`)
 	until(t, out, 1)
-	other := &Host{reaped: make(chan struct{}, 1), spared: map[int]bool{host.pid: true}}
+	other := &Host{reaped: make(chan struct{}, 1), preexisting: map[int]bool{host.pid: true}}
 
-	if err := other.End(0); err != nil || !host.isAnyLeft() {
+	if err := other.End(0); err != nil || !host.anyRunning() {
 		t.Fatal(err)
 	}
 	host.End(0)

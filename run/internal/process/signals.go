@@ -6,9 +6,8 @@ import (
 	"syscall"
 )
 
-// PassedOn takes over the signals that are for the command: all but those that the kernel or the Go runtime sends to this process
-// itself, those that stop and continue it, and those that were ignored from the start, as below nohup.
-func PassedOn() <-chan os.Signal {
+// ForwardedSignals subscribes to the signals that are forwarded to the command. It leaves out those that the kernel or the Go runtime sends to this process itself, those of job control, and those that were ignored at the start, such as SIGHUP under nohup.
+func ForwardedSignals() <-chan os.Signal {
 	signals := make(chan os.Signal, 64)
 	for number := syscall.Signal(1); number <= 64; number++ {
 		switch number {
@@ -20,7 +19,7 @@ func PassedOn() <-chan os.Signal {
 			}
 		}
 	}
-	// Caught and dropped: to write a line for a reader that has gone ends nothing.
+	// SIGPIPE is dropped, so that a log line to a closed pipe does not end this process.
 	signal.Notify(make(chan os.Signal), syscall.SIGPIPE)
 	return signals
 }

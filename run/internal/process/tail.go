@@ -13,14 +13,14 @@ import (
 
 const (
 	tailBytes = 1024
-	// drainPatience limits the wait for a reader of standard error, or for a process that still holds the pipe.
-	drainPatience = 5 * time.Second
-	// outputPatience is enough to read what an ended command has written, while its other processes hold the pipe.
-	outputPatience = 50 * time.Millisecond
-	// tracebackTime is the time within which a traceback is printed.
-	tracebackTime = 250 * time.Millisecond
-	// fatalTime is how long a process, or its launcher, may take to end after its traceback.
-	fatalTime = 10 * time.Second
+	// drainTimeout limits the wait for a reader of standard error, or for a process that still holds the pipe.
+	drainTimeout = 5 * time.Second
+	// lastOutputTimeout is enough to read what an ended command has written, while its other processes hold the pipe.
+	lastOutputTimeout = 50 * time.Millisecond
+	// tracebackPrintTime is the time within which a traceback is printed.
+	tracebackPrintTime = 250 * time.Millisecond
+	// tracebackMaxAge is how long a process, or its launcher, may take to end after its traceback.
+	tracebackMaxAge = 10 * time.Second
 )
 
 var tracebackHeader = []byte("Traceback (most recent call last)")
@@ -32,7 +32,7 @@ type tail struct {
 	mutex   sync.Mutex
 	end     []byte
 	drained chan struct{}
-	// tracebacks are those of the last fatalTime, oldest first.
+	// tracebacks are those of the last tracebackMaxAge, oldest first.
 	tracebacks []traceback
 }
 
@@ -83,10 +83,10 @@ func (t *tail) copy(from, to *os.File) {
 }
 
 // drain returns once all output of an ended command is passed on.
-func (t *tail) drain(patience time.Duration) {
+func (t *tail) drain(timeout time.Duration) {
 	select {
 	case <-t.drained:
-	case <-time.After(patience):
+	case <-time.After(timeout):
 	}
 }
 
@@ -95,16 +95,16 @@ func (t *tail) add(output []byte, now time.Time) {
 	defer t.mutex.Unlock()
 	t.end = append(t.end, output[max(0, len(output)-tailBytes):]...)
 	t.end = t.end[:copy(t.end, t.end[max(0, len(t.end)-tailBytes):])]
-	t.forget(now)
-	if last := len(t.tracebacks) - 1; last >= 0 && now.Sub(t.tracebacks[last].at) < tracebackTime {
+	t.dropOldTracebacks(now)
+	if last := len(t.tracebacks) - 1; last >= 0 && now.Sub(t.tracebacks[last].at) < tracebackPrintTime {
 		t.tracebacks[last].end = string(t.end)
 	} else if bytes.Contains(output, tracebackHeader) {
 		t.tracebacks = append(t.tracebacks, traceback{now, string(t.end)})
 	}
 }
 
-func (t *tail) forget(now time.Time) {
-	for len(t.tracebacks) > 0 && now.Sub(t.tracebacks[0].at) > fatalTime {
+func (t *tail) dropOldTracebacks(now time.Time) {
+	for len(t.tracebacks) > 0 && now.Sub(t.tracebacks[0].at) > tracebackMaxAge {
 		t.tracebacks = t.tracebacks[1:]
 	}
 }
@@ -113,7 +113,7 @@ func (t *tail) forget(now time.Time) {
 func (t *tail) traceback(count int, now time.Time) (at time.Time, lines string) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	if t.forget(now); len(t.tracebacks) == 0 {
+	if t.dropOldTracebacks(now); len(t.tracebacks) == 0 {
 		return time.Time{}, ""
 	}
 	return t.tracebacks[0].at, lastLines(t.tracebacks[0].end, count)

@@ -13,16 +13,15 @@ const (
 	witnessName = "fusebox-keys"
 	// witnessDelay is how much later than this process the witness may report a signal that both got.
 	witnessDelay = 500 * time.Millisecond
-	// witnessStart limits the wait for the witness to be ready.
-	witnessStart = 10 * time.Second
+	// witnessStartTimeout limits the wait for the witness to be ready.
+	witnessStartTimeout = 10 * time.Second
 )
 
-// witness is a second process in this process group. A terminal sends Ctrl-C to the whole group, so the command has it already, while
-// a SIGINT that was sent to this process alone must be passed on. Go does not say who sent a signal; the witness tells the two apart.
+// witness is a second process in this process group. A terminal sends Ctrl-C to the whole group, so the command already has that signal, while a SIGINT to this process alone must be forwarded. Go does not report a signal's sender, but the witness gets only the first kind.
 type witness struct {
 	// reports has one byte for each SIGINT or SIGQUIT that the witness got.
 	reports *os.File
-	// held is the witness's input. The witness ends when it closes, with this process.
+	// held is the write end of the witness's input. It closes when this process ends, which ends the witness.
 	held *os.File
 }
 
@@ -61,12 +60,12 @@ func startWitness() *witness {
 		return nil
 	}
 	w := &witness{reports: reports, held: held}
-	w.reportsWithin(witnessStart)
+	w.reportsWithin(witnessStartTimeout)
 	return w
 }
 
-// gotItToo returns whether the signal that this process has just got went to the whole process group.
-func (w *witness) gotItToo() bool { return w.reportsWithin(witnessDelay) }
+// sawSignal returns whether the signal that this process has just got went to the whole process group.
+func (w *witness) sawSignal() bool { return w.reportsWithin(witnessDelay) }
 
 func (w *witness) reportsWithin(limit time.Duration) bool {
 	w.reports.SetReadDeadline(time.Now().Add(limit))

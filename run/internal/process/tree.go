@@ -14,37 +14,36 @@ const (
 	proxyName = "fusebox-proxy"
 )
 
-// relative is a living process below another.
-type relative struct {
+// descendant is a process below this one in the process tree.
+type descendant struct {
 	pid, group int
 	proxy      bool
 	ended      bool
 }
 
-// descendants are the living processes below that one, but not those in spared, nor what is below them.
+// descendants returns the living descendants of root, except the preexisting ones and their descendants.
 //
-// /proc is read file by file while processes start, end, and get another parent when theirs ends. Who is between two parents just then has one
-// that is gone, and who started behind the reader's back is there the next time: only two quiet looks in a row say that nobody is left.
-func descendants(of int, spared map[int]bool) []relative {
-	quiet := 0
+// A scan of /proc is not atomic. It can miss a process that starts during the scan, or whose parent ends during it. So the result is empty only after two consistent scans in a row have found no process.
+func descendants(root int, preexisting map[int]bool) []descendant {
+	emptyScans := 0
 	for range 10 {
-		living, whole := below(of, spared)
+		living, consistent := scanDescendants(root, preexisting)
 		if len(living) > 0 {
 			return living
 		}
-		if quiet++; !whole {
-			quiet = 0
+		if emptyScans++; !consistent {
+			emptyScans = 0
 		}
-		if quiet == 2 {
+		if emptyScans == 2 {
 			break
 		}
 	}
 	return nil
 }
 
-// below looks once, and says whether everybody's parent was there.
-func below(of int, spared map[int]bool) (living []relative, whole bool) {
-	children := map[int][]relative{}
+// scanDescendants reads /proc once. consistent is whether the parent of every process was found too.
+func scanDescendants(root int, preexisting map[int]bool) (living []descendant, consistent bool) {
+	children := map[int][]descendant{}
 	seen := map[int]bool{0: true}
 	folder, err := os.Open("/proc")
 	if err != nil {
@@ -61,7 +60,7 @@ func below(of int, spared map[int]bool) (living []relative, whole bool) {
 		if err != nil {
 			continue
 		}
-		// "pid (name) state parent group ...": the name may hold anything.
+		// The format is "pid (name) state parent group ...", and the name may contain any character.
 		nameEnd := strings.LastIndexByte(string(stat), ')')
 		fields := strings.Fields(string(stat[nameEnd+1:]))
 		if len(fields) < 18 {
@@ -69,7 +68,7 @@ func below(of int, spared map[int]bool) (living []relative, whole bool) {
 		}
 		seen[pid] = true
 		_, program, _ := strings.Cut(string(stat[:nameEnd]), "(")
-		if spared[pid] || program == successorName {
+		if preexisting[pid] || program == successorName {
 			continue
 		}
 		parent, _ := strconv.Atoi(fields[1])
@@ -77,18 +76,18 @@ func below(of int, spared map[int]bool) (living []relative, whole bool) {
 		// A process whose first thread has ended looks like a zombie while the others go on.
 		threads, _ := strconv.Atoi(fields[17])
 		ended := (fields[0] == "Z" || fields[0] == "X") && threads <= 1
-		children[parent] = append(children[parent], relative{pid, group, program == proxyName, ended})
+		children[parent] = append(children[parent], descendant{pid, group, program == proxyName, ended})
 	}
-	whole = true
+	consistent = true
 	for parent := range children {
-		whole = whole && seen[parent]
+		consistent = consistent && seen[parent]
 	}
-	all := children[of]
+	all := children[root]
 	for i := 0; i < len(all); i++ {
 		all = append(all, children[all[i].pid]...)
 		if !all[i].ended {
 			living = append(living, all[i])
 		}
 	}
-	return living, whole
+	return living, consistent
 }

@@ -7,8 +7,8 @@ import (
 
 const maxNames = 3
 
-// FewNames lists the first names, and counts the rest.
-func FewNames(names []string) string {
+// AbbreviateNames lists the first names, and counts the rest.
+func AbbreviateNames(names []string) string {
 	if len(names) <= maxNames {
 		return strings.Join(names, ", ")
 	}

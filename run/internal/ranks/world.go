@@ -1,4 +1,4 @@
-// Package ranks gives each member of a group its place, the same at every member, and says it in the words that programs read.
+// Package ranks orders the members of a group, the same way at every member, and turns that order into environment variables.
 package ranks
 
 import (
@@ -10,27 +10,26 @@ import (
 	"fusebox.dev/run/internal/agent"
 )
 
-// World is who takes part in one epoch.
+// World is the members of one epoch, ordered by rank.
 type World struct {
 	Group string
 	Epoch int64
-	// Rank is this member's place in Hosts.
+	// Rank is this member's index in Hosts.
 	Rank int
 	// Hosts are the members' addresses, without a port, by rank.
 	Hosts []string
 }
 
-// Alone is a world without a group.
+// Alone returns the world of a command that runs without a group.
 func Alone() World {
 	return World{Hosts: []string{"127.0.0.1"}}
 }
 
-// Of orders the members by name, numbers in it by their value: pods of a StatefulSet or an Indexed Job have their index as rank, and a
-// pod that replaces another takes its place. Without names the order is that of the ids.
-func Of(group agent.Group) (World, error) {
+// WorldOf orders the members by name, and compares numbers in names by value. So a pod of a StatefulSet or an Indexed Job has its index as rank, and a replacement gets the rank of the pod that it replaces. Members without names are ordered by id.
+func WorldOf(group agent.Group) (World, error) {
 	members := slices.Clone(group.Members)
 	slices.SortFunc(members, func(a, b agent.Member) int {
-		return cmp.Or(natural(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(compareNatural(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 	})
 	world := World{Group: group.Name, Epoch: group.Epoch, Rank: -1}
 	for rank, member := range members {
@@ -49,10 +48,10 @@ func Of(group agent.Group) (World, error) {
 	return world, nil
 }
 
-// natural compares texts, and runs of digits in them by their value: "job-2-x" comes before "job-10-a".
-func natural(a, b string) int {
+// compareNatural compares runs of digits by their value: "job-2-x" comes before "job-10-a".
+func compareNatural(a, b string) int {
 	for a != "" && b != "" {
-		digitsA, digitsB := digits(a), digits(b)
+		digitsA, digitsB := leadingDigits(a), leadingDigits(b)
 		if digitsA == 0 || digitsB == 0 {
 			if a[0] != b[0] {
 				return cmp.Compare(a[0], b[0])
@@ -69,7 +68,7 @@ func natural(a, b string) int {
 	return cmp.Compare(len(a), len(b))
 }
 
-func digits(text string) int {
+func leadingDigits(text string) int {
 	n := 0
 	for n < len(text) && text[n] >= '0' && text[n] <= '9' {
 		n++

@@ -28,7 +28,7 @@ func TestRanksFollowTheNumbersInNames(t *testing.T) {
 			mixed := slices.Clone(order)
 			slices.Reverse(mixed)
 			for rank, self := range order {
-				world, err := Of(group(self, mixed...))
+				world, err := WorldOf(group(self, mixed...))
 				if err != nil || world.Rank != rank || world.Hosts[0] != string(rune('a'+len(order)-1))+".example" {
 					t.Errorf("%s: %+v, %v", self, world, err)
 				}
@@ -42,7 +42,7 @@ func TestWithoutNamesTheIdsDecide(t *testing.T) {
 	nameless.Members[0].Self, nameless.Members[1].Self = true, false
 	slices.Reverse(nameless.Members)
 
-	world, err := Of(nameless)
+	world, err := WorldOf(nameless)
 
 	if err != nil || world.Rank != 0 || !slices.Equal(world.Hosts, []string{"a.example", "b.example"}) {
 		t.Fatalf("%+v, %v", world, err)
@@ -50,12 +50,12 @@ func TestWithoutNamesTheIdsDecide(t *testing.T) {
 }
 
 func TestAGroupWithoutThisPodOrWithoutAddressesIsNone(t *testing.T) {
-	if _, err := Of(group("", "t-0", "t-1")); err == nil {
+	if _, err := WorldOf(group("", "t-0", "t-1")); err == nil {
 		t.Error("nobody is this pod")
 	}
 	broken := group("t-0", "t-0")
 	broken.Members[0].Address = "nowhere"
-	if _, err := Of(broken); err == nil {
+	if _, err := WorldOf(broken); err == nil {
 		t.Error("an address without a port")
 	}
 }
@@ -68,10 +68,10 @@ func TestVariables(t *testing.T) {
 		"FUSEBOX_GROUP=team/trainer", "FUSEBOX_EPOCH=7", "FUSEBOX_RANK=1", "FUSEBOX_WORLD_SIZE=3",
 		"FUSEBOX_MEMBERS=10.0.0.1,fd00::2,10.0.0.3", "FUSEBOX_LEADER_ADDRESS=10.0.0.1",
 	}
-	if all := world.Environment(given, Dialects{}); !slices.Equal(all, append([]string{"PATH=/bin", "RANK=9", "RANKING=1"}, own...)) {
+	if all := world.Environment(given, Conventions{}); !slices.Equal(all, append([]string{"PATH=/bin", "RANK=9", "RANKING=1"}, own...)) {
 		t.Errorf("%q", all)
 	}
-	both := world.Environment(given, Dialects{Torch: true, MasterPort: 1234, OpenMPI: true})
+	both := world.Environment(given, Conventions{Torch: true, MasterPort: 1234, OpenMPI: true})
 	for _, want := range []string{
 		"RANK=1", "WORLD_SIZE=3", "MASTER_ADDR=10.0.0.1", "MASTER_PORT=1234", "NODE_RANK=1", "GROUP_RANK=1", "PET_NODE_RANK=1", "PET_NNODES=3",
 		"OMPI_COMM_WORLD_RANK=1", "OMPI_COMM_WORLD_SIZE=3", "RANKING=1",

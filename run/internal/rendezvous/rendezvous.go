@@ -1,5 +1,5 @@
-// Package meeting brings this pod's command together with those of its group, epoch by epoch.
-package meeting
+// Package rendezvous waits until this pod's group is intact, so that all members start their commands in the same epoch.
+package rendezvous
 
 import (
 	"cmp"
@@ -14,29 +14,29 @@ import (
 	"fusebox.dev/run/internal/ranks"
 )
 
-// roundPatience is how long one call waits for the group. A restarted agent may miss a call that came before it knew its groups.
-const roundPatience = 5 * time.Second
+// awaitTimeout is how long one call waits for the group. A restarted agent may miss a call that came before it knew its groups.
+const awaitTimeout = 5 * time.Second
 
 // Group is this pod's group, as its agent reports it.
 type Group struct {
 	Client agent.Client
 	// Name may be empty where the pod is in one group only.
 	Name string
-	// Patience is how long to wait until the group is intact.
-	Patience time.Duration
-	// ContactPatience is how long to wait for the agent's first answer.
-	ContactPatience time.Duration
-	// Quiet is how long to wait for a group without a log line.
-	Quiet time.Duration
-	// TakesJoiners is whether commands that run go on when a member joins them.
-	TakesJoiners bool
+	// Timeout is how long to wait until the group is intact.
+	Timeout time.Duration
+	// AgentTimeout is how long to wait for the agent's first answer.
+	AgentTimeout time.Duration
+	// LogDelay is how long to wait for a group before a log line says so.
+	LogDelay time.Duration
+	// ContinueOnJoin is whether running commands continue when a member joins late.
+	ContinueOnJoin bool
 	Log          func(string)
 
-	// again is whether this member had left before this program started.
-	again bool
+	// hadLeft is whether this member had left before this program started.
+	hadLeft bool
 }
 
-// NoAgentError says that nothing answers where the agent should be.
+// NoAgentError means that no agent answers at the endpoint.
 type NoAgentError struct{ cause error }
 
 func (e NoAgentError) Error() string {
@@ -45,18 +45,18 @@ func (e NoAgentError) Error() string {
 
 func (e NoAgentError) Unwrap() error { return e.cause }
 
-// Begin finds the agent, and the group if none was named.
+// Begin waits for the agent's first answer. If Name is empty, it also waits for the pod's only group, and sets Name.
 func (g *Group) Begin(ctx context.Context) error {
-	pause := asking()
-	giveUp := time.Now().Add(g.Patience)
-	contact := time.Now().Add(g.ContactPatience)
-	quietUntil, logged := time.Now().Add(g.Quiet), false
+	pause := retryBackoff()
+	groupDeadline := time.Now().Add(g.Timeout)
+	agentDeadline := time.Now().Add(g.AgentTimeout)
+	logAfter, logged := time.Now().Add(g.LogDelay), false
 	for {
 		known, err := g.Client.Groups(ctx)
 		switch {
 		case err == nil:
-			contact = time.Now().Add(g.Patience)
-			g.again = known.Leaving
+			agentDeadline = time.Now().Add(g.Timeout)
+			g.hadLeft = known.Leaving
 			if g.Name != "" {
 				return nil
 			}
@@ -67,21 +67,21 @@ func (g *Group) Begin(ctx context.Context) error {
 			if len(known.Groups) > 1 {
 				return fmt.Errorf("this pod is in several groups, name one with --group: %s", names(known.Groups))
 			}
-			if time.Now().After(giveUp) {
-				return fmt.Errorf("this pod was in no group for %v: does a FailureGroup select it?", g.Patience)
+			if time.Now().After(groupDeadline) {
+				return fmt.Errorf("this pod was in no group for %v: does a FailureGroup select it?", g.Timeout)
 			}
-			if !logged && !time.Now().Before(quietUntil) {
+			if !logged && !time.Now().Before(logAfter) {
 				logged = true
-				g.Log(fmt.Sprintf("this pod is in no group yet, waiting up to %v: check that a FailureGroup selects it and has minMembers pods", g.Patience))
+				g.Log(fmt.Sprintf("this pod is in no group yet, waiting up to %v: check that a FailureGroup selects it and has minMembers pods", g.Timeout))
 			}
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case agent.IsFinal(err):
 			return err
-		case time.Now().After(contact):
+		case time.Now().After(agentDeadline):
 			return NoAgentError{err}
 		}
-		if !pause.Rest(ctx) {
+		if !pause.Wait(ctx) {
 			return context.Cause(ctx)
 		}
 	}
@@ -90,70 +90,70 @@ func (g *Group) Begin(ctx context.Context) error {
 // Meet returns when the group is intact in that epoch or a later one.
 func (g *Group) Meet(ctx context.Context, epoch int64) (ranks.World, error) {
 	state := "the agent did not say why"
-	deadline := time.Now().Add(g.Patience)
-	pause := asking()
-	settled := int64(0)
+	deadline := time.Now().Add(g.Timeout)
+	pause := retryBackoff()
+	burntEpoch := int64(0)
 	for {
 		left := time.Until(deadline)
 		if left <= 0 {
-			return ranks.World{}, fmt.Errorf("the group was not whole within %v: %s", g.Patience, state)
+			return ranks.World{}, fmt.Errorf("the group was not whole within %v: %s", g.Timeout, state)
 		}
-		whole, err := g.Client.Await(ctx, g.Name, epoch, min(left, roundPatience))
-		var refusal agent.Refusal
+		intact, err := g.Client.Await(ctx, g.Name, epoch, min(left, awaitTimeout))
+		var statusErr agent.StatusError
 		switch {
 		case ctx.Err() != nil:
 			return ranks.World{}, context.Cause(ctx)
-		case err == nil && whole.Epoch != settled && g.isLate(whole):
-			g.Log(fmt.Sprintf("epoch %d began without this pod: burning the fuse, so that all members start again with it", whole.Epoch))
-			if _, err := g.Burn(ctx, whole.Epoch, "a member joined"); err != nil {
+		case err == nil && intact.Epoch != burntEpoch && g.joinedLate(intact):
+			g.Log(fmt.Sprintf("epoch %d began without this pod: burning the fuse, so that all members start again with it", intact.Epoch))
+			if _, err := g.Burn(ctx, intact.Epoch, "a member joined"); err != nil {
 				return ranks.World{}, err
 			}
 			// Under fate None no later epoch comes.
-			epoch, settled = whole.Epoch, whole.Epoch
+			epoch, burntEpoch = intact.Epoch, intact.Epoch
 			continue
 		case err == nil:
-			return ranks.Of(whole)
+			return ranks.WorldOf(intact)
 		case agent.IsFinal(err):
 			return ranks.World{}, err
-		case errors.As(err, &refusal) && refusal.Status == 504 && refusal.Reason != state:
-			// The agent's first words are about the timeout of this one call.
-			_, now, found := strings.Cut(refusal.Reason, " in time: ")
+		case errors.As(err, &statusErr) && statusErr.Status == 504 && statusErr.Reason != state:
+			// The first part of the agent's message is about the timeout of this one call.
+			_, now, found := strings.Cut(statusErr.Reason, " in time: ")
 			if !found {
-				now = refusal.Reason
+				now = statusErr.Reason
 			}
 			g.Log("waiting for the group: " + now)
 		}
 		state = err.Error()
-		if !pause.Rest(ctx) {
+		if !pause.Wait(ctx) {
 			return ranks.World{}, context.Cause(ctx)
 		}
 	}
 }
 
-// isLate is whether the commands of the others are likely to run already, in a world without this one.
-func (g *Group) isLate(whole agent.Group) bool {
-	late := g.again
-	g.again = false
-	for _, member := range whole.Members {
+// joinedLate returns whether the other members have probably started their commands without this one.
+func (g *Group) joinedLate(intact agent.Group) bool {
+	late := g.hadLeft
+	g.hadLeft = false
+	for _, member := range intact.Members {
 		late = late || (member.Self && member.JoinedRevision > 1)
 	}
-	return late && !g.TakesJoiners
+	return late && !g.ContinueOnJoin
 }
 
 // Burn burns the fuse of the epoch, unless the group's fate is None. first is false if the fuse had burnt before.
 func (g *Group) Burn(ctx context.Context, epoch int64, reason string) (first bool, err error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, g.Patience, errors.New("the agent did not answer the request to burn the fuse within --wait"))
+	ctx, cancel := context.WithTimeoutCause(ctx, g.Timeout, errors.New("the agent did not answer the request to burn the fuse within --wait"))
 	defer cancel()
-	for pause := asking(); ; {
+	for pause := retryBackoff(); ; {
 		cause, err := g.Client.Burn(ctx, g.Name, epoch, reason)
-		var refusal agent.Refusal
-		if err == nil || (errors.As(err, &refusal) && agent.IsFinal(err)) {
+		var statusErr agent.StatusError
+		if err == nil || (errors.As(err, &statusErr) && agent.IsFinal(err)) {
 			return err != nil || cause.Detail == reason, nil
 		}
 		if agent.IsFinal(err) {
 			return false, err
 		}
-		if !pause.Rest(ctx) {
+		if !pause.Wait(ctx) {
 			return false, context.Cause(ctx)
 		}
 	}
@@ -175,21 +175,21 @@ func (g *Group) FirstError() agent.FirstError {
 	return first
 }
 
-// Leave says that this pod's work is done.
+// Leave tells the agent that this pod's work is done.
 func (g *Group) Leave(ctx context.Context) error { return g.Client.Leave(ctx) }
 
 // AwaitOthers returns once all members have left, or the context ends. It names those that have not. Leaves after a burn
 // do not count, because members that were waiting have already turned to the next epoch.
 func (g *Group) AwaitOthers(ctx context.Context, epoch int64) (unfinished []string) {
 	unfinished = []string{"the other members"}
-	for pause := asking(); ; {
+	for pause := retryBackoff(); ; {
 		known, _ := g.Client.Groups(ctx)
 		for _, group := range known.Groups {
 			if group.Name == g.Name && group.Epoch == epoch && group.Fuse != "Burnt" {
 				unfinished = notLeft(group)
 			}
 		}
-		if len(unfinished) == 0 || !pause.Rest(ctx) {
+		if len(unfinished) == 0 || !pause.Wait(ctx) {
 			return unfinished
 		}
 	}
@@ -206,9 +206,9 @@ func notLeft(group agent.Group) (names []string) {
 
 // AwaitPlan returns when the agent knows that this pod terminates as planned, or when the context ends.
 func (g *Group) AwaitPlan(ctx context.Context) {
-	for pause := asking(); ; {
+	for pause := retryBackoff(); ; {
 		known, err := g.Client.Groups(ctx)
-		if (err == nil && known.Leaving) || !pause.Rest(ctx) {
+		if (err == nil && known.Leaving) || !pause.Wait(ctx) {
 			return
 		}
 	}
@@ -222,6 +222,6 @@ func names(groups []agent.Group) string {
 	return strings.Join(all, ", ")
 }
 
-func asking() *backoff.Backoff {
-	return &backoff.Backoff{First: 50 * time.Millisecond, Most: time.Second}
+func retryBackoff() *backoff.Backoff {
+	return &backoff.Backoff{Initial: 50 * time.Millisecond, Max: time.Second}
 }

@@ -1,4 +1,4 @@
-package meeting
+package rendezvous
 
 import (
 	"context"
@@ -18,16 +18,16 @@ import (
 
 func group(t *testing.T, endpoint string) *Group {
 	t.Helper()
-	client, err := agent.At(endpoint)
+	client, err := agent.NewClient(endpoint)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &Group{Client: client, Patience: 30 * time.Second, ContactPatience: 30 * time.Second, Quiet: 30 * time.Second, Log: func(line string) { t.Log(line) }}
+	return &Group{Client: client, Timeout: 30 * time.Second, AgentTimeout: 30 * time.Second, LogDelay: 30 * time.Second, Log: func(line string) { t.Log(line) }}
 }
 
 func TestTheOnlyGroupNeedsNoName(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4))
-	ours := group(t, beside.Endpoint)
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	ours := group(t, fake.Endpoint)
 
 	if err := ours.Begin(t.Context()); err != nil {
 		t.Fatal(err)
@@ -40,8 +40,8 @@ func TestTheOnlyGroupNeedsNoName(t *testing.T) {
 }
 
 func TestOneOfSeveralGroupsMustBeNamed(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(4), agent.Group{Name: "team/other"})
-	ours := group(t, beside.Endpoint)
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4), agent.Group{Name: "team/other"})
+	ours := group(t, fake.Endpoint)
 
 	if err := ours.Begin(t.Context()); err == nil || !strings.Contains(err.Error(), "team/trainer, team/other") {
 		t.Fatal(err)
@@ -67,12 +67,12 @@ func TestNothingIsWaitedForWithoutLimit(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			beside := agenttest.Start(t)
+			fake := agenttest.Start(t)
 			if strings.HasPrefix(name, "an epoch") {
-				beside.Become(agenttest.Trio(4))
+				fake.SetGroup(agenttest.GroupOfThree(4))
 			}
-			ours := group(t, beside.Endpoint)
-			ours.Patience = 50 * time.Millisecond
+			ours := group(t, fake.Endpoint)
+			ours.Timeout = 50 * time.Millisecond
 
 			if err := ask(ours); err == nil || !strings.Contains(err.Error(), "50ms") {
 				t.Fatal(err)
@@ -82,13 +82,13 @@ func TestNothingIsWaitedForWithoutLimit(t *testing.T) {
 }
 
 func TestAPodInNoGroupSaysSoWhileItWaits(t *testing.T) {
-	beside := agenttest.Start(t)
-	ours := group(t, beside.Endpoint)
-	ours.Quiet = 0
+	fake := agenttest.Start(t)
+	ours := group(t, fake.Endpoint)
+	ours.LogDelay = 0
 	var said []string
 	ours.Log = func(line string) {
 		said = append(said, line)
-		beside.Become(agenttest.Trio(1))
+		fake.SetGroup(agenttest.GroupOfThree(1))
 	}
 
 	if err := ours.Begin(t.Context()); err != nil || len(said) != 1 || !strings.Contains(said[0], "in no group") {
@@ -108,8 +108,8 @@ func TestWhatIsNoAgentIsNotAskedAgain(t *testing.T) {
 }
 
 func TestWhereNobodyListensThereIsNoAgent(t *testing.T) {
-	ours := group(t, agenttest.Nobody(t))
-	ours.ContactPatience = time.Millisecond
+	ours := group(t, agenttest.RefusingEndpoint(t))
+	ours.AgentTimeout = time.Millisecond
 
 	var none NoAgentError
 	if err := ours.Begin(t.Context()); !errors.As(err, &none) {
@@ -118,39 +118,39 @@ func TestWhereNobodyListensThereIsNoAgent(t *testing.T) {
 }
 
 func TestALateMemberMakesAllBeginAgain(t *testing.T) {
-	late := agenttest.Trio(4)
+	late := agenttest.GroupOfThree(4)
 	late.Members[1].JoinedRevision = 2
 	for name, story := range map[string]struct {
 		begin func(*agenttest.Agent, *Group)
 		epoch int64
 	}{
-		"one that joined the epoch":       {func(beside *agenttest.Agent, _ *Group) { beside.Become(late) }, 5},
-		"one whose work was done before":  {func(beside *agenttest.Agent, _ *Group) { beside.Leaving() }, 5},
+		"one that joined the epoch":       {func(fake *agenttest.Agent, _ *Group) { fake.SetGroup(late) }, 5},
+		"one whose work was done before":  {func(fake *agenttest.Agent, _ *Group) { fake.SetLeaving() }, 5},
 		"but not one that was there":      {func(*agenttest.Agent, *Group) {}, 4},
-		"nor where the others take it so": {func(beside *agenttest.Agent, ours *Group) { beside.Become(late); ours.TakesJoiners = true }, 4},
+		"nor where the others take it so": {func(fake *agenttest.Agent, ours *Group) { fake.SetGroup(late); ours.ContinueOnJoin = true }, 4},
 	} {
 		t.Run(name, func(t *testing.T) {
-			beside := agenttest.Start(t, agenttest.Trio(4))
-			beside.Reform(t)
-			ours := group(t, beside.Endpoint)
-			story.begin(beside, ours)
+			fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+			fake.AutoAdvanceEpochs(t)
+			ours := group(t, fake.Endpoint)
+			story.begin(fake, ours)
 			if err := ours.Begin(t.Context()); err != nil {
 				t.Fatal(err)
 			}
 
 			world, err := ours.Meet(t.Context(), 0)
 
-			burnt := slices.Contains(beside.Story(), "burnt 4: a member joined")
+			burnt := slices.Contains(fake.Calls(), "burnt 4: a member joined")
 			if err != nil || world.Epoch != story.epoch || burnt != (story.epoch == 5) {
-				t.Fatalf("%+v, %v, %q", world, err, beside.Story())
+				t.Fatalf("%+v, %v, %q", world, err, fake.Calls())
 			}
 		})
 	}
 }
 
 func TestAPlannedEndIsHeardOf(t *testing.T) {
-	beside := agenttest.Start(t, agenttest.Trio(1))
-	g := group(t, beside.Endpoint)
+	fake := agenttest.Start(t, agenttest.GroupOfThree(1))
+	g := group(t, fake.Endpoint)
 	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()
 	g.AwaitPlan(ctx)
@@ -164,8 +164,8 @@ func TestAPlannedEndIsHeardOf(t *testing.T) {
 }
 
 func TestTheWaitForTheAgentIsNotCutShortByThatForTheGroup(t *testing.T) {
-	ours := group(t, agenttest.Nobody(t))
-	ours.Patience, ours.ContactPatience = time.Nanosecond, 50*time.Millisecond
+	ours := group(t, agenttest.RefusingEndpoint(t))
+	ours.Timeout, ours.AgentTimeout = time.Nanosecond, 50*time.Millisecond
 
 	var none NoAgentError
 	if err := ours.Begin(t.Context()); !errors.As(err, &none) {
@@ -193,7 +193,7 @@ func TestTheOthersAreDoneWhenTheyHaveLeftAnIntactEpoch(t *testing.T) {
 	for _, c := range []struct{ fuse, state, unfinished string }{
 		{"Intact", "Left", ""}, {"Intact", "Failed", "trainer-1"}, {"Burnt", "Left", "the other members"},
 	} {
-		now := agenttest.Trio(4)
+		now := agenttest.GroupOfThree(4)
 		now.Fuse, now.Members[0].State, now.Members[2].State = c.fuse, "Left", c.state
 		ctx, cancel := context.WithCancel(t.Context())
 		var calls atomic.Int32

@@ -14,11 +14,11 @@ import (
 	"time"
 )
 
-// agentEndPatience is longer than the agent takes to deliver its leave.
-const agentEndPatience = 5 * time.Second
+// agentStopTimeout is longer than the agent takes to deliver its leave.
+const agentStopTimeout = 5 * time.Second
 
-// ownAgent is the agent of this host, and the roster file that it reads.
-type ownAgent struct {
+// localAgent is the agent of this host, and the roster file that it reads.
+type localAgent struct {
 	hosts         hosts
 	group, folder string
 	endpoint      string
@@ -28,10 +28,10 @@ type ownAgent struct {
 
 func memberID(host int) string { return fmt.Sprint("member-", host) }
 
-func (a *ownAgent) rosterPath() string { return filepath.Join(a.folder, "roster.json") }
+func (a *localAgent) rosterPath() string { return filepath.Join(a.folder, "roster.json") }
 
-// writeRoster begins the epoch. Names begin with the place in the list, because ranks follow the names.
-func (a *ownAgent) writeRoster(state jobState) error {
+// writeRoster begins the epoch. Names begin with the index in the list, because ranks follow the names.
+func (a *localAgent) writeRoster(state jobState) error {
 	var members []map[string]string
 	for host, name := range a.hosts.names {
 		if slices.Contains(state.Members, host) {
@@ -53,7 +53,7 @@ func (a *ownAgent) writeRoster(state jobState) error {
 }
 
 // start returns when the agent listens. The agent dies with the calling thread. Its warnings go to log, and its end to lost.
-func (a *ownAgent) start(ctx context.Context, program string, log func(string), lost func(error)) error {
+func (a *localAgent) start(ctx context.Context, program string, log func(string), lost func(error)) error {
 	output, pipe, err := os.Pipe()
 	if err != nil {
 		return err
@@ -93,7 +93,7 @@ func (a *ownAgent) start(ctx context.Context, program string, log func(string), 
 }
 
 // stop ends the agent, if it runs, and deletes the roster.
-func (a *ownAgent) stop() {
+func (a *localAgent) stop() {
 	defer os.RemoveAll(a.folder)
 	if a.process == nil {
 		return
@@ -101,7 +101,7 @@ func (a *ownAgent) stop() {
 	a.process.Signal(syscall.SIGTERM)
 	select {
 	case <-a.ended:
-	case <-time.After(agentEndPatience):
+	case <-time.After(agentStopTimeout):
 		a.process.Kill()
 	}
 }

@@ -2,32 +2,32 @@ package standalone
 
 import "fmt"
 
-// epochs decides when an epoch begins, and with whom. It does no I/O, and is not thread-safe.
+// epochs decides when an epoch begins, and with which hosts. It does no I/O, and is not thread-safe.
 //
 // An epoch begins when every host that has not finished waits for one. So a lost host is waited for, and a host that finishes
 // while the fuse burns is never counted.
 type epochs struct {
 	hosts   hosts
-	seats   []seat
+	records   []hostRecord
 	epoch   int64
 	members []int
 	// ended says why the job is over.
 	ended string
 }
 
-// seat is what is known of one host.
-type seat struct {
+// hostRecord is what the first host knows about one host.
+type hostRecord struct {
 	hostState
 	connected bool
 	// inEpoch is whether the current epoch began with this connection.
 	inEpoch bool
 }
 
-func newEpochs(h hosts) *epochs { return &epochs{hosts: h, seats: make([]seat, len(h.names))} }
+func newEpochs(h hosts) *epochs { return &epochs{hosts: h, records: make([]hostRecord, len(h.names))} }
 
 // report records a host's state, and returns whether the job's state has changed.
 func (e *epochs) report(host int, state hostState) bool {
-	s := &e.seats[host]
+	s := &e.records[host]
 	if s.Exited {
 		return false
 	}
@@ -40,13 +40,13 @@ func (e *epochs) report(host int, state hostState) bool {
 }
 
 func (e *epochs) disconnected(host int) {
-	e.seats[host].connected, e.seats[host].inEpoch = false, false
+	e.records[host].connected, e.records[host].inEpoch = false, false
 }
 
 func (e *epochs) beginIfDue() bool {
 	var members []int
 	due := false
-	for host, s := range e.seats {
+	for host, s := range e.records {
 		if s.Exited {
 			continue
 		}
@@ -61,20 +61,20 @@ func (e *epochs) beginIfDue() bool {
 	}
 	e.epoch, e.members = e.epoch+1, members
 	for _, host := range members {
-		e.seats[host].inEpoch = true
+		e.records[host].inEpoch = true
 	}
 	return true
 }
 
 func (e *epochs) stateFor(host int) jobState {
 	var absent []int
-	for other, s := range e.seats {
+	for other, s := range e.records {
 		if !s.connected && !s.Exited {
 			absent = append(absent, other)
 		}
 	}
 	state := jobState{Absent: e.hosts.list(absent), Ended: e.ended}
-	if e.seats[host].inEpoch {
+	if e.records[host].inEpoch {
 		state.Epoch, state.Members = e.epoch, e.members
 	}
 	return state

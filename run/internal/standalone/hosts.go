@@ -31,7 +31,7 @@ type Settings struct {
 	Agent string
 }
 
-// hosts are the job's hosts, resolved. Each is known by its place in the list.
+// hosts are the job's hosts, resolved. Each is known by its index in the list.
 type hosts struct {
 	names     []string
 	addresses []netip.Addr
@@ -88,7 +88,7 @@ func (h hosts) findSelf(named string) (int, error) {
 	case named != "":
 		return 0, fmt.Errorf("--self %s is not an address of this machine", named)
 	}
-	return 0, fmt.Errorf("--members: none of %s is an address of this machine", ranks.FewNames(h.names))
+	return 0, fmt.Errorf("--members: none of %s is an address of this machine", ranks.AbbreviateNames(h.names))
 }
 
 func isLocal(address netip.Addr) bool {
@@ -105,10 +105,10 @@ func (h hosts) serverAddress() string {
 }
 
 // list names these hosts for a message.
-func (h hosts) list(places []int) string {
+func (h hosts) list(indexes []int) string {
 	var names []string
-	for _, i := range places {
+	for _, i := range indexes {
 		names = append(names, h.names[i])
 	}
-	return ranks.FewNames(names)
+	return ranks.AbbreviateNames(names)
 }

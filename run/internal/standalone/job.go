@@ -14,27 +14,27 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/backoff"
-	"fusebox.dev/run/internal/meeting"
+	"fusebox.dev/run/internal/rendezvous"
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
 )
 
 const (
-	// quiet is how long a host waits for others without a log line.
-	quiet = 3 * time.Second
-	// farewellPatience limits the wait for the last message to arrive.
-	farewellPatience = 5 * time.Second
+	// logDelay is how long a host waits for others before a log line says so.
+	logDelay = 3 * time.Second
+	// exitReportTimeout limits the wait until the other side has received this host's exit code.
+	exitReportTimeout = 5 * time.Second
 	exitFailed       = 125
 )
 
 // Job is this host's part in a job: the group as its agent reports it, with epochs that come from the first host.
 type Job struct {
 	// Group is set by the caller, for the agent at Endpoint.
-	*meeting.Group
+	*rendezvous.Group
 
 	hosts hosts
 	log   func(string)
-	agent *ownAgent
+	agent *localAgent
 	// server is nil on all hosts but the first.
 	server *server
 	link   *link
@@ -50,8 +50,8 @@ type Job struct {
 	absent       string
 }
 
-// Join returns when all hosts are there and this host's agent runs. Call it from a thread that lives as long as the process.
-func Join(ctx context.Context, settings Settings, group string, patience time.Duration, log func(string)) (*Job, error) {
+// Join returns when all hosts have connected and this host's agent runs. Call it from a thread that lives as long as the process.
+func Join(ctx context.Context, settings Settings, group string, timeout time.Duration, log func(string)) (*Job, error) {
 	program, err := process.Find(settings.Agent, os.Getenv("PATH"))
 	if err != nil {
 		return nil, fmt.Errorf("--members needs the agent (%v): put fusebox-agent on the PATH, or its path into FUSEBOX_AGENT", err)
@@ -65,12 +65,12 @@ func Join(ctx context.Context, settings Settings, group string, patience time.Du
 		return nil, fmt.Errorf("--members needs a folder for the roster (%v): set TMPDIR to a writable one", err)
 	}
 	j := &Job{
-		hosts: h, log: log, agent: &ownAgent{hosts: h, group: group, folder: folder},
+		hosts: h, log: log, agent: &localAgent{hosts: h, group: group, folder: folder},
 		begun: make(chan struct{}), disconnected: make(chan struct{}), waitingSince: time.Now(),
 		state: hostState{Job: digest(group, h.names), Waiting: true},
 	}
 	j.alive, j.end = context.WithCancelCause(context.Background())
-	if err := j.join(ctx, program, patience); err != nil {
+	if err := j.join(ctx, program, timeout); err != nil {
 		j.End(ctx, exitFailed)
 		return nil, err
 	}
@@ -81,7 +81,7 @@ func digest(group string, names []string) string {
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(group+" "+strings.Join(names, ","))))
 }
 
-func (j *Job) join(ctx context.Context, program string, patience time.Duration) (err error) {
+func (j *Job) join(ctx context.Context, program string, timeout time.Duration) (err error) {
 	if j.hosts.self == 0 {
 		if j.server, err = listen(j.hosts, j.state.Job); err != nil {
 			return err
@@ -89,7 +89,7 @@ func (j *Job) join(ctx context.Context, program string, patience time.Duration) 
 	}
 	ctx, release := j.whileAlive(ctx)
 	defer release()
-	ctx, cancel := context.WithTimeoutCause(ctx, patience, fmt.Errorf("the job has not begun within %v", patience))
+	ctx, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("the job has not begun within %v", timeout))
 	defer cancel()
 	if j.link, err = j.dial(ctx); err != nil {
 		return err
@@ -104,26 +104,26 @@ func (j *Job) join(ctx context.Context, program string, patience time.Duration) 
 	}
 }
 
-// dial connects from this host's address, by which the first host knows it.
+// dial connects from this host's listed address, because the first host identifies a host by its address.
 func (j *Job) dial(ctx context.Context) (*link, error) {
-	dialer := net.Dialer{Timeout: silenceLimit, LocalAddr: net.TCPAddrFromAddrPort(netip.AddrPortFrom(j.hosts.addresses[j.hosts.self], 0))}
-	pause := backoff.Backoff{First: 50 * time.Millisecond, Most: time.Second}
+	dialer := net.Dialer{Timeout: silenceTimeout, LocalAddr: net.TCPAddrFromAddrPort(netip.AddrPortFrom(j.hosts.addresses[j.hosts.self], 0))}
+	pause := backoff.Backoff{Initial: 50 * time.Millisecond, Max: time.Second}
 	for logged := false; ; {
 		conn, err := dialer.DialContext(ctx, "tcp", j.hosts.serverAddress())
 		if err == nil {
 			return newLink(conn), nil
 		}
-		if !logged && time.Since(j.waitingSince) >= quiet {
+		if !logged && time.Since(j.waitingSince) >= logDelay {
 			logged = true
 			j.log(fmt.Sprintf("waiting for the first host, %s: %v", j.hosts.names[0], err))
 		}
-		if !pause.Rest(ctx) {
+		if !pause.Wait(ctx) {
 			return nil, fmt.Errorf("%w: the first host does not answer at %s; start fusebox-run there", context.Cause(ctx), j.hosts.serverAddress())
 		}
 	}
 }
 
-// follow acts on what the first host says, until the job ends.
+// follow applies the states that the first host sends, until the job ends.
 func (j *Job) follow() {
 	defer close(j.disconnected)
 	defer j.link.conn.Close()
@@ -153,7 +153,7 @@ func (j *Job) follow() {
 func (j *Job) noteAbsent(absent string) {
 	j.mutex.Lock()
 	defer j.mutex.Unlock()
-	if absent != j.absent && (absent == "" || (j.state.Waiting && time.Since(j.waitingSince) >= quiet)) {
+	if absent != j.absent && (absent == "" || (j.state.Waiting && time.Since(j.waitingSince) >= logDelay)) {
 		j.absent = absent
 		if absent != "" {
 			j.log("waiting for " + absent + ": start fusebox-run there")
@@ -234,7 +234,7 @@ func (j *Job) End(ctx context.Context, code int) {
 		j.update(func(s *hostState) { s.Exited, s.ExitCode = true, code })
 		select {
 		case <-j.disconnected:
-		case <-time.After(farewellPatience):
+		case <-time.After(exitReportTimeout):
 		}
 	}
 	j.agent.stop()
@@ -243,10 +243,10 @@ func (j *Job) End(ctx context.Context, code int) {
 	}
 	if code != 0 {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(context.Background(), farewellPatience)
+		ctx, cancel = context.WithTimeout(context.Background(), exitReportTimeout)
 		defer cancel()
 	}
-	line := time.AfterFunc(quiet, func() { j.log("this host begins the epochs, so it stays until the others have ended") })
+	line := time.AfterFunc(logDelay, func() { j.log("this host begins the epochs, so it stays until the others have ended") })
 	defer line.Stop()
 	j.server.closeWhenIdle(ctx)
 }

@@ -10,10 +10,10 @@ import (
 )
 
 const (
-	// beatInterval is how often each side repeats its state.
-	beatInterval = 2 * time.Second
-	// silenceLimit is the time without a message after which the other side is lost. The agents notice that much sooner, and end the commands.
-	silenceLimit = 20 * time.Second
+	// heartbeatInterval is how often each side repeats its state.
+	heartbeatInterval = 2 * time.Second
+	// silenceTimeout is the time without a message after which the other side is lost. The agents notice that much sooner, and end the commands.
+	silenceTimeout = 20 * time.Second
 	maxLineBytes = 64 << 10
 )
 
@@ -31,7 +31,7 @@ type hostState struct {
 
 // jobState is what the first host tells a host.
 type jobState struct {
-	// Epoch is 0 until one has begun with this host. Members are places in the list of hosts.
+	// Epoch is 0 until one has begun with this host. Members are indexes into the list of hosts.
 	Epoch   int64 `json:"epoch"`
 	Members []int `json:"members"`
 	// Absent names the hosts that are not connected.
@@ -53,12 +53,12 @@ func newLink(conn net.Conn) *link {
 	return &link{conn: conn, lines: lines, changed: make(chan struct{}, 1)}
 }
 
-// keepSending sends the state now, after each wake, and every beatInterval, until the connection is closed.
+// keepSending sends the state now, after each wake, and every heartbeatInterval, until the connection is closed.
 func (l *link) keepSending(state func() any) {
 	for l.send(state()) == nil {
 		select {
 		case <-l.changed:
-		case <-time.After(beatInterval):
+		case <-time.After(heartbeatInterval):
 		}
 	}
 }
@@ -71,12 +71,12 @@ func (l *link) wake() {
 }
 
 func (l *link) send(state any) error {
-	l.conn.SetWriteDeadline(time.Now().Add(silenceLimit))
+	l.conn.SetWriteDeadline(time.Now().Add(silenceTimeout))
 	return json.NewEncoder(l.conn).Encode(state)
 }
 
 func (l *link) receive(state any) error {
-	l.conn.SetReadDeadline(time.Now().Add(silenceLimit))
+	l.conn.SetReadDeadline(time.Now().Add(silenceTimeout))
 	if l.lines.Scan() {
 		if json.Unmarshal(l.lines.Bytes(), state) != nil {
 			return errors.New("the server there is not fusebox-run")
@@ -84,7 +84,7 @@ func (l *link) receive(state any) error {
 		return nil
 	}
 	if errors.Is(l.lines.Err(), os.ErrDeadlineExceeded) {
-		return errors.New("it was silent for " + silenceLimit.String())
+		return errors.New("it was silent for " + silenceTimeout.String())
 	}
 	return errors.New("its connection closed")
 }

@@ -12,7 +12,7 @@ import (
 	"fusebox.dev/run/internal/backoff"
 )
 
-// server runs on the first host, and connects all hosts to its epochs. It knows a host by its address, and holds one connection for each.
+// server runs on the first host, and tells all hosts about the epochs. It identifies a host by its address, and holds one connection for each.
 type server struct {
 	job      string
 	hosts    hosts
@@ -36,13 +36,13 @@ func listen(h hosts, job string) (*server, error) {
 }
 
 func (s *server) accept() {
-	for pause := (backoff.Backoff{First: 10 * time.Millisecond, Most: time.Second}); ; {
+	for pause := (backoff.Backoff{Initial: 10 * time.Millisecond, Max: time.Second}); ; {
 		conn, err := s.listener.Accept()
 		if errors.Is(err, net.ErrClosed) {
 			return
 		}
 		if err != nil {
-			pause.Rest(context.Background())
+			pause.Wait(context.Background())
 			continue
 		}
 		l := newLink(conn)
@@ -64,7 +64,7 @@ func (s *server) admit(l *link) (host int, refusal string) {
 	switch {
 	case host < 0:
 		return 0, fmt.Sprintf("the first host has no member at %s: give all hosts the same --members", from)
-	case s.epochs.seats[host].Exited:
+	case s.epochs.records[host].Exited:
 		return 0, fmt.Sprintf("%s has already ended in this job: to run it again, start all hosts again", s.hosts.names[host])
 	case s.links[host] != nil:
 		return 0, fmt.Sprintf("another fusebox-run takes part as %s: end it, or give this job another --members-port", s.hosts.names[host])

@@ -45,7 +45,7 @@ func (s *Supervisor) waitAtBarrier(world ranks.World) agent.EpochEnd {
 		return agent.EpochEnd{}
 	}
 	if end == (agent.EpochEnd{}) {
-		s.Log(fmt.Sprintf("not done after %v: %s; ending without them; raise --wait to wait longer", s.ExitBarrier, ranks.FewNames(unfinished)))
+		s.Log(fmt.Sprintf("not done after %v: %s; ending without them; raise --wait to wait longer", s.ExitBarrier, ranks.AbbreviateNames(unfinished)))
 	}
 	return end
 }

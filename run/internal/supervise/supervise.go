@@ -83,7 +83,7 @@ type Supervisor struct {
 
 // Run returns the exit code.
 func (s *Supervisor) Run() int {
-	s.pause = backoff.Backoff{First: time.Second, Most: 30 * time.Second}
+	s.pause = backoff.Backoff{Initial: time.Second, Max: 30 * time.Second}
 	code := ExitOwn
 	for epoch := int64(0); ; {
 		world, err := unlessTold(s, func(ctx context.Context) (ranks.World, error) { return s.Group.Meet(ctx, epoch) })
@@ -113,7 +113,7 @@ func (s *Supervisor) Run() int {
 		}
 		s.Lifeline.Restarted()
 		if own {
-			if _, err = unlessTold(s, func(ctx context.Context) (bool, error) { return s.pause.Rest(ctx), nil }); err != nil {
+			if _, err = unlessTold(s, func(ctx context.Context) (bool, error) { return s.pause.Wait(ctx), nil }); err != nil {
 				return s.cannot(err, code)
 			}
 		}

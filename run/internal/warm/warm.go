@@ -24,7 +24,7 @@ const (
 //go:embed python/*.py python/fusebox_warm/*.py
 var sources embed.FS
 
-// Folder holds the Python code, and the sockets and pipes of the successors. They end when this process does.
+// Folder holds the Python code, and the sockets and pipes of the successors. The successors end when this process does.
 type Folder struct {
 	path string
 	log  *os.File

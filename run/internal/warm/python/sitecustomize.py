@@ -1,4 +1,4 @@
-"""Runs at the start of every Python process below fusebox-run --warm, which puts this folder first in PYTHONPATH."""
+"""Runs at the start of every Python process under fusebox-run --warm, which puts this folder first in PYTHONPATH."""
 
 import os
 import sys

@@ -1,7 +1,8 @@
-"""Gives each Python program a successor: a fork of its interpreter, made before the program begins, that imports the same libraries and waits.
+"""Gives each Python program a successor, which imports the same libraries and waits.
 
-When the same program is started again, the new process hands its streams and environment to the successor and stays as its proxy. The successor
-then returns from `start`, and Python runs the program in it as in any other process.
+The successor is a fork of the interpreter, made before the program begins. When the same program is started again, the
+new process hands its streams and environment to the successor and stays as its proxy. The successor then returns from
+`start`, and Python runs the program in it as in any other process.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """The file in which a running program lists its completed imports, for its successor.
 
-An entry is (module, file, variables): the module's file if it is a library and None if it is the program's own code, and the environment
-variables that had changed before the import.
+An entry is (module, file, variables). The file is None if the module is the program's own code and not a library. The
+variables are the environment variables that had changed before the import.
 """
 
 from __future__ import annotations
@@ -63,7 +63,7 @@ def changes(before: dict[str, str], after: dict[str, str]) -> dict[str, str | No
 
 
 def intercept_imports(before: Callable[[str], None], after: Callable[[str], None]) -> Callable[[], None]:
-    """Calls the two functions around the loading of each module, also if that fails. Returns a function that undoes this."""
+    """Calls the two functions around each module's import, even a failed one. Returns a function that undoes this."""
     machinery = vars(sys.modules["_frozen_importlib"])
     original = machinery["_find_and_load"]
 
@@ -83,7 +83,7 @@ def intercept_imports(before: Callable[[str], None], after: Callable[[str], None
 
 
 def record_imports(path: str) -> None:
-    """Writes this process's imports to the journal from now on. A library that another library imports needs no entry."""
+    """Writes this process's imports to the journal from now on, except those that a library makes itself."""
     pid = os.getpid()
     known = dict(os.environ)
     # By thread: the unfinished imports, each with the environment at its start.
@@ -102,7 +102,7 @@ def record_imports(path: str) -> None:
         if not _is_library(file):
             append(path, [(name, None, {})])
         elif any(_is_library(file_of(outer)) for outer, _ in stack):
-            _postdate(path)
+            _mark_import_unfinished(path)
         else:
             append(path, [(name, file, changes(known, environment))])
             known = dict(os.environ)
@@ -115,8 +115,8 @@ def quiet_seconds(path: str) -> float:
     return time.time() - os.path.getmtime(path)
 
 
-def _postdate(path: str) -> None:
-    """Marks a library's import as unfinished. Its entry resets the time."""
+def _mark_import_unfinished(path: str) -> None:
+    """Moves the journal's modification time into the future. Writing the library's entry resets it."""
     try:
         os.utime(path, (0, time.time() + _LONGEST_MODULE_SECONDS))
     except OSError:

@@ -1,4 +1,4 @@
-"""Repeats a journal's imports, and keeps track of the environment variables on which the loaded libraries depend."""
+"""Repeats a journal's imports, and tracks the environment variables on which the loaded libraries depend."""
 
 from __future__ import annotations
 

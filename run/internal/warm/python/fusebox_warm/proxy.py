@@ -1,4 +1,4 @@
-"""A new process's side of a handover. It stands in for the successor, so that its parent can signal it and wait for it."""
+"""The new process's side of a takeover. It stays as the successor's proxy, which its parent can signal and wait for."""
 
 from __future__ import annotations
 
@@ -76,13 +76,13 @@ def hand_over(successor: _socket.socket, folder: str, journal_path: str, streams
         successor.close()
     try:
         rename(_PROXY_NAME)
-        _stand_in(pid, status)
+        _forward_signals_and_exit(pid, status)
     finally:
         # The program must not run a second time in this process.
         os._exit(125)
 
 
-def _stand_in(pid: int, status: int) -> None:
+def _forward_signals_and_exit(pid: int, status: int) -> None:
     def forward(number: int, _: object) -> None:
         try:  # noqa: SIM105 contextlib would slow down every start
             os.kill(pid, number)
@@ -92,7 +92,7 @@ def _stand_in(pid: int, status: int) -> None:
     for number in signal.valid_signals() - _NOT_FORWARDED:
         signal.signal(number, forward)
     signal.pthread_sigmask(signal.SIG_SETMASK, [])
-    # The successor is an orphan, so fusebox-run collects it and passes on its wait status.
+    # The successor is an orphan, so fusebox-run reaps it and passes on its wait status.
     code = os.waitstatus_to_exitcode(int(os.read(status, 16)))
     if code < 0:
         # Imported this late, so that a program can have a module of that name.

@@ -1,4 +1,7 @@
-"""Lets PyTorch's ranks connect as soon as rank 0 listens. PyTorch itself waits about a second after a refused connection."""
+"""Lets PyTorch's ranks connect as soon as rank 0 listens.
+
+PyTorch itself waits about a second after a refused connection.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +16,7 @@ _LONGEST_PAUSE_SECONDS = 0.1
 
 
 def await_rank_0() -> None:
-    """Puts a wait for the open port before PyTorch's rendezvous. Does nothing unless PyTorch is loaded and has that function."""
+    """Makes PyTorch's rendezvous wait for the open port first, if PyTorch is loaded and has the expected function."""
     module = sys.modules.get("torch.distributed.rendezvous")
     names = vars(module) if module else {}
     create = names.get("_create_c10d_store")

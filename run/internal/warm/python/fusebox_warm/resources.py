@@ -1,4 +1,4 @@
-"""What a successor may take while it waits."""
+"""Checks the memory and the open files of a waiting successor."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import os
 # The running program keeps this share of the memory to grow into.
 _RESERVE = 0.15
 _GPUS = ("/dev/nvidia", "/dev/kfd", "/dev/dri/", "/dev/accel", "/dev/neuron")
-# For cgroup v2 and v1: the limit, the usage, the statistics, and the cache in them that the kernel can drop.
+# For cgroup v2 and v1: the files with limit, usage and statistics, and the statistic for cache that can be dropped.
 _CGROUPS = (
     ("memory.max", "memory.current", "memory.stat", "inactive_file"),
     ("memory/memory.limit_in_bytes", "memory/memory.usage_in_bytes", "memory/memory.stat", "total_inactive_file"),
@@ -37,8 +37,8 @@ def open_files() -> dict[int, str]:
     return found
 
 
-def forbidden(own: int) -> str:
-    """Names a kind of open file that a waiting process must not have, apart from its own socket; "" if it has none."""
+def forbidden_open_file(own: int) -> str:
+    """Returns "a GPU" or "a socket" if this process has one open, apart from the socket `own`, or else an empty string."""
     for descriptor, target in open_files().items():
         if target.startswith(_GPUS):
             return "a GPU"

@@ -1,4 +1,4 @@
-"""The process that waits: it follows the running program's imports, and takes over when the program is started again."""
+"""The waiting process. It repeats the running program's imports, and takes over when the program starts again."""
 
 from __future__ import annotations
 
@@ -17,12 +17,14 @@ from .preload import Preloader
 
 # fusebox-run spares processes of this name when it ends the command.
 _WAITING_NAME = "fusebox-warm"
-# Imports begin when the program has imported nothing for this long, so that they slow down neither its start nor a rank that starts cold.
+# The successor begins to import when the program has imported nothing for this long. An earlier start would slow down
+# the program, or another rank that starts without a successor.
 _QUIET_SECONDS = 5
-# An unprivileged process cannot get its priority back. Instead, the successor rests this many times as long as it works.
-_REST_FACTOR = 3
+# The successor pauses this many times as long as it works. It does not lower its priority instead, because an
+# unprivileged process cannot raise it again.
+_PAUSE_FACTOR = 3
 _SLICE_SECONDS = 0.05
-# A program that has not been started again after this time is not expected back.
+# The successor ends if its program has ended and has not started again within this time.
 _ORPHAN_SECONDS = 600
 _MAX_REQUEST_BYTES = 1 << 20
 
@@ -37,9 +39,12 @@ def log(folder: str, line: str) -> None:
 
 
 def fork(
-    folder: str, address: str, journal_path: str, streams: list[int], foreign: _socket.socket | None
+    folder: str, address: str, journal_path: str, streams: list[int], predecessor: _socket.socket | None
 ) -> str | None:
-    """Starts a successor, and returns None. In the successor it returns after a takeover, with the path of its next journal."""
+    """Starts a successor, and returns None.
+
+    In the successor, the call returns only after a takeover, with the path of the next journal.
+    """
     listener = _socket.socket(_socket.AF_UNIX, _socket.SOCK_SEQPACKET)
     program = os.getpid()
     try:
@@ -58,8 +63,8 @@ def fork(
         name = proxy.rename(_WAITING_NAME)
         if os.fork():
             os._exit(0)
-        if foreign is not None:
-            foreign.close()
+        if predecessor is not None:
+            predecessor.close()
         return _Successor(folder, listener, journal_path, streams).run(program, name)
     except BaseException as error:
         log(folder, f"the successor of {sys.argv[0]} has failed, so the program starts as without --warm: {error!r}")
@@ -68,14 +73,14 @@ def fork(
 
 class _Successor:
     def __init__(self, folder: str, listener: _socket.socket, journal_path: str, streams: list[int]) -> None:
-        nothing = os.open(os.devnull, os.O_RDWR)
+        devnull = os.open(os.devnull, os.O_RDWR)
         for stream in streams:
-            os.dup2(nothing, stream)
-        os.close(nothing)
+            os.dup2(devnull, stream)
+        os.close(devnull)
         self._folder, self._listener, self._journal_path, self._streams = folder, listener, journal_path, streams
         self._program = " ".join(getattr(sys, "orig_argv", ["", *sys.argv])[1:])[:100]
         self._libraries = Preloader(self._after_module, self._step_aside)
-        self._rested = time.process_time()
+        self._cpu_at_last_pause = time.process_time()
         # The pipe reports an error when fusebox-run has ended.
         self._supervisor = os.open(f"{folder}/log", os.O_WRONLY | os.O_NONBLOCK)
         self._poll = select.poll()
@@ -84,26 +89,27 @@ class _Successor:
 
     def run(self, program: int, name: str) -> str:
         last_alive, announced = time.monotonic(), False
-        while not self._is_called(0.5 if not announced else 2):
+        while not self._await_takeover(0.5 if not announced else 2):
             now = time.monotonic()
             if os.path.exists(f"/proc/{program}"):
                 last_alive = now
             elif now - last_alive > (_ORPHAN_SECONDS if announced else 0):
                 self._end()
-            if journal.quiet_seconds(self._journal_path) >= _QUIET_SECONDS and self._follow() and not announced:
+            if journal.quiet_seconds(self._journal_path) >= _QUIET_SECONDS and self._import_new_entries() and not announced:
                 announced = True
                 log(self._folder, f"a successor of {self._program} is ready, with {len(sys.modules)} modules")
         return self._take_over(name)
 
-    def _follow(self) -> bool:
+    def _import_new_entries(self) -> bool:
         """Imports what is new in the journal. Returns false if a takeover cuts that short."""
         for entry in journal.read(self._journal_path)[len(self._libraries.entries) :]:
-            if self._is_called(0):
+            if self._await_takeover(0):
                 return False
             self._libraries.load(entry)
         return True
 
-    def _is_called(self, seconds: float) -> bool:
+    def _await_takeover(self, seconds: float) -> bool:
+        """Waits up to that long, and returns whether a new process has asked for a takeover."""
         ready = dict(self._poll.poll(1000 * seconds))
         if self._supervisor in ready:
             self._end()
@@ -112,12 +118,12 @@ class _Successor:
         return bool(ready)
 
     def _after_module(self, name: str) -> None:
-        if opened := resources.forbidden(self._listener.fileno()):
+        if opened := resources.forbidden_open_file(self._listener.fileno()):
             self._step_aside(f"importing {name} opens {opened}")
-        worked = time.process_time() - self._rested
+        worked = time.process_time() - self._cpu_at_last_pause
         if worked >= _SLICE_SECONDS:
-            self._is_called(_REST_FACTOR * worked)
-            self._rested = time.process_time()
+            self._await_takeover(_PAUSE_FACTOR * worked)
+            self._cpu_at_last_pause = time.process_time()
 
     def _take_over(self, name: str) -> str:
         connection = _socket.socket(fileno=self._listener._accept()[0])  # type: ignore[attr-defined]
@@ -138,7 +144,7 @@ class _Successor:
         connection.send(b"%d" % os.getpid())
         if not connection.recv(16):
             os._exit(0)
-        # What the libraries printed is dropped, as the first process has shown it.
+        # Output of the imports goes to /dev/null, because the first process has already printed it.
         sys.stdout.flush()
         sys.stderr.flush()
         for number, stream in zip(self._streams, streams):
