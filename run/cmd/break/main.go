@@ -1,4 +1,5 @@
-// Command break breaks the pod in which it runs, for demonstrations on clusters whose nodes cannot be reached. The pod's containers must share their process namespace (shareProcessNamespace) and their user.
+// Command break breaks the pod in which it runs, for demonstrations on clusters whose nodes cannot be reached. The
+// pod's containers must share their process namespace (shareProcessNamespace) and their user.
 package main
 
 import (
@@ -16,7 +17,10 @@ app kills the processes of this container, kill those of all containers of the p
 continues them. Prints the time of the first signal, in nanoseconds since 1970.`
 
 func main() {
-	signals := map[string]syscall.Signal{"app": syscall.SIGKILL, "kill": syscall.SIGKILL, "hang": syscall.SIGSTOP, "heal": syscall.SIGCONT}
+	signals := map[string]syscall.Signal{
+		"app": syscall.SIGKILL, "kill": syscall.SIGKILL, "hang": syscall.SIGSTOP,
+		"heal": syscall.SIGCONT,
+	}
 	signal, known := signals[append(os.Args, "")[1]]
 	if !known || len(os.Args) != 2 {
 		fmt.Fprintln(os.Stderr, usage)
@@ -36,7 +40,9 @@ func main() {
 	}
 }
 
-// otherProcesses returns all processes except this one and process 1, which holds the pod's namespaces. Those in the same mount namespace belong to this container. They come last, because this process ends with them. With sameContainer, only they are returned.
+// otherProcesses returns all processes except this one and process 1, which holds the pod's namespaces. Those in the
+// same mount namespace belong to this container. They come last, because this process ends with them. With
+// sameContainer, only they are returned.
 func otherProcesses(sameContainer bool) []int {
 	var otherContainers, thisContainer []int
 	own, _ := os.Readlink("/proc/self/ns/mnt")

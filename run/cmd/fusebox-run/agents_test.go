@@ -1,10 +1,8 @@
 package main
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,37 +13,31 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/testenv"
 )
 
-// group is one of three real agents, each with a loopback address of its own, whose roster a test writes as the operator would.
-type group struct {
+// realGroup is three real agents on loopback addresses. The test writes their roster, as the operator would.
+type realGroup struct {
 	t      *testing.T
 	folder string
 	fate   string
 	agents []*exec.Cmd
-	ports  []int
+	// peerPort is the same for all agents. The next three ports are those of their local APIs.
+	peerPort int
 }
 
-const home = "../../../agent/target/fusebox-agent/bin/fusebox-agent"
-
-func form(t *testing.T, fate string) *group {
-	if _, err := os.Stat(home); err != nil {
-		t.Skip("the agent is not built: tools/launch/build-agent")
+func startRealGroup(t *testing.T, fate string) *realGroup {
+	g := &realGroup{
+		t: t, folder: t.TempDir(), fate: fate, agents: make([]*exec.Cmd, 3),
+		peerPort: testenv.ReservePorts(t, 4),
 	}
-	g := &group{t: t, folder: t.TempDir(), fate: fate, agents: make([]*exec.Cmd, 3), ports: make([]int, 3)}
-	g.roster(1)
+	g.writeRoster(1)
 	for i := range g.agents {
-		free, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		g.ports[i] = free.Addr().(*net.TCPAddr).Port
-		free.Close()
 		g.start(i)
 	}
-	// As in a pod, whose application starts after the agent.
+	// In a pod, too, the application starts after the agent.
 	for i := range g.agents {
-		eventually(t, "the agent answers", func() bool {
+		testenv.Eventually(t, "the agent answers", func() bool {
 			_, err := g.client(i).Groups(t.Context())
 			return err == nil
 		})
@@ -53,38 +45,41 @@ func form(t *testing.T, fate string) *group {
 	return g
 }
 
-// start runs the agent of that member, again if need be.
-func (g *group) start(i int) {
+func (g *realGroup) localPort(i int) int { return g.peerPort + 1 + i }
+
+// start starts or restarts the agent of that member.
+func (g *realGroup) start(i int) {
 	log := filepath.Join(g.folder, fmt.Sprintf("agent-%d", i))
 	out, err := os.Create(log)
 	if err != nil {
 		g.t.Fatal(err)
 	}
 	defer out.Close()
-	one := exec.Command(home, "--roster", filepath.Join(g.folder, "roster.json"), "--self", fmt.Sprint("m", i), "--insecure",
-		"--state-dir", filepath.Join(g.folder, fmt.Sprint("state-", i)), "--local-port", fmt.Sprint(g.ports[i]), "--health-port", "0")
-	one.Stderr = out
-	if err := one.Start(); err != nil {
+	command := exec.Command(agentProgram(g.t), "--roster", filepath.Join(g.folder, "roster.json"),
+		"--self", fmt.Sprint("m", i), "--insecure", "--state-dir", filepath.Join(g.folder, fmt.Sprint("state-", i)),
+		"--local-port", fmt.Sprint(g.localPort(i)), "--health-port", "0")
+	command.Stderr = out
+	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	if err := command.Start(); err != nil {
 		g.t.Fatal(err)
 	}
-	g.agents[i] = one
+	g.agents[i] = command
 	g.t.Cleanup(func() {
-		one.Process.Kill()
-		one.Wait()
+		command.Process.Kill()
+		command.Wait()
 		if said, _ := os.ReadFile(log); g.t.Failed() {
 			g.t.Logf("%s:\n%s", log, said)
 		}
 	})
 }
 
-// roster begins an epoch.
-func (g *group) roster(epoch int) {
-	// Of this process alone, so that two tests on one machine do not meet.
-	own := fmt.Sprintf("%d.%d", os.Getpid()/250%250, os.Getpid()%250+1)
+// writeRoster begins an epoch.
+func (g *realGroup) writeRoster(epoch int) {
 	members := []map[string]any{}
 	for i := range g.agents {
 		members = append(members, map[string]any{
-			"id": fmt.Sprint("m", i), "address": fmt.Sprintf("127.%d.%s:17946", 87+i, own), "node": fmt.Sprint("n", i),
+			"id": fmt.Sprint("m", i), "address": fmt.Sprintf("127.0.0.%d:%d", 11+i, g.peerPort),
+			"node": fmt.Sprint("n", i),
 		})
 	}
 	text, _ := json.Marshal(map[string]any{"group": "team/trainer", "epoch": epoch, "fate": g.fate, "members": members})
@@ -97,12 +92,16 @@ func (g *group) roster(epoch int) {
 	}
 }
 
-// burnt waits until that member is told that the epoch is over.
-func (g *group) burnt(i, epoch int) {
-	g.t.Logf("epoch %d: %s", epoch, g.client(i).Watch(g.t.Context(), "team/trainer", int64(epoch), func(string) {}).Reason)
+// awaitBurn waits until that member's agent reports that the epoch is over.
+func (g *realGroup) awaitBurn(i, epoch int) {
+	end := g.client(i).Watch(testenv.Context(g.t), "team/trainer", int64(epoch), func(string) {})
+	if end.Reason == "" {
+		g.t.Fatalf("epoch %d did not end", epoch)
+	}
+	g.t.Logf("epoch %d: %s", epoch, end.Reason)
 }
 
-func (g *group) client(i int) agent.Client {
+func (g *realGroup) client(i int) agent.Client {
 	client, err := agent.NewClient(g.endpoint(i))
 	if err != nil {
 		g.t.Fatal(err)
@@ -110,112 +109,109 @@ func (g *group) client(i int) agent.Client {
 	return client
 }
 
-func (g *group) endpoint(i int) string { return fmt.Sprintf("http://127.0.0.1:%d", g.ports[i]) }
+func (g *realGroup) endpoint(i int) string { return fmt.Sprintf("http://127.0.0.1:%d", g.localPort(i)) }
 
-// life is a command that says when it begins, and ends well when the file done is there.
-func (g *group) life(i int) *running {
+// startCommand runs a command that writes a line at each start, and exits with 0 after finish.
+func (g *realGroup) startCommand(i int) *invocation {
 	r := prepare(g.t, g.endpoint(i), "sh", "-c",
-		`echo "$FUSEBOX_EPOCH $FUSEBOX_RANK $FUSEBOX_WORLD_SIZE $FUSEBOX_LEADER_ADDRESS $$" >>`+g.told(i)+
+		`echo "$FUSEBOX_EPOCH $FUSEBOX_RANK $FUSEBOX_WORLD_SIZE $FUSEBOX_LEADER_ADDRESS $$" >>`+g.startsFile(i)+
 			`; while [ ! -e `+g.folder+`/done ]; do sleep 0.02; done`)
-	r.err = bytes.Buffer{}
-	g.t.Cleanup(func() {
-		if g.t.Failed() {
-			g.t.Logf("rank %d:\n%s", i, r.err.String())
-		}
-	})
 	return r.start(g.t)
 }
 
-func (g *group) told(i int) string { return filepath.Join(g.folder, fmt.Sprint("told-", i)) }
+func (g *realGroup) startsFile(i int) string {
+	return filepath.Join(g.folder, fmt.Sprint("starts-", i))
+}
 
-func (g *group) done() {
+func (g *realGroup) finish() {
 	if err := os.WriteFile(filepath.Join(g.folder, "done"), nil, 0o644); err != nil {
 		g.t.Fatal(err)
 	}
 }
 
-func TestAGroupFailsAndBeginsAgainTogether(t *testing.T) {
-	g := form(t, "Notify")
-	ranks := []*running{g.life(0), g.life(1), g.life(2)}
+func TestKilledCommandEndsAllRanksAndAllRestartInTheNextEpoch(t *testing.T) {
+	g := startRealGroup(t, "Notify")
+	ranks := []*invocation{g.startCommand(0), g.startCommand(1), g.startCommand(2)}
 	var pids []string
 	for i := range ranks {
-		said := strings.Fields(lines(t, g.told(i), 1)[0])
-		if !slices.Equal(said[:3], []string{"1", fmt.Sprint(i), "3"}) || !strings.HasPrefix(said[3], "127.87.") {
+		said := strings.Fields(awaitLines(t, g.startsFile(i), 1)[0])
+		if !slices.Equal(said[:3], []string{"1", fmt.Sprint(i), "3"}) || said[3] != "127.0.0.11" {
 			t.Errorf("rank %d: %q", i, said)
 		}
 		pids = append(pids, said[4])
 	}
 
-	known, err := g.client(0).Groups(t.Context())
+	known, err := g.client(0).Groups(testenv.Context(t))
 	if err != nil || len(known.Groups) != 1 || known.Groups[0].Members[2].JoinedRevision != 1 {
 		t.Errorf("%+v, %v", known, err)
 	}
 
-	victim := 0
-	fmt.Sscan(pids[1], &victim)
+	killedPid := 0
+	fmt.Sscan(pids[1], &killedPid)
 	killed := time.Now()
-	syscall.Kill(victim, syscall.SIGKILL)
+	syscall.Kill(killedPid, syscall.SIGKILL)
 	for _, pid := range pids {
-		eventually(t, pid+" is gone", func() bool {
+		testenv.Eventually(t, pid+" is gone", func() bool {
 			_, err := os.Stat("/proc/" + pid)
 			return err != nil
 		})
 	}
 	t.Logf("all had ended %v after one was killed", time.Since(killed))
-	g.burnt(0, 1)
-	g.roster(2)
+	g.awaitBurn(0, 1)
+	g.writeRoster(2)
 
 	for i := range ranks {
-		if said := lines(t, g.told(i), 2)[1]; !strings.HasPrefix(said, fmt.Sprintf("2 %d 3 ", i)) {
+		if said := awaitLines(t, g.startsFile(i), 2)[1]; !strings.HasPrefix(said, fmt.Sprintf("2 %d 3 ", i)) {
 			t.Errorf("rank %d: %q", i, said)
 		}
 	}
-	g.done()
+	g.finish()
 	for i, rank := range ranks {
+		code := rank.exitCode(t)
 		own := strings.Contains(rank.err.String(), "exit code 137: restart 1 of 5")
-		if code := rank.code(t); code != 0 || own != (i == 1) || strings.Contains(rank.err.String(), "epoch 2 is over") {
+		if code != 0 || own != (i == 1) || strings.Contains(rank.err.String(), "epoch 2 is over") {
 			t.Errorf("rank %d: %d, %s", i, code, rank.err.String())
 		}
 	}
 }
 
-func TestAnAgentThatIsReplacedDoesNotTouchTheCommand(t *testing.T) {
-	g := form(t, "None")
-	rank := g.life(1)
-	lines(t, g.told(1), 1)
+func TestCommandKeepsRunningWhenItsAgentRestartsUnderFateNone(t *testing.T) {
+	g := startRealGroup(t, "None")
+	rank := g.startCommand(1)
+	awaitLines(t, g.startsFile(1), 1)
 
 	g.agents[1].Process.Kill()
 	g.agents[1].Wait()
 	g.start(1)
-	// From the new one the program hears what happens next.
-	eventually(t, "the new agent knows the group", func() bool {
-		known, err := g.client(1).Groups(t.Context())
+	// fusebox-run must learn of the next epoch from the new agent.
+	testenv.Eventually(t, "the new agent knows the group", func() bool {
+		known, err := g.client(1).Groups(testenv.Context(t))
 		return err == nil && len(known.Groups) == 1
 	})
-	if all := lines(t, g.told(1), 1); len(all) != 1 {
+	if all := awaitLines(t, g.startsFile(1), 1); len(all) != 1 {
 		t.Errorf("begun again: %q", all)
 	}
-	g.roster(2)
-	lines(t, g.told(1), 2)
-	g.done()
-	if code := rank.code(t); code != 0 {
+	g.writeRoster(2)
+	awaitLines(t, g.startsFile(1), 2)
+	g.finish()
+	if code := rank.exitCode(t); code != 0 {
 		t.Error(code)
 	}
 }
 
-func TestAKilledAgentEndsTheCommandsOfTheOthers(t *testing.T) {
-	g := form(t, "Notify")
-	ranks := []*running{g.life(0), g.life(1)}
+func TestKilledAgentEndsTheCommandsOfTheOtherMembers(t *testing.T) {
+	g := startRealGroup(t, "Notify")
+	ranks := []*invocation{g.startCommand(0), g.startCommand(1)}
 	for i := range ranks {
-		lines(t, g.told(i), 1)
+		awaitLines(t, g.startsFile(i), 1)
 	}
 
 	g.agents[2].Process.Kill()
 	killed := time.Now()
 
 	for i := range ranks {
-		pid := strings.Fields(lines(t, g.told(i), 1)[0])[4]
-		eventually(t, pid+" is gone", func() bool {
+		pid := strings.Fields(awaitLines(t, g.startsFile(i), 1)[0])[4]
+		testenv.Eventually(t, pid+" is gone", func() bool {
 			_, err := os.Stat("/proc/" + pid)
 			return err != nil
 		})
@@ -223,7 +219,8 @@ func TestAKilledAgentEndsTheCommandsOfTheOthers(t *testing.T) {
 	t.Logf("the others had ended %v after the agent was killed", time.Since(killed))
 	for i, rank := range ranks {
 		rank.Process.Signal(syscall.SIGTERM)
-		if code := rank.code(t); code != 143 || !strings.Contains(rank.err.String(), "epoch 1 is over (Unreachable m2") {
+		if code := rank.exitCode(t); code != 143 ||
+			!strings.Contains(rank.err.String(), "epoch 1 is over (Unreachable m2") {
 			t.Errorf("rank %d: %d, %s", i, code, rank.err.String())
 		}
 	}

@@ -12,9 +12,10 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/testenv"
 )
 
-func TestItIsSmall(t *testing.T) {
+func TestProgramIsSmallerThan6MB(t *testing.T) {
 	info, err := os.Stat(program)
 	if err != nil {
 		t.Fatal(err)
@@ -25,21 +26,25 @@ func TestItIsSmall(t *testing.T) {
 	}
 }
 
-func TestBesideACommandItTakesNoProcessorAndLittleMemory(t *testing.T) {
+func TestIdleSupervisorUsesAlmostNoCPUAndAtMost10MB(t *testing.T) {
 	large := agenttest.GroupOfThree(4)
 	for i := range 997 {
 		large.Members = append(large.Members, agent.Member{
-			ID: fmt.Sprintf("00000000-0000-0000-0000-%012d", i), Name: fmt.Sprint("trainer-", i+100), Address: "127.0.0.3:7946", JoinedRevision: 1,
+			ID: fmt.Sprintf("00000000-0000-0000-0000-%012d", i), Name: fmt.Sprint("trainer-", i+100),
+			Address: "127.0.0.3:7946", JoinedRevision: 1,
 		})
 	}
-	for name, group := range map[string]agent.Group{"3 members": agenttest.GroupOfThree(4), "1000 members": large} {
+	for name, group := range map[string]agent.Group{
+		"in a group of 3":    agenttest.GroupOfThree(4),
+		"in a group of 1000": large,
+	} {
 		t.Run(name, func(t *testing.T) {
 			fake := agenttest.Start(t, group)
 			out := filepath.Join(t.TempDir(), "out")
 			r := prepare(t, fake.Endpoint, "sh", "-c", "echo ready >"+out+"; exec sleep 1000").start(t)
-			lines(t, out, 1)
+			awaitLines(t, out, 1)
 			fake.AwaitCall(t, "lifeline opened")
-			// sum adds up a field of a file that each of its threads has.
+			// sum adds up one field over the process's files in /proc that match the pattern.
 			sum := func(pattern string, field int) (total int) {
 				files, _ := filepath.Glob(fmt.Sprintf("/proc/%d/%s", r.Process.Pid, pattern))
 				for _, file := range files {
@@ -50,28 +55,31 @@ func TestBesideACommandItTakesNoProcessorAndLittleMemory(t *testing.T) {
 				}
 				return total
 			}
-			// All that happens once is over after the first second.
-			time.Sleep(time.Second)
-			before := sum("task/*/schedstat", 0)
-			time.Sleep(4 * time.Second)
-
-			percent := float64(sum("task/*/schedstat", 0)-before) / 4e9 * 100
+			// The work of the start ends at some point. From then on, a whole window must be idle.
+			const window = 4 * time.Second
+			var percent float64
+			testenv.Eventually(t, "fusebox-run uses less than 0.05 % of a processor for 4 s", func() bool {
+				before := sum("task/*/schedstat", 0)
+				time.Sleep(window)
+				percent = float64(sum("task/*/schedstat", 0)-before) / float64(window) * 100
+				return percent < 0.05
+			})
 			megabytes := float64(sum("statm", 1)*os.Getpagesize()) / 1e6
 
 			t.Logf("%.3f %% of a processor, %.1f MB resident", percent, megabytes)
-			if percent >= 0.05 || megabytes > 10 {
-				t.Error("more than 0.0 % or 10 MB")
+			if megabytes == 0 || megabytes > 10 {
+				t.Error("want a running process of at most 10 MB")
 			}
 		})
 	}
 }
 
-func TestACommandStartsAtOnce(t *testing.T) {
+func TestRunningTrueCostsAtMost100msOfCPUTime(t *testing.T) {
 	var with, without, busy []time.Duration
 	for range 20 {
 		r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "true")
 		begun := time.Now()
-		r.start(t).code(t)
+		r.start(t).exitCode(t)
 		with = append(with, time.Since(begun))
 		busy = append(busy, r.ProcessState.UserTime()+r.ProcessState.SystemTime())
 		begun = time.Now()
@@ -81,8 +89,9 @@ func TestACommandStartsAtOnce(t *testing.T) {
 	for _, all := range [][]time.Duration{with, without, busy} {
 		slices.Sort(all)
 	}
-	t.Logf("start, end and leave: %v, of which the command alone %v; processor time %v (medians of 20)", with[10], without[10], busy[10])
-	// Processor time, since other work on this machine is no matter of this program.
+	t.Logf("start, end and leave: %v, of which the command alone %v; processor time %v (medians of 20)", with[10],
+		without[10], busy[10])
+	// The bound is on processor time, which does not depend on other work on the machine.
 	if busy[10] > 100*time.Millisecond {
 		t.Error("more than 100 ms")
 	}

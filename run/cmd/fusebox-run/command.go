@@ -16,7 +16,7 @@ type command struct {
 	file        string
 	words       []string
 	environment []string
-	conventions    ranks.Conventions
+	conventions ranks.Conventions
 	grace       time.Duration
 	// checkWarm is nil without --warm.
 	checkWarm func()
@@ -33,7 +33,8 @@ func (c *command) keepWarm() func() {
 	c.environment = folder.Environment(c.environment)
 	c.checkWarm = sync.OnceFunc(func() {
 		if !folder.IsUsed() {
-			log("--warm has no effect, so the command starts as without it: it runs no script or module with Python >= 3.9, or hides PYTHONPATH from it")
+			log("--warm has no effect, so the command starts as without it: " +
+				"it runs no script or module with Python >= 3.9, or hides PYTHONPATH from it")
 		}
 	})
 	return folder.Remove

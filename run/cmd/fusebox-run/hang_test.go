@@ -6,15 +6,15 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
 	"fusebox.dev/run/internal/diagnose"
+	"fusebox.dev/run/internal/testenv"
 )
 
-func TestTheActivityOfAHungProcess(t *testing.T) {
+func TestInspectTellsWhetherAHungProcessSleepsBlocksSpinsOrIsStopped(t *testing.T) {
 	for script, wanted := range map[string]string{
 		"exec sleep 600":      "sleeping",
 		"read line":           "blocked reading a pipe",
@@ -22,12 +22,12 @@ func TestTheActivityOfAHungProcess(t *testing.T) {
 		"kill -STOP $$":       "stopped by a signal",
 		"exec python3 -c 'import threading; threading.Event().wait()'": "waiting for a lock",
 	} {
-		hung := exec.CommandContext(t.Context(), "sh", "-c", script)
+		hung := exec.CommandContext(testenv.Context(t), "sh", "-c", script)
 		hung.StdinPipe()
 		if err := hung.Start(); err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, wanted, func() bool {
+		testenv.Eventually(t, wanted, func() bool {
 			_, activity := diagnose.Inspect([]int{hung.Process.Pid})
 			return strings.HasPrefix(activity, wanted)
 		})
@@ -44,45 +44,48 @@ func hangWith(t *testing.T, options ...string) *agenttest.Agent {
 		t.Fatal(err)
 	}
 	defer log.Close()
-	r := prepare(t, fake.Endpoint, append(options, "--", "sh", "-c", `printf 'one\ntwo\n\033[31mthree\033[0m\n' >&2; exec sleep 600`)...)
+	r := prepare(t, fake.Endpoint, append(options, "--", "sh", "-c",
+		`printf 'one\ntwo\n\033[31mthree\033[0m\n' >&2; exec sleep 600`)...)
 	r.Stderr = log
 	r.start(t)
-	t.Cleanup(func() { r.Process.Signal(syscall.SIGKILL); r.Wait() })
-	eventually(t, "the unchanged error lines", func() bool {
+	testenv.Eventually(t, "the unchanged error lines", func() bool {
 		text, _ := os.ReadFile(log.Name())
 		return strings.Contains(string(text), "one\ntwo\n\033[31mthree\033[0m\n")
 	})
 	fake.Hang()
-	return beside
+	return fake
 }
 
-func TestAHangIsReportedWithErrorLinesAndTheOutputOfACommand(t *testing.T) {
+func TestHangDiagnosisHoldsTheLastErrorLinesAndTheOutputOfOnHang(t *testing.T) {
 	fake := hangWith(t, "--error-lines=2", `--on-hang=kill -0 "$FUSEBOX_PID" && echo stack >&2`)
 	fake.AwaitCall(t, `diagnosis "two\nthree" "stack"`)
 }
 
-func TestErrorLinesCanBeTurnedOff(t *testing.T) {
+func TestHangDiagnosisHasNoErrorLinesWithErrorLines0(t *testing.T) {
 	hangWith(t, "--error-lines=0").AwaitCall(t, `diagnosis "" ""`)
 }
 
-func TestEndlessOutputOfOnHangIsCut(t *testing.T) {
-	hangWith(t, "--error-lines=0", "--on-hang=yes").AwaitCall(t, fmt.Sprintf(`diagnosis "" %q`, strings.Repeat("y\n", 1024)))
+func TestEndlessOutputOfOnHangIsCutTo2KiBInTheDiagnosis(t *testing.T) {
+	hangWith(t, "--error-lines=0", "--on-hang=yes").AwaitCall(t,
+		fmt.Sprintf(`diagnosis "" %q`, strings.Repeat("y\n", 1024)))
 }
 
-func TestADiagnosisFitsIntoARequest(t *testing.T) {
+func TestOversizedDiagnosisIsShortenedUntilTheAgentAcceptsIt(t *testing.T) {
 	client, _ := agent.NewClient(agenttest.Start(t).Endpoint)
 	escaped := strings.Repeat("<", 2000)
-	if err := client.Diagnose(t.Context(), agent.Diagnosis{ErrorLines: escaped, Output: escaped}); err != nil {
+	if err := client.Diagnose(testenv.Context(t), agent.Diagnosis{ErrorLines: escaped, Output: escaped}); err != nil {
 		t.Error(err)
 	}
 }
 
-func TestErrorOutputIsCompleteAndMergedOutputKeepsItsOrder(t *testing.T) {
+func TestMergedStdoutAndStderrArriveCompleteAndInOrder(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(1))
-	r := prepare(t, fake.Endpoint, "--", "sh", "-c", `for i in $(seq 500); do echo out; echo err >&2; done; head -c 9000000 /dev/zero >&2`)
+	r := prepare(t, fake.Endpoint, "--", "sh", "-c",
+		`for i in $(seq 500); do echo out; echo err >&2; done; head -c 9000000 /dev/zero >&2`)
 	r.Stderr = r.Stdout
 
-	if code := r.start(t).code(t); code != 0 || !strings.HasSuffix(r.out.String(), strings.Repeat("out\nerr\n", 500)+string(make([]byte, 9000000))) {
+	if code := r.start(t).exitCode(t); code != 0 ||
+		!strings.HasSuffix(r.out.String(), strings.Repeat("out\nerr\n", 500)+string(make([]byte, 9000000))) {
 		t.Errorf("exit code %d, %d bytes: %.200q", code, r.out.Len(), r.out.String())
 	}
 }

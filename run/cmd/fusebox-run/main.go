@@ -6,16 +6,17 @@ import (
 	"context"
 	"errors"
 	"flag"
+	"fmt"
 	"os"
 	"runtime"
 	"time"
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/diagnose"
-	"fusebox.dev/run/internal/rendezvous"
 	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
+	"fusebox.dev/run/internal/rendezvous"
 	"fusebox.dev/run/internal/standalone"
 	"fusebox.dev/run/internal/supervise"
 )
@@ -42,6 +43,9 @@ func run() int {
 		return preStop(o)
 	}
 	file, err := process.Find(o.Command[0], os.Getenv("PATH"))
+	if err != nil && o.CommandFollowsMembers {
+		err = fmt.Errorf("%w; if that is a host, put the list after --members in quotes", err)
+	}
 	if err != nil {
 		return logFailure(err)
 	}
@@ -104,16 +108,22 @@ func runStandalone(o options.Options, file string) int {
 func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 	client, err := agent.NewClient(endpoint)
 	return &rendezvous.Group{
-		Client: client, Name: o.Group, Timeout: o.Wait, AgentTimeout: o.AgentWait, LogDelay: 5 * time.Second, ContinueOnJoin: o.ContinueOnJoin, Log: log,
+		Client: client, Name: o.Group, Timeout: o.Wait, AgentTimeout: o.AgentWait, LogDelay: 5 * time.Second,
+		ContinueOnJoin: o.ContinueOnJoin, Log: log,
 	}, err
 }
 
 // superviseCommand returns the exit code. client is the one that the group uses.
-func superviseCommand(o options.Options, file string, group supervise.Group, client *agent.Client, signals <-chan os.Signal) int {
+func superviseCommand(
+	o options.Options, file string, group supervise.Group, client *agent.Client, signals <-chan os.Signal,
+) int {
 	host := process.NewHost()
 	host.KeptErrorLines = o.ErrorLines
 	client.OnHang = (&diagnose.Reporter{Client: *client, Host: host, OnHang: o.OnHang, Log: log}).Report
-	cmd := &command{Host: host, file: file, words: o.Command, environment: os.Environ(), conventions: o.Conventions, grace: o.Grace}
+	cmd := &command{
+		Host: host, file: file, words: o.Command, environment: os.Environ(), conventions: o.Conventions,
+		grace: o.Grace,
+	}
 	if o.Warm {
 		defer cmd.keepWarm()()
 	}

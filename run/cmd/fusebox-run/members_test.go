@@ -8,6 +8,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"fusebox.dev/run/internal/testenv"
 )
 
 // hostsJob is a job of fusebox-run --members on loopback addresses, with real agents.
@@ -15,23 +17,26 @@ type hostsJob struct {
 	t       *testing.T
 	folder  string
 	names   []string
+	port    int
 	options []string
-	hosts   []*running
+	hosts   []*invocation
 }
 
-// obedient writes a line at each start, and exits with the code in the file exit-HOST-EPOCH once that is there.
-const obedient = `echo "$FUSEBOX_EPOCH $FUSEBOX_RANK/$FUSEBOX_WORLD_SIZE" >>starts-$0
+// exitsOnRequest writes a line at each start, and exits with the code in the file exit-HOST-EPOCH once that is there.
+const exitsOnRequest = `echo "$FUSEBOX_EPOCH $FUSEBOX_RANK/$FUSEBOX_WORLD_SIZE" >>starts-$0
 until [ -s exit-$0-$FUSEBOX_EPOCH ]; do sleep 0.05; done; exit $(cat exit-$0-$FUSEBOX_EPOCH)`
 
 // newHostsJob lists its addresses in falling order, so that ranks by address would be wrong.
 func newHostsJob(t *testing.T, size int, options ...string) *hostsJob {
-	if _, err := os.Stat(home); err != nil {
-		t.Skip("the agent is not built: tools/launch/build-agent")
+	j := &hostsJob{
+		t: t, folder: t.TempDir(), port: testenv.ReservePorts(t, 2), options: options,
+		hosts: make([]*invocation, size),
 	}
-	j := &hostsJob{t: t, folder: t.TempDir(), options: options, hosts: make([]*running, size)}
+	t.Cleanup(func() {
+		testenv.Eventually(t, "no process of the job is left", func() bool { return len(processesIn(j.folder)) == 0 })
+	})
 	for i := range size {
-		// Of this process alone, so that two tests on one machine do not meet.
-		j.names = append(j.names, fmt.Sprintf("127.%d.%d.%d", 99-i, os.Getpid()/250%250, os.Getpid()%250+1))
+		j.names = append(j.names, fmt.Sprint("127.0.0.", 19-i))
 	}
 	return j
 }
@@ -42,16 +47,18 @@ func startHosts(t *testing.T, size int, options ...string) *hostsJob {
 		j.start(i)
 	}
 	for i := range size {
-		j.started(i, 1, fmt.Sprintf("1 %d/%d", i, size))
+		j.awaitStart(i, 1, fmt.Sprintf("1 %d/%d", i, size))
 	}
 	return j
 }
 
-func (j *hostsJob) prepare(host int, options ...string) *running {
-	agent, _ := filepath.Abs(home)
-	r := prepare(j.t, "", slices.Concat([]string{"--members", strings.Join(j.names, ","), "--self", j.names[host], "--members-port", "17950"},
-		j.options, options, []string{"sh", "-c", obedient, fmt.Sprint(host)})...)
-	r.Dir, r.Env = j.folder, append(r.Env, "FUSEBOX_AGENT="+agent, "TMPDIR="+j.folder)
+func (j *hostsJob) prepare(host int, options ...string) *invocation {
+	members := []string{
+		"--members", strings.Join(j.names, ","), "--self", j.names[host], "--members-port", fmt.Sprint(j.port),
+	}
+	command := []string{"sh", "-c", exitsOnRequest, fmt.Sprint(host)}
+	r := prepare(j.t, "", slices.Concat(members, j.options, options, command)...)
+	r.Dir, r.Env = j.folder, append(r.Env, "FUSEBOX_AGENT="+agentProgram(j.t), "TMPDIR="+j.folder)
 	return r
 }
 
@@ -66,7 +73,6 @@ func (j *hostsJob) start(host int) {
 	j.hosts[host] = r.start(j.t)
 	j.t.Cleanup(func() {
 		r.Wait()
-		eventually(j.t, "no process of the job is left", func() bool { return host > 0 || processesIn(j.folder) == 0 })
 		if j.t.Failed() {
 			j.t.Logf("host %d:\n%s", host, j.log(host))
 		}
@@ -82,15 +88,16 @@ func (j *hostsJob) log(host int) string {
 	return string(text)
 }
 
-func (j *hostsJob) says(host int, text string) {
+func (j *hostsJob) awaitLog(host int, text string) {
 	j.t.Helper()
-	eventually(j.t, fmt.Sprintf("host %d says %q", host, text), func() bool { return strings.Contains(j.log(host), text) })
+	testenv.Eventually(j.t, fmt.Sprintf("host %d says %q", host, text),
+		func() bool { return strings.Contains(j.log(host), text) })
 }
 
-// started waits for that start of the command, and checks its epoch, rank and world size.
-func (j *hostsJob) started(host, times int, expected string) {
+// awaitStart waits for that start of the command, and checks its epoch, rank and world size.
+func (j *hostsJob) awaitStart(host, times int, expected string) {
 	j.t.Helper()
-	if said := lines(j.t, j.file("starts", host), times)[times-1]; said != expected {
+	if said := awaitLines(j.t, j.file("starts", host), times)[times-1]; said != expected {
 		j.t.Fatalf("host %d started as %q, not %q", host, said, expected)
 	}
 }
@@ -101,128 +108,147 @@ func (j *hostsJob) exit(host, epoch, code int) {
 	}
 }
 
-func (j *hostsJob) ends(host, expected int, text string) {
+func (j *hostsJob) expectExit(host, expected int, text string) {
 	j.t.Helper()
-	if code := j.hosts[host].code(j.t); code != expected || !strings.Contains(j.log(host), text) {
+	if code := j.hosts[host].exitCode(j.t); code != expected || !strings.Contains(j.log(host), text) {
 		j.t.Fatalf("host %d: exit code %d, expected %d and %q", host, code, expected, text)
 	}
 }
 
-func TestHostsBeginAgainAfterAFailureAndWhenALostOneIsBack(t *testing.T) {
+func TestMembersRestartsAllHostsAfterAFailureAndAfterAKilledHostReturns(t *testing.T) {
 	j := startHosts(t, 3)
 
 	j.exit(1, 1, 3)
 	for host := range 3 {
-		j.started(host, 2, fmt.Sprintf("2 %d/3", host))
+		j.awaitStart(host, 2, fmt.Sprintf("2 %d/3", host))
 	}
 	j.hosts[2].Process.Kill()
-	j.says(1, "waiting for "+j.names[2])
+	j.awaitLog(1, "waiting for "+j.names[2])
 	j.start(2)
 
 	for host := range 3 {
-		j.started(host, 3, fmt.Sprintf("3 %d/3", host))
+		j.awaitStart(host, 3, fmt.Sprintf("3 %d/3", host))
 	}
 	for host := range 3 {
 		j.exit(host, 3, 0)
 	}
 	for host := range 3 {
-		j.ends(host, 0, "")
+		j.expectExit(host, 0, "")
 	}
 	if left, _ := filepath.Glob(filepath.Join(j.folder, "fusebox-members*")); len(left) != 1 {
 		t.Errorf("only the killed host leaves its folder, not %q", left)
 	}
 }
 
-func TestAFinishedHostIsNotInTheNextEpochButTheFirstStillBeginsIt(t *testing.T) {
+func TestFinishedFirstHostStaysToBeginTheNextEpochForTheOtherHosts(t *testing.T) {
 	j := startHosts(t, 3)
 
 	j.exit(0, 1, 0)
-	j.says(0, "stays until the others have ended")
+	j.awaitLog(0, "stays until the others have ended")
 	j.exit(2, 1, 1)
 
-	j.started(1, 2, "2 0/2")
-	j.started(2, 2, "2 1/2")
+	j.awaitStart(1, 2, "2 0/2")
+	j.awaitStart(2, 2, "2 1/2")
 	j.exit(1, 2, 0)
 	j.exit(2, 2, 0)
 	for host := range 3 {
-		j.ends(host, 0, "")
+		j.expectExit(host, 0, "")
 	}
 }
 
-func TestWithWaitForAllAFinishedMemberBeginsAgainAndAllEndTogether(t *testing.T) {
+func TestWaitForAllRestartsAFinishedHostWhenAnotherHostFails(t *testing.T) {
 	j := startHosts(t, 3, "--wait-for-all")
 
 	j.exit(1, 1, 0)
-	j.says(1, "the command is done: waiting")
+	j.awaitLog(1, "the command is done: waiting")
 	j.exit(2, 1, 1)
 
 	for host := range 3 {
-		j.started(host, 2, fmt.Sprintf("2 %d/3", host))
+		j.awaitStart(host, 2, fmt.Sprintf("2 %d/3", host))
 	}
 	for host := range 3 {
 		j.exit(host, 2, 0)
 	}
 	for host := range 3 {
-		j.ends(host, 0, "")
+		j.expectExit(host, 0, "")
 		if strings.Contains(j.log(host), "epoch 2 is over") {
 			t.Errorf("host %d saw a second burn", host)
 		}
 	}
 }
 
-func TestTheJobEndsWithItsFirstHost(t *testing.T) {
-	for name, signal := range map[string]syscall.Signal{"its connection closed": syscall.SIGKILL, "it was silent for 20s": syscall.SIGSTOP} {
+func TestOtherHostsExitWith125WhenTheFirstHostIsLost(t *testing.T) {
+	for name, c := range map[string]struct {
+		signal syscall.Signal
+		cause  string
+	}{
+		"by SIGKILL, which closes its connection":    {syscall.SIGKILL, "its connection closed"},
+		"by SIGSTOP, which leaves it silent for 20s": {syscall.SIGSTOP, "it was silent for 20s"},
+	} {
 		t.Run(name, func(t *testing.T) {
 			j := startHosts(t, 2)
 
-			j.hosts[0].Process.Signal(signal)
+			j.hosts[0].Process.Signal(c.signal)
 
-			j.ends(1, 125, "the first host, "+j.names[0]+", is lost ("+name+"); it begins the epochs, so the job ends")
+			j.expectExit(1, 125, "the first host, "+j.names[0]+", is lost ("+c.cause+"); it begins the epochs, "+
+				"so the job ends")
 		})
 	}
 }
 
-func TestAHostThatGivesUpEndsTheJobButARefusedOneDoesNot(t *testing.T) {
+func TestHostThatRunsOutOfRestartsEndsTheJobButARefusedDuplicateDoesNot(t *testing.T) {
 	j := startHosts(t, 2, "--restarts", "0")
 	second := j.prepare(1).start(t)
-	if code := second.code(t); code != 125 || !strings.Contains(second.err.String(), "another fusebox-run takes part as "+j.names[1]) {
+	if code := second.exitCode(t); code != 125 ||
+		!strings.Contains(second.err.String(), "another fusebox-run takes part as "+j.names[1]) {
 		t.Errorf("%d, %s", code, second.err.String())
 	}
 
 	j.exit(1, 1, 7)
 
-	j.ends(1, 7, "")
-	j.ends(0, 125, "fusebox-run on "+j.names[1]+" has ended with exit code 7, so the job ends")
+	j.expectExit(1, 7, "")
+	j.expectExit(0, 125, "fusebox-run on "+j.names[1]+" has ended with exit code 7, so the job ends")
 }
 
-func TestAHostOfAnotherJobIsRefusedAndASignalEndsTheWait(t *testing.T) {
+func TestFirstHostRefusesAHostOfAnotherGroupAndKeepsWaitingUntilSIGTERM(t *testing.T) {
 	j := newHostsJob(t, 2)
 	j.start(0)
 
 	other := j.prepare(1, "--group", "other").start(t)
 
-	if code := other.code(t); code != 125 || !strings.Contains(other.err.String(), "the first host runs another job") {
+	if code := other.exitCode(t); code != 125 ||
+		!strings.Contains(other.err.String(), "the first host runs another job") {
 		t.Errorf("%d, %s", code, other.err.String())
 	}
-	j.says(0, "waiting for "+j.names[1])
+	j.awaitLog(0, "waiting for "+j.names[1])
 	j.hosts[0].Process.Signal(syscall.SIGTERM)
-	j.ends(0, 143, "")
+	j.expectExit(0, 143, "")
 }
 
-func TestWhatKeepsAHostFromBeginningIsSaidOnOneLine(t *testing.T) {
-	own := fmt.Sprintf("127.90.%d.%d", os.Getpid()/250%250, os.Getpid()%250+1)
+func TestMembersExitsWith125AndOneLineWhenAgentOrHostsAreUnusable(t *testing.T) {
 	for _, c := range []struct{ agent, words, says string }{
-		{"no-such-agent", "--members " + own, "put fusebox-agent on the PATH"},
-		{"false", "--members " + own, "the agent of this host has ended"},
-		{"false", "--members 127.0.0.1,127.0.0.1", "are both 127.0.0.1"},
+		{"no-such-agent", "--members 127.0.0.1", "put fusebox-agent on the PATH"},
+		{t.TempDir(), "--members 127.0.0.1", "bin/fusebox-agent: no such file"},
+		{"false", "--members 127.0.0.1", "the agent of this host has ended"},
+		{"false", "--members 127.0.0.1,::ffff:127.0.0.1", "are both 127.0.0.1"},
 		{"false", "--members 127.0.0.1,127.0.0.2", "say which one this is with --self"},
 		{"false", "--members 127.0.0.1:80", "without ports"},
-		{"false", "--members " + own + ",127.0.0.2 --self 127.0.0.2 --wait 50ms", "the first host does not answer"},
+		{"false", "--members 127.0.0.1,127.0.0.2 --self 127.0.0.2 --wait 50ms", "the first host does not answer"},
 	} {
-		r := prepare(t, "", append(strings.Fields(c.words), "--members-port", "17950", "true")...)
+		port := fmt.Sprint(testenv.ReservePorts(t, 2))
+		r := prepare(t, "", append(strings.Fields(c.words), "--members-port", port, "true")...)
 		r.Env = append(r.Env, "FUSEBOX_AGENT="+c.agent)
-		if code := r.start(t).code(t); code != 125 || strings.Count(r.err.String(), "\n") != 1 || !strings.Contains(r.err.String(), c.says) {
-			t.Errorf("%s: %d, %s", c.words, code, r.err.String())
+		code, log := r.start(t).exitCode(t), r.err.String()
+		if code != 125 || strings.Count(log, "\n") != 1 || !strings.Contains(log, c.says) {
+			t.Errorf("%s: %d, %s", c.words, code, log)
 		}
+	}
+}
+
+func TestUnquotedHostListWithSpacesIsRefusedWithAHintToQuoteIt(t *testing.T) {
+	r := prepare(t, "", "--members", "127.0.0.1,", "127.0.0.2", "--", "true").start(t)
+
+	if code := r.exitCode(t); code != 127 || !strings.Contains(r.err.String(), "after --members in quotes") {
+		t.Error(code)
 	}
 }

@@ -8,21 +8,24 @@ import (
 	"testing"
 
 	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/testenv"
 )
 
-// untilEpoch starts a command that ends with 0 in that epoch, and runs on in any other. It returns the first command's pid.
-func untilEpoch(t *testing.T, fake *agenttest.Agent, epoch string) (*running, string) {
+// untilEpoch starts a command that ends with 0 in that epoch, and runs on in any other. It returns the first command's
+// pid.
+func untilEpoch(t *testing.T, fake *agenttest.Agent, epoch string) (*invocation, string) {
 	out := filepath.Join(t.TempDir(), "out")
-	r := prepare(t, fake.Endpoint, "sh", "-c", "echo $$ >>"+out+"; [ $FUSEBOX_EPOCH = "+epoch+" ] || exec sleep 1000").start(t)
-	return r, lines(t, out, 1)[0]
+	r := prepare(t, fake.Endpoint, "sh", "-c",
+		"echo $$ >>"+out+"; [ $FUSEBOX_EPOCH = "+epoch+" ] || exec sleep 1000").start(t)
+	return r, awaitLines(t, out, 1)[0]
 }
 
-func TestOneLifelineLastsAcrossRestarts(t *testing.T) {
+func TestLifelineStaysOpenWhileTheCommandRestarts(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 	checkRestart(t, fake, "lifeline opened", "restarting", "restarted", "left")
 }
 
-func TestAnOlderAgentGetsANewLifelineAfterItSawTheFirstClose(t *testing.T) {
+func TestRestartClosesAndReopensTheLifelineWhenTheAgentLacksTheRestartRoutes(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 	fake.Downgrade()
 	checkRestart(t, fake, "lifeline opened", "lifeline closed", "lifeline opened", "left")
@@ -34,57 +37,59 @@ func checkRestart(t *testing.T, fake *agenttest.Agent, expected ...string) {
 
 	fake.Burn("Unreachable")
 
-	code, story := r.code(t), fake.Calls()
-	if code != 0 || !slices.Equal(story[:slices.Index(story, "left")+1], expected) {
-		t.Errorf("%d, %q", code, story)
+	code, calls := r.exitCode(t), fake.Calls()
+	if code != 0 || !slices.Equal(calls[:slices.Index(calls, "left")+1], expected) {
+		t.Errorf("%d, %q", code, calls)
 	}
 }
 
-func TestARemovedMemberEndsItsCommandAndWaitsForTheGroup(t *testing.T) {
+func TestRemovalFromTheGroupEndsTheCommandAndRejoiningRestartsIt(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 	r, pid := untilEpoch(t, fake, "1")
 
 	fake.Remove()
 
-	eventually(t, "the command has ended", func() bool {
+	testenv.Eventually(t, "the command has ended", func() bool {
 		_, err := os.Stat("/proc/" + pid)
 		return err != nil
 	})
 	fake.SetGroup(agenttest.GroupOfThree(1))
-	if code := r.code(t); code != 0 || !strings.Contains(r.err.String(), "removed from team/trainer (deleted)") {
+	if code := r.exitCode(t); code != 0 || !strings.Contains(r.err.String(), "removed from team/trainer (deleted)") {
 		t.Errorf("%d, %s", code, r.err.String())
 	}
 }
 
-func TestExitCode130WithoutASignalIsAFailure(t *testing.T) {
+func TestCommandThatExitsWith130WithoutASignalIsRestarted(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 	fake.AutoAdvanceEpochs(t)
 
 	r := prepare(t, fake.Endpoint, "sh", "-c", `[ $FUSEBOX_EPOCH = 5 ] || exit 130`).start(t)
 
-	if code := r.code(t); code != 0 {
+	if code := r.exitCode(t); code != 0 {
 		t.Errorf("%d, %s", code, r.err.String())
 	}
 }
 
-func TestProcessesInTheBackgroundAreNotEndedSilently(t *testing.T) {
+func TestWarningIsLoggedWhenAFinishedCommandLeavesBackgroundProcesses(t *testing.T) {
 	r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "sh", "-c", "sleep 1000 &").start(t)
 
-	if code := r.code(t); code != 0 || !strings.Contains(r.err.String(), "keep the command in the foreground") {
+	if code := r.exitCode(t); code != 0 || !strings.Contains(r.err.String(), "keep the command in the foreground") {
 		t.Errorf("%d, %s", code, r.err.String())
 	}
 }
 
-func TestAJobThatFailsTheSameWayIsGivenUp(t *testing.T) {
+func TestGiveUpAfterExitsWith123WhenTheSameFailureRepeats(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 	fake.AutoAdvanceEpochs(t)
 
-	r := prepare(t, fake.Endpoint, "--give-up-after", "2", "sh", "-c", `echo $FUSEBOX_EPOCH; echo no space left >&2; exit $((FUSEBOX_EPOCH == 4 ? 9 : 3))`).start(t)
+	r := prepare(t, fake.Endpoint, "--give-up-after", "2", "sh", "-c",
+		`echo $FUSEBOX_EPOCH; echo no space left >&2; exit $((FUSEBOX_EPOCH == 4 ? 9 : 3))`).start(t)
 
-	if code := r.code(t); code != 123 || r.out.String() != "4\n5\n6\n" {
+	if code := r.exitCode(t); code != 123 || r.out.String() != "4\n5\n6\n" {
 		t.Errorf("%d after the epochs %q", code, r.out.String())
 	}
-	last := "epoch 6 ended because trainer-2 failed first, with exit code 3, at step 7; its last error lines:\n  | no space left\n" +
+	last := "epoch 6 ended because trainer-2 failed first, with exit code 3, at step 7; " +
+		"its last error lines:\n  | no space left\n" +
 		"fusebox-run: the job has failed 2 times with the same exit code at the same step: ending with exit code 123"
 	if !strings.Contains(r.err.String(), last) || !slices.Contains(fake.Calls(), "left") {
 		t.Errorf("%q, %s", fake.Calls(), r.err.String())

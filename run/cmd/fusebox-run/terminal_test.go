@@ -3,7 +3,6 @@ package main
 import (
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -11,35 +10,38 @@ import (
 	"testing"
 
 	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/testenv"
 )
 
-// onTerminal runs a shell line on a new terminal. In it, $RUN is the program, and $OUT the file that is returned.
-func onTerminal(t *testing.T, line string) (r *running, keys io.Writer, out string) {
-	terminal, err := exec.LookPath("script")
-	if err != nil {
-		t.Skip("this machine has no script, which makes a terminal")
-	}
+// onTerminal runs a shell line on a new terminal. In the line, $RUN is fusebox-run, and $OUT is the returned file.
+func onTerminal(t *testing.T, line string) (r *invocation, keys io.Writer, out string) {
 	out = filepath.Join(t.TempDir(), "out")
-	r = prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "--quiet", "--return", "--command", line, "/dev/null")
-	r.Path, r.Env = terminal, append(r.Env, "RUN="+program, "OUT="+out)
-	if keys, err = r.StdinPipe(); err != nil {
+	r = prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "--quiet", "--return", "--command", line,
+		"/dev/null")
+	r.Path, r.Env = requireProgram(t, "script"), append(r.Env, "SHELL=/bin/sh", "RUN="+program, "OUT="+out)
+	keys, err := r.StdinPipe()
+	if err != nil {
 		t.Fatal(err)
 	}
 	return r.start(t), keys, out
 }
 
-func TestOnATerminalTheCommandHasTheKeys(t *testing.T) {
-	for name, input := range map[string]string{"as its input": "", "beside another input": " </dev/null"} {
+func TestCommandOnATerminalReadsTypedInputAndEndsOnCtrlC(t *testing.T) {
+	for name, input := range map[string]string{
+		"when stdin is the terminal": "",
+		"when stdin is redirected":   " </dev/null",
+	} {
 		t.Run(name, func(t *testing.T) {
-			r, keys, out := onTerminal(t, `exec $RUN sh -c 'read word </dev/tty; echo "$word" >>$OUT; exec sleep 1000'`+input)
+			r, keys, out := onTerminal(t,
+				`exec $RUN sh -c 'read word </dev/tty; echo "$word" >>$OUT; exec sleep 1000'`+input)
 			io.WriteString(keys, "typed\n")
-			if said := lines(t, out, 1)[0]; said != "typed" {
+			if said := awaitLines(t, out, 1)[0]; said != "typed" {
 				t.Error(said)
 			}
 
 			io.WriteString(keys, "\x03")
 
-			if code := r.code(t); code != 130 {
+			if code := r.exitCode(t); code != 130 {
 				t.Errorf("%d, %s", code, r.out.String())
 			}
 		})
@@ -57,36 +59,37 @@ while signal.sigwait({2, 10}) == 2:
     print("interrupted", file=out)
 exit(count)'`
 
-func TestOnATerminalEachInterruptReachesTheCommandOnce(t *testing.T) {
+func TestSIGINTAndCtrlCEachReachACommandOnATerminalExactlyOnce(t *testing.T) {
 	r, keys, out := onTerminal(t, countsInterrupts)
-	pid, err := strconv.Atoi(lines(t, out, 1)[0])
+	pid, err := strconv.Atoi(awaitLines(t, out, 1)[0])
 	if err != nil {
 		t.Fatal(err)
 	}
 
 	syscall.Kill(pid, syscall.SIGINT)
-	lines(t, out, 2)
+	awaitLines(t, out, 2)
 	io.WriteString(keys, "\x03")
-	lines(t, out, 3)
+	awaitLines(t, out, 3)
 	syscall.Kill(pid, syscall.SIGUSR1)
 
-	if code := r.code(t); code != 2 {
+	if code := r.exitCode(t); code != 2 {
 		t.Errorf("%d, %s", code, r.out.String())
 	}
 }
 
-func TestAStoppedCommandEndsOnASignalToo(t *testing.T) {
+func TestSIGHUPEndsACommandThatIsStoppedBySIGSTOP(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "out")
-	r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "sh", "-c", "echo $$ >"+out+"; kill -STOP $$; exec sleep 1000").start(t)
-	pid := lines(t, out, 1)[0]
-	eventually(t, "the command has stopped", func() bool {
+	r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "sh", "-c",
+		"echo $$ >"+out+"; kill -STOP $$; exec sleep 1000").start(t)
+	pid := awaitLines(t, out, 1)[0]
+	testenv.Eventually(t, "the command has stopped", func() bool {
 		stat, _ := os.ReadFile("/proc/" + pid + "/stat")
 		return strings.Contains(string(stat), ") T ")
 	})
 
 	r.Process.Signal(syscall.SIGHUP)
 
-	if code := r.code(t); code != 129 {
+	if code := r.exitCode(t); code != 129 {
 		t.Error(code)
 	}
 }

@@ -10,9 +10,11 @@ import (
 	"testing"
 
 	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/testenv"
 )
 
-// job reports its epoch, whether its library was loaded before it began, and its pid. What it does then depends on the epoch.
+// job reports its epoch, whether its library was loaded before it began, and its pid. What it does then depends on the
+// epoch.
 const job = `import os, signal, sys, time
 warm = "library" in sys.modules
 %BEFORE%
@@ -25,14 +27,14 @@ time.sleep(1000)
 
 // warmJob is fusebox-run --warm with a Python program that imports one library.
 type warmJob struct {
-	*running
+	*invocation
 	t           *testing.T
-	fake      *agenttest.Agent
+	fake        *agenttest.Agent
 	folder, log string
 }
 
-// warmScene holds the parts of the program and its library that differ between tests.
-type warmScene struct {
+// warmSetup holds the parts of the program and its library that differ between tests.
+type warmSetup struct {
 	library, before, later string
 	// words are the command; the default runs job.py.
 	words []string
@@ -40,8 +42,9 @@ type warmScene struct {
 	files map[string]string
 }
 
-func startWarm(t *testing.T, scene warmScene) *warmJob {
+func startWarm(t *testing.T, setup warmSetup) *warmJob {
 	t.Parallel()
+	requireProgram(t, "python3")
 	// The name of t.TempDir is too long for a socket.
 	folder, err := os.MkdirTemp("", "job")
 	if err != nil {
@@ -56,15 +59,15 @@ func startWarm(t *testing.T, scene warmScene) *warmJob {
 			t.Fatal(err)
 		}
 	}
-	write("site-packages/library.py", scene.library)
-	write("job.py", strings.NewReplacer("%BEFORE%", scene.before, "%LATER%", scene.later+"\n    pass").Replace(job))
-	for name, text := range scene.files {
+	write("site-packages/library.py", setup.library)
+	write("job.py", strings.NewReplacer("%BEFORE%", setup.before, "%LATER%", setup.later+"\n    pass").Replace(job))
+	for name, text := range setup.files {
 		write(name, text)
 	}
-	if scene.words == nil {
-		scene.words = []string{"python3", "job.py"}
+	if setup.words == nil {
+		setup.words = []string{"python3", "job.py"}
 	}
-	j.running = prepare(t, j.fake.Endpoint, append([]string{"--warm", "--restarts", "0", "--"}, scene.words...)...)
+	j.invocation = prepare(t, j.fake.Endpoint, append([]string{"--warm", "--restarts", "0", "--"}, setup.words...)...)
 	j.Dir, j.log = j.folder, filepath.Join(j.folder, "log")
 	j.Env = append(j.Env, "PYTHONPATH="+filepath.Join(j.folder, "site-packages"), "TMPDIR="+j.folder)
 	log, err := os.Create(j.log)
@@ -76,24 +79,24 @@ func startWarm(t *testing.T, scene warmScene) *warmJob {
 	t.Cleanup(func() {
 		j.Wait()
 		if t.Failed() {
-			t.Log(j.said())
+			t.Log(j.logText())
 		}
 	})
 	j.start(t)
 	return j
 }
 
-func (j *warmJob) said() string {
+func (j *warmJob) logText() string {
 	text, _ := os.ReadFile(j.log)
 	return string(text)
 }
 
-// until waits for that many matches in the log, and returns the groups of the last.
-func (j *warmJob) until(times int, pattern string) []string {
+// awaitLog waits for that many matches in the log, and returns the groups of the last.
+func (j *warmJob) awaitLog(times int, pattern string) []string {
 	j.t.Helper()
 	var found [][]string
-	eventually(j.t, pattern, func() bool {
-		found = regexp.MustCompile(pattern).FindAllStringSubmatch(j.said(), -1)
+	testenv.Eventually(j.t, pattern, func() bool {
+		found = regexp.MustCompile(pattern).FindAllStringSubmatch(j.logText(), -1)
 		return len(found) >= times
 	})
 	return found[times-1]
@@ -102,14 +105,15 @@ func (j *warmJob) until(times int, pattern string) []string {
 // restart burns the fuse once a successor is ready, and returns the pid of the program in the next epoch.
 func (j *warmJob) restart(expected string) int {
 	j.t.Helper()
-	j.until(1, "successor of job.py is ready")
+	j.awaitStart(4, "cold")
+	j.awaitLog(1, "successor of job.py is ready")
 	j.fake.Burn("Unreachable")
-	return j.started(5, expected)
+	return j.awaitStart(5, expected)
 }
 
-func (j *warmJob) started(epoch int, expected string) int {
+func (j *warmJob) awaitStart(epoch int, expected string) int {
 	j.t.Helper()
-	line := j.until(1, "job "+strconv.Itoa(epoch)+` (\w+) (\d+)`)
+	line := j.awaitLog(1, "job "+strconv.Itoa(epoch)+` (\w+) (\d+)`)
 	if line[1] != expected {
 		j.t.Fatalf("epoch %d started %s", epoch, line[1])
 	}
@@ -117,180 +121,185 @@ func (j *warmJob) started(epoch int, expected string) int {
 	return pid
 }
 
-// processesIn returns how many processes have that working directory.
-func processesIn(folder string) (count int) {
-	links, _ := filepath.Glob("/proc/[0-9]*/cwd")
-	for _, link := range links {
-		if target, _ := os.Readlink(link); target == folder {
-			count++
-		}
-	}
-	return count
-}
-
-func TestASuccessorRunsTheProgramInEachLaterEpoch(t *testing.T) {
-	j := startWarm(t, warmScene{
+func TestWarmSuccessorRunsTheProgramInEachLaterEpochAndLeavesNothingBehind(t *testing.T) {
+	j := startWarm(t, warmSetup{
 		library: "import os; os.environ['FROM_LIBRARY'] = 'kept'; print('imported')",
-		later:   "print(__name__, sys.argv, os.environ['FROM_LIBRARY'], flush=True); os.environ['FUSEBOX_EPOCH'] == '6' and sys.exit(7)",
+		later: "print(__name__, sys.argv, os.environ['FROM_LIBRARY'], flush=True); " +
+			"os.environ['FUSEBOX_EPOCH'] == '6' and sys.exit(7)",
 	})
 	j.restart("warm")
-	j.until(2, "successor of job.py is ready")
+	j.awaitLog(2, "successor of job.py is ready")
 	j.fake.Burn("Unreachable")
-	j.started(6, "warm")
+	j.awaitStart(6, "warm")
 
-	if code := j.code(t); code != 7 || strings.Count(j.out.String(), "__main__ ['job.py'] kept\n") != 2 || strings.Count(j.out.String(), "imported") > 1 {
+	if code := j.exitCode(t); code != 7 || strings.Count(j.out.String(), "__main__ ['job.py'] kept\n") != 2 ||
+		strings.Count(j.out.String(), "imported") > 1 {
 		t.Errorf("%d, %q", code, j.out.String())
 	}
-	eventually(t, "all successors have ended", func() bool { return processesIn(j.folder) == 0 })
+	testenv.Eventually(t, "all successors have ended", func() bool { return len(processesIn(j.folder)) == 0 })
 	if left, _ := filepath.Glob(filepath.Join(j.folder, "fusebox-warm*")); len(left) > 0 {
 		t.Error(left)
 	}
 }
 
-func TestASuccessorsDeathByASignalIsTheCommands(t *testing.T) {
-	j := startWarm(t, warmScene{})
+func TestKillingAWarmSuccessorThatHasTakenOverGivesExitCode137(t *testing.T) {
+	j := startWarm(t, warmSetup{})
 	syscall.Kill(j.restart("warm"), syscall.SIGKILL)
-	if code := j.code(t); code != 137 {
+	if code := j.exitCode(t); code != 137 {
 		t.Error(code)
 	}
 }
 
-func TestSignalsReachASuccessorThatHasTakenOver(t *testing.T) {
-	j := startWarm(t, warmScene{before: "signal.signal(signal.SIGUSR1, lambda *_: sys.exit(9))"})
+func TestSignalsAreForwardedToAWarmSuccessorThatHasTakenOver(t *testing.T) {
+	j := startWarm(t, warmSetup{before: "signal.signal(signal.SIGUSR1, lambda *_: sys.exit(9))"})
 	j.restart("warm")
-	j.until(1, "starts in its successor")
+	j.awaitLog(1, "starts in its successor")
 	j.Process.Signal(syscall.SIGUSR1)
-	if code := j.code(t); code != 9 {
+	if code := j.exitCode(t); code != 9 {
 		t.Error(code)
 	}
 }
 
-func TestNoProcessSurvivesAKilledSupervisor(t *testing.T) {
-	j := startWarm(t, warmScene{})
+func TestKillingTheSupervisorEndsAllWarmSuccessorsAndProxies(t *testing.T) {
+	j := startWarm(t, warmSetup{})
 	j.restart("warm")
 	j.Process.Kill()
-	eventually(t, "program, proxy and successor have ended", func() bool { return processesIn(j.folder) == 0 })
+	testenv.Eventually(t, "program, proxy and successor have ended",
+		func() bool { return len(processesIn(j.folder)) == 0 })
 }
 
-func TestEachProcessOfALauncherHasASuccessor(t *testing.T) {
-	j := startWarm(t, warmScene{
+func TestEachWorkerOfALauncherRestartsInItsOwnWarmSuccessor(t *testing.T) {
+	j := startWarm(t, warmSetup{
 		words: []string{"python3", "-m", "launcher"},
 		later: "sys.exit(10 + int(os.environ['LOCAL_RANK']))",
 		files: map[string]string{"launcher.py": `import os, subprocess, sys
 workers = [subprocess.Popen([sys.executable, "job.py"], env=os.environ | {"LOCAL_RANK": rank}) for rank in "01"]
 print([worker.wait() for worker in workers])`},
 	})
-	j.until(2, "successor of job.py is ready")
+	j.awaitLog(2, "successor of job.py is ready")
 	j.fake.Burn("Unreachable")
-	j.until(2, "job 5 warm")
-	if code := j.code(t); code != 0 || !strings.HasSuffix(j.out.String(), "[10, 11]\n") {
+	j.awaitLog(2, "job 5 warm")
+	if code := j.exitCode(t); code != 0 || !strings.HasSuffix(j.out.String(), "[10, 11]\n") {
 		t.Errorf("%d, %q", code, j.out.String())
 	}
 }
 
-func TestTheProgramsOwnModulesAreNotImportedTwice(t *testing.T) {
-	j := startWarm(t, warmScene{before: "import own", files: map[string]string{"own.py": "import library; open('count', 'a').write('x')"}})
+func TestWarmSuccessorDoesNotPreloadTheProgramsOwnModules(t *testing.T) {
+	j := startWarm(t, warmSetup{
+		before: "import own",
+		files:  map[string]string{"own.py": "import library; open('count', 'a').write('x')"},
+	})
 	j.restart("warm")
 	if count, _ := os.ReadFile(filepath.Join(j.folder, "count")); string(count) != "xx" {
 		t.Errorf("%q", count)
 	}
 }
 
-func TestAVariableThatTheProgramSetsBeforeAnImportIsSetInTheSuccessorToo(t *testing.T) {
-	j := startWarm(t, warmScene{
-		before: "os.environ['THREADS'] = '3'", library: "import os; threads = os.environ['THREADS']", later: "sys.exit(int(library.threads))",
+func TestWarmSuccessorSetsAVariableThatTheProgramSetBeforeAnImport(t *testing.T) {
+	j := startWarm(t, warmSetup{
+		before: "os.environ['THREADS'] = '3'", library: "import os; threads = os.environ['THREADS']",
+		later: "sys.exit(int(library.threads))",
 	})
 	j.restart("warm")
-	if code := j.code(t); code != 3 {
+	if code := j.exitCode(t); code != 3 {
 		t.Error(code)
 	}
 }
 
-func TestASuccessorStepsAsideIfALibraryHasReadAVariableThatChanges(t *testing.T) {
-	j := startWarm(t, warmScene{library: "import os; epoch = os.getenv('FUSEBOX_EPOCH')", later: "sys.exit(int(library.epoch))"})
+func TestWarmRestartFallsBackToColdWhenALibraryReadAVariableThatChanged(t *testing.T) {
+	j := startWarm(t, warmSetup{
+		library: "import os; epoch = os.getenv('FUSEBOX_EPOCH')",
+		later:   "sys.exit(int(library.epoch))",
+	})
 	j.restart("cold")
-	j.until(1, "steps aside.*FUSEBOX_EPOCH has changed")
-	if code := j.code(t); code != 5 {
+	j.awaitLog(1, "steps aside.*FUSEBOX_EPOCH has changed")
+	if code := j.exitCode(t); code != 5 {
 		t.Error(code)
 	}
 }
 
-func TestASuccessorStepsAsideIfItCannotImportAsTheProgramDid(t *testing.T) {
-	for reason, scene := range map[string]warmScene{
+func TestWarmRestartFallsBackToColdWhenAnImportCannotBeRepeated(t *testing.T) {
+	for reason, setup := range map[string]warmSetup{
 		"importing library opens a socket":        {library: "import socket; held = socket.socket()"},
 		"importing library raised FileExists":     {library: "open('lock', 'x')"},
 		"imports own, which is the program's own": {library: "import own", files: map[string]string{"own.py": ""}},
 		"takes library from a folder that it adds": {
-			before: "sys.path.insert(0, 'other/site-packages')", files: map[string]string{"other/site-packages/library.py": ""},
+			before: "sys.path.insert(0, 'other/site-packages')",
+			files:  map[string]string{"other/site-packages/library.py": ""},
 		},
 	} {
 		t.Run(reason, func(t *testing.T) {
-			j := startWarm(t, scene)
-			j.until(1, "steps aside.*"+reason)
+			j := startWarm(t, setup)
+			j.awaitLog(1, "steps aside.*"+reason)
 			os.Remove(filepath.Join(j.folder, "lock"))
 			j.fake.Burn("Unreachable")
-			j.started(5, "cold")
+			j.awaitStart(5, "cold")
 		})
 	}
 }
 
-func TestASuccessorStepsAsideIfAnImportOpensAGPU(t *testing.T) {
-	j := startWarm(t, warmScene{
+func TestWarmRestartFallsBackToColdWhenAnImportOpensAGPU(t *testing.T) {
+	j := startWarm(t, warmSetup{
 		// A file stands in for the device.
-		library: "import os, fusebox_warm.resources as r; r._GPUS += (os.path.abspath('gpu'),); held = open('gpu')", files: map[string]string{"gpu": ""},
+		library: "import os, fusebox_warm.resources as r; r._GPUS += (os.path.abspath('gpu'),); held = open('gpu')",
+		files:   map[string]string{"gpu": ""},
 	})
-	j.until(1, "steps aside.*importing library opens a GPU")
+	j.awaitLog(1, "steps aside.*importing library opens a GPU")
 	j.fake.Burn("Unreachable")
-	j.started(5, "cold")
+	j.awaitStart(5, "cold")
 }
 
-func TestASuccessorTakesOverOnlyWhenTheOldProcessHasReleasedItsGPU(t *testing.T) {
-	j := startWarm(t, warmScene{
-		// A lock stands in for the device. The old process holds it until SIGKILL, and the new one fails if it is still held.
-		before: "import fcntl; gpu = open('gpu', 'w'); fcntl.flock(gpu, fcntl.LOCK_EX | fcntl.LOCK_NB); signal.signal(signal.SIGTERM, signal.SIG_IGN)",
-		later:  "sys.exit(0)",
+func TestWarmSuccessorTakesOverOnlyAfterTheOldProcessHasReleasedItsGPU(t *testing.T) {
+	j := startWarm(t, warmSetup{
+		// A lock stands in for the device. The old process holds it until SIGKILL, and the new one fails if it is still
+		// held.
+		before: "import fcntl; gpu = open('gpu', 'w'); fcntl.flock(gpu, fcntl.LOCK_EX | fcntl.LOCK_NB); " +
+			"signal.signal(signal.SIGTERM, signal.SIG_IGN)",
+		later: "sys.exit(0)",
 	})
 	j.restart("warm")
-	if code := j.code(t); code != 0 {
+	if code := j.exitCode(t); code != 0 {
 		t.Error(code)
 	}
 }
 
-func TestASuccessorStepsAsideIfMemoryIsShort(t *testing.T) {
-	j := startWarm(t, warmScene{
+func TestWarmRestartFallsBackToColdWhenMemoryIsShort(t *testing.T) {
+	j := startWarm(t, warmSetup{
 		// A folder stands in for the container's cgroup.
 		library: "import fusebox_warm.resources as r; r.is_memory_short.__defaults__ = ('full',)",
-		files:   map[string]string{"full/memory.max": "1000", "full/memory.current": "900", "full/memory.stat": "inactive_file 10"},
+		files: map[string]string{"full/memory.max": "1000", "full/memory.current": "900",
+			"full/memory.stat": "inactive_file 10"},
 	})
-	j.until(1, "steps aside.*memory is short")
+	j.awaitLog(1, "steps aside.*memory is short")
 	j.fake.Burn("Unreachable")
-	j.started(5, "cold")
+	j.awaitStart(5, "cold")
 }
 
-func TestTheInstallationsOwnSitecustomizeStillRuns(t *testing.T) {
-	j := startWarm(t, warmScene{
-		before: "import sitecustomize; sys.exit(sitecustomize.code)", files: map[string]string{"site-packages/sitecustomize.py": "code = 8"},
+func TestInstalledSitecustomizeStillRunsUnderWarm(t *testing.T) {
+	j := startWarm(t, warmSetup{
+		before: "import sitecustomize; sys.exit(sitecustomize.code)",
+		files:  map[string]string{"site-packages/sitecustomize.py": "code = 8"},
 	})
-	if code := j.code(t); code != 8 {
+	if code := j.exitCode(t); code != 8 {
 		t.Error(code)
 	}
 }
 
-func TestACommandWithoutPythonRunsAsWithoutTheOption(t *testing.T) {
-	j := startWarm(t, warmScene{words: []string{"true"}})
-	if code := j.code(t); code != 0 || strings.Count(j.said(), "--warm has no effect") != 1 {
+func TestWarmRunsANonPythonCommandNormallyAndLogsThatItHasNoEffect(t *testing.T) {
+	j := startWarm(t, warmSetup{words: []string{"true"}})
+	if code := j.exitCode(t); code != 0 || strings.Count(j.logText(), "--warm has no effect") != 1 {
 		t.Error(code)
 	}
 }
 
-func TestMemoryIsShortNearTheContainersLimit(t *testing.T) {
-	j := startWarm(t, warmScene{words: []string{"python3", "-c", `from fusebox_warm.resources import is_memory_short
+func TestMemoryCountsAsShortWhenUsageWithoutCacheNearsTheCgroupLimit(t *testing.T) {
+	j := startWarm(t, warmSetup{words: []string{"python3", "-c", `from fusebox_warm.resources import is_memory_short
 print([is_memory_short(folder) for folder in ["full", "cached", "unlimited"]])`}, files: map[string]string{
 		"full/memory.max": "1000", "full/memory.current": "900", "full/memory.stat": "inactive_file 10",
 		"cached/memory.max": "1000", "cached/memory.current": "900", "cached/memory.stat": "inactive_file 300",
 		"unlimited/memory.max": "max", "unlimited/memory.current": "900", "unlimited/memory.stat": "inactive_file 10",
 	}})
-	if j.code(t); j.out.String() != "[True, False, False]\n" {
+	if j.exitCode(t); j.out.String() != "[True, False, False]\n" {
 		t.Errorf("%q", j.out.String())
 	}
 }

@@ -2,9 +2,10 @@ package main
 
 import "testing"
 
-// A stand-in for PyTorch whose rendezvous fails unless the port is open. The port opens at the second attempt to connect.
-func TestASuccessorWaitsUntilRank0Listens(t *testing.T) {
-	j := startWarm(t, warmScene{
+// A stand-in for PyTorch whose rendezvous fails unless the port is open. The port opens at the second attempt to
+// connect.
+func TestWarmSuccessorDelaysPyTorchRendezvousUntilRank0Listens(t *testing.T) {
+	j := startWarm(t, warmSetup{
 		library: "import torch.distributed.rendezvous\n",
 		later: `import socket, torch.distributed.rendezvous as rendezvous
     server, attempts = socket.socket(), []
@@ -27,5 +28,5 @@ def _create_c10d_store(host, port, rank, size):
 		},
 	})
 	j.restart("warm")
-	j.until(1, "store of rank 1")
+	j.awaitLog(1, "store of rank 1")
 }

@@ -20,7 +20,8 @@ const (
 	pause   = 20 * time.Millisecond
 )
 
-// connect waits for the agent to listen. The pod's other containers start when the probe passes, and the kubelet would ask again only a second later.
+// connect waits for the agent to listen. The pod's other containers start when the probe passes, and the kubelet would
+// ask again only a second later.
 func connect(address string, deadline time.Time) (net.Conn, error) {
 	dialer := net.Dialer{Deadline: deadline}
 	for {
@@ -41,7 +42,8 @@ func check(address string, deadline time.Time) error {
 	if err := connection.SetDeadline(deadline); err != nil {
 		return err
 	}
-	if _, err := fmt.Fprintf(connection, "GET /healthz HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n", address); err != nil {
+	const request = "GET /healthz HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n"
+	if _, err := fmt.Fprintf(connection, request, address); err != nil {
 		return err
 	}
 	status, err := bufio.NewReader(connection).ReadSlice('\n')

@@ -1,14 +1,16 @@
 package main
 
 import (
-	"net"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"testing"
 	"time"
+
+	"fusebox.dev/run/internal/testenv"
 )
 
-func TestOnlyAHealthyAgentPasses(t *testing.T) {
+func TestProbePassesWhenHealthzAnswers200AndFailsOn503(t *testing.T) {
 	for status, healthy := range map[int]bool{http.StatusOK: true, http.StatusServiceUnavailable: false} {
 		routes := http.NewServeMux()
 		routes.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) })
@@ -20,17 +22,13 @@ func TestOnlyAHealthyAgentPasses(t *testing.T) {
 	}
 }
 
-func TestTheProbeWaitsForAnAgentThatDoesNotListenYet(t *testing.T) {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	listener.Close()
+func TestProbeRetriesAClosedPortUntilItsDeadlineAndThenFails(t *testing.T) {
+	closed := fmt.Sprint("127.0.0.1:", testenv.ReservePorts(t, 1))
 	deadline := time.Now().Add(10 * pause)
-	if err := check(listener.Addr().String(), deadline); err == nil {
+	if err := check(closed, deadline); err == nil {
 		t.Error("a closed port passed")
 	}
-	if left := time.AwaitCall(deadline); left > 2*pause {
+	if left := time.Until(deadline); left > 2*pause {
 		t.Errorf("gave up %v before the deadline", left)
 	}
 }

@@ -2,7 +2,8 @@ package main
 
 import "syscall"
 
-// See sock_diag(7), linux/inet_diag.h and struct tcp_info in linux/tcp.h. Both architectures of the images are little-endian.
+// See sock_diag(7), linux/inet_diag.h and struct tcp_info in linux/tcp.h. Both architectures of the images are
+// little-endian.
 const (
 	established = 1
 	listening   = 10
@@ -56,7 +57,8 @@ func openKernel() kernel {
 // query visits one socket, or all of a family, and returns whether the kernel answered without an error.
 func (k kernel) query(id socketID, flags uint16, visit func(socket)) bool {
 	const states = 1<<established | 1<<listening
-	request := append(k.buffer[:0], requestBytes, 0, 0, 0, sockDiagByFamily, 0, byte(flags), byte(flags>>8), 0, 0, 0, 0, 0, 0, 0, 0)
+	request := append(k.buffer[:0], requestBytes, 0, 0, 0, sockDiagByFamily, 0, byte(flags), byte(flags>>8),
+		0, 0, 0, 0, 0, 0, 0, 0)
 	request = append(request, id.family, syscall.IPPROTO_TCP, 1<<(inetDiagInfo-1), 0, states&0xff, states>>8, 0, 0)
 	if !transfer(syscall.Write, k.file, append(request, id.bytes[:]...)) {
 		return false

@@ -1,4 +1,5 @@
-// sensor tells the agent when the application's TCP connections to other members last moved data. Java has no netlink socket.
+// sensor tells the agent when the application's TCP connections to other members last moved data. Java has no netlink
+// socket.
 // It needs no privilege, allocates nothing once it runs, and ends when its input closes.
 //
 // Numbers are big-endian. Each request on standard input gets one answer on standard output.

@@ -13,7 +13,8 @@ const (
 const (
 	// A search walks the whole node's table of connections. Between searches, known connections are looked up directly.
 	samplesPerSearch = 5
-	// samplesPerRecheck is the interval while there is an obstacle, or once two searches have found as many connections.
+	// samplesPerRecheck is the interval while there is an obstacle, or once two searches have found as many
+	// connections.
 	samplesPerRecheck = 30
 	maxSockets        = 2000
 	// minBytes leaves out connections that were only opened, such as most of gloo's full mesh.
@@ -35,9 +36,17 @@ type sensor struct {
 	status      byte
 	untilSearch int
 	answer      []byte
+	// proxyPorts and socketLimit are fields because a search sees all sockets of the machine that runs the tests.
+	proxyPorts  [2]uint16
+	socketLimit int
 }
 
-func newSensor() *sensor { return &sensor{kernel: openKernel(), members: map[address]member{}} }
+func newSensor() *sensor {
+	return &sensor{
+		kernel: openKernel(), members: map[address]member{},
+		proxyPorts: [2]uint16{istioPort, linkerdPort}, socketLimit: maxSockets,
+	}
+}
 
 // setMember adds a member. Index 0 is this member, and begins a new list.
 func (s *sensor) setMember(index uint16, at address, agentPort uint16) {
@@ -86,10 +95,10 @@ func (s *sensor) search() (status byte) {
 		peer, isMember := s.members[c.remote]
 		switch sockets++; {
 		case c.state == listening:
-			if c.localPort == istioPort || c.localPort == linkerdPort {
+			if c.localPort == s.proxyPorts[0] || c.localPort == s.proxyPorts[1] {
 				status = serviceMesh
 			}
-		case sockets > maxSockets:
+		case sockets > s.socketLimit:
 			status = tooMany
 		case !c.hasCounters:
 			status = unavailable

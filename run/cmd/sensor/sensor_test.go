@@ -3,9 +3,14 @@ package main
 import (
 	"encoding/binary"
 	"io"
+	"math"
 	"net"
 	"net/netip"
+	"os"
 	"testing"
+	"time"
+
+	"fusebox.dev/run/internal/testenv"
 )
 
 type connection struct {
@@ -24,12 +29,20 @@ func must[T any](value T, err error) T {
 	return value
 }
 
+// loopback returns one of three addresses that only this process uses. A pid has at most 22 bits.
+func loopback(host int) string {
+	n := os.Getpid()<<2 | host
+	return netip.AddrFrom4([4]byte{127, byte(n >> 16), byte(n >> 8), byte(n)}).String()
+}
+
 // talk sends 1000 bytes from a client to a server, which leaves one of them unread.
 func talk(t *testing.T, from, to string) (client, server net.Conn) {
 	listener := must(net.Listen("tcp", net.JoinHostPort(to, "0")))
 	defer listener.Close()
 	client = must((&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(from)}}).Dial("tcp", listener.Addr().String()))
+	listener.(*net.TCPListener).SetDeadline(time.Now().Add(testenv.Timeout))
 	server = must(listener.Accept())
+	server.SetDeadline(time.Now().Add(testenv.Timeout))
 	t.Cleanup(func() { client.Close(); server.Close() })
 	must(client.Write(make([]byte, 1000)))
 	must(io.ReadFull(server, make([]byte, 999)))
@@ -38,6 +51,8 @@ func talk(t *testing.T, from, to string) (client, server net.Conn) {
 
 func watching(own string, ownPort uint16, peer string, peerPort uint16) *sensor {
 	s := newSensor()
+	// Other programs on this machine may listen on a proxy port, or hold many sockets.
+	s.proxyPorts, s.socketLimit = [2]uint16{}, math.MaxInt
 	s.setMember(0, netip.MustParseAddr(own).As16(), ownPort)
 	s.setMember(7, netip.MustParseAddr(peer).As16(), peerPort)
 	return s
@@ -46,7 +61,8 @@ func watching(own string, ownPort uint16, peer string, peerPort uint16) *sensor 
 func read(t *testing.T, s *sensor) []connection {
 	answer := s.sample()
 	found := make([]connection, bigEndian(answer[2:]))
-	if size := must(binary.Decode(answer[4:], binary.BigEndian, found)); answer[1] != readable || size != len(answer)-4 {
+	if size := must(binary.Decode(answer[4:], binary.BigEndian, found)); answer[1] != readable ||
+		size != len(answer)-4 {
 		t.Fatalf("answer %v", answer)
 	}
 	return found
@@ -54,18 +70,18 @@ func read(t *testing.T, s *sensor) []connection {
 
 func port(of net.Conn) uint16 { return uint16(of.LocalAddr().(*net.TCPAddr).Port) }
 
-func TestAConnectionIsFollowedUntilItCloses(t *testing.T) {
-	_, server := talk(t, "127.81.0.2", "127.81.0.1")
-	s := watching("127.81.0.1", 1, "127.81.0.2", 1)
+func TestSensorReportsTheCountersOfAConnectionToAMemberUntilItCloses(t *testing.T) {
+	_, server := talk(t, loopback(2), loopback(1))
+	s := watching(loopback(1), 1, loopback(2), 1)
 
 	first := read(t, s)
-	if len(first) != 1 || first[0].Member != 7 || first[0].ReceivedBytes != 1000 || first[0].SentBytes != 0 || first[0].Segments != 1 || !first[0].Unread {
+	if len(first) != 1 || first[0].Member != 7 || first[0].ReceivedBytes != 1000 || first[0].SentBytes != 0 ||
+		first[0].Segments != 1 || !first[0].Unread {
 		t.Fatalf("%+v", first)
 	}
 	must(server.Read(make([]byte, 1)))
 	// The kernel's clock must tick between receiving and sending.
-	for read(t, s)[0].ReceivedAgo == 0 {
-	}
+	testenv.Eventually(t, "the clock has ticked", func() bool { return read(t, s)[0].ReceivedAgo > 0 })
 	must(server.Write([]byte{1}))
 	if now := read(t, s)[0]; now.ID != first[0].ID || now.Unread || now.SentAgo >= now.ReceivedAgo {
 		t.Errorf("%+v", now)
@@ -83,13 +99,13 @@ func TestAConnectionIsFollowedUntilItCloses(t *testing.T) {
 	}
 }
 
-func TestAgentsAndStrangersAreLeftOut(t *testing.T) {
-	client, server := talk(t, "127.82.0.2", "127.82.0.1")
+func TestSensorIgnoresConnectionsOfAgentsAndOfNonMembers(t *testing.T) {
+	client, server := talk(t, loopback(2), loopback(1))
 	for name, s := range map[string]*sensor{
-		"own agent":     watching("127.82.0.1", port(server), "127.82.0.2", 1),
-		"peer's agent":  watching("127.82.0.1", 1, "127.82.0.2", port(client)),
-		"no member":     watching("127.82.0.1", 1, "127.82.0.3", 1),
-		"other address": watching("127.82.0.3", 1, "127.82.0.2", 1),
+		"own agent":     watching(loopback(1), port(server), loopback(2), 1),
+		"peer's agent":  watching(loopback(1), 1, loopback(2), port(client)),
+		"no member":     watching(loopback(1), 1, loopback(3), 1),
+		"other address": watching(loopback(3), 1, loopback(2), 1),
 	} {
 		if found := read(t, s); len(found) > 0 {
 			t.Errorf("%s: %+v", name, found)
@@ -97,7 +113,7 @@ func TestAgentsAndStrangersAreLeftOut(t *testing.T) {
 	}
 }
 
-func TestIPv6IsRead(t *testing.T) {
+func TestSensorReportsAConnectionOverIPv6(t *testing.T) {
 	probe, err := net.Listen("tcp", "[::1]:0")
 	if err != nil {
 		t.Skip("this machine has no IPv6")
@@ -112,26 +128,38 @@ func TestIPv6IsRead(t *testing.T) {
 	t.Error("the connection is missing")
 }
 
-func TestAnObstacleReplacesTheConnections(t *testing.T) {
-	for status, arrange := range map[byte]func(*testing.T, *sensor){
-		unavailable: func(_ *testing.T, s *sensor) { s.kernel.file = -1 },
-		serviceMesh: func(t *testing.T, _ *sensor) {
-			proxy := must(net.Listen("tcp", "127.83.0.1:15006"))
+func TestSensorAnswersWithAnErrorStatusAndNoConnections(t *testing.T) {
+	for name, c := range map[string]struct {
+		status  byte
+		arrange func(*testing.T, *sensor)
+	}{
+		"unavailable when the kernel has no sock_diag": {unavailable,
+			func(_ *testing.T, s *sensor) { s.kernel.file = -1 }},
+		"serviceMesh when a proxy port is listening": {serviceMesh, func(t *testing.T, s *sensor) {
+			proxy := must(net.Listen("tcp", "127.0.0.1:0"))
 			t.Cleanup(func() { proxy.Close() })
-		},
-		tooMany: func(t *testing.T, _ *sensor) {
-			for range maxSockets / 2 {
-				talk(t, "127.83.0.2", "127.83.0.1")
+			s.proxyPorts[0] = uint16(proxy.Addr().(*net.TCPAddr).Port)
+		}},
+		"tooMany when the sockets exceed the limit": {tooMany, func(t *testing.T, s *sensor) {
+			s.socketLimit = 20
+			for range s.socketLimit / 2 {
+				talk(t, loopback(2), loopback(1))
 			}
-		},
+		}},
 	} {
-		t.Run(string('0'+status), func(t *testing.T) {
-			talk(t, "127.83.0.2", "127.83.0.1")
-			s := watching("127.83.0.1", 1, "127.83.0.2", 1)
-			arrange(t, s)
-			if answer := s.sample(); string(answer) != string([]byte{0, status, 0, 0}) {
+		t.Run(name, func(t *testing.T) {
+			talk(t, loopback(2), loopback(1))
+			s := watching(loopback(1), 1, loopback(2), 1)
+			c.arrange(t, s)
+			if answer := s.sample(); string(answer) != string([]byte{0, c.status, 0, 0}) {
 				t.Errorf("%v", answer[:4])
 			}
 		})
+	}
+}
+
+func TestSensorByDefaultLooksForIstioAndLinkerdAndStopsAt2000Sockets(t *testing.T) {
+	if s := newSensor(); s.proxyPorts != [2]uint16{15006, 4143} || s.socketLimit != 2000 {
+		t.Error(s.proxyPorts, s.socketLimit)
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestOnlyFuseboxOptionsReachJava(t *testing.T) {
+func TestJavaGetsFuseboxJavaOptionsButNoOtherJVMOrLoaderVariables(t *testing.T) {
 	got := javaEnvironment([]string{
 		"JAVA_TOOL_OPTIONS=-XX:+UseG1GC", "FUSEBOX_JAVA_OPTIONS=-Da=b", "_JAVA_OPTIONS=-Xms1g",
 		"JDK_JAVA_OPTIONS=-javaagent:/apm.jar", "LD_PRELOAD=/apm.so", "FUSEBOX_NODE=n1",
@@ -15,7 +15,7 @@ func TestOnlyFuseboxOptionsReachJava(t *testing.T) {
 	}
 }
 
-func TestTheOperatorsHeapGrowsWithItsMemoryLimit(t *testing.T) {
+func TestOperatorHeapGrowsWithAMemoryLimitAboveTheDefault(t *testing.T) {
 	for limit, want := range map[string][]string{
 		"":        nil,
 		"much":    nil,
@@ -30,7 +30,7 @@ func TestTheOperatorsHeapGrowsWithItsMemoryLimit(t *testing.T) {
 	}
 }
 
-func TestExplicitOptionsOverrideTheMemoryLimit(t *testing.T) {
+func TestFuseboxJavaOptionsOverrideTheHeapDerivedFromTheMemoryLimit(t *testing.T) {
 	got := javaEnvironment([]string{"FUSEBOX_JAVA_OPTIONS=-Xmx500m", "FUSEBOX_OPERATOR_MEMORY_MIB=768"})
 	if want := []string{"_JAVA_OPTIONS=-Xmx320m -XX:MaxDirectMemorySize=128m -Xmx500m"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

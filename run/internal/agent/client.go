@@ -85,7 +85,10 @@ func NewClient(endpoint string) (Client, error) {
 	if port == "" {
 		port = "80"
 	}
-	return Client{address: net.JoinHostPort(parsed.Hostname(), port), process: fmt.Sprintf("%x", rand.Uint64()), timeout: 5 * time.Second}, nil
+	return Client{
+		address: net.JoinHostPort(parsed.Hostname(), port), process: fmt.Sprintf("%x", rand.Uint64()),
+		timeout: 5 * time.Second,
+	}, nil
 }
 
 // Groups returns the groups that this pod is in.
@@ -109,8 +112,8 @@ func (c Client) Await(ctx context.Context, group string, epoch int64, timeout ti
 	return intact, err
 }
 
-// Burn burns the fuse of that epoch, and returns the cause, which is an earlier one if the fuse had burnt before. A StatusError
-// with status 409 means that there is nothing to burn.
+// Burn burns the fuse of that epoch, and returns the cause, which is an earlier one if the fuse had burnt before. A
+// StatusError with status 409 means that there is nothing to burn.
 func (c Client) Burn(ctx context.Context, group string, epoch int64, reason string) (Cause, error) {
 	body, err := json.Marshal(map[string]any{"reason": reason, "epoch": epoch})
 	if err != nil {
@@ -130,7 +133,8 @@ func (c Client) Leave(ctx context.Context) error {
 func (c Client) Terminating(ctx context.Context) error {
 	c.timeout = terminatingTimeout
 	if err := c.call(ctx, "POST", "/v1/terminating", "", c.timeout, nil); err != nil {
-		return fmt.Errorf("the agent at %s does not know that this pod terminates, and may report a failure when the application ends: %w", c.address, err)
+		return fmt.Errorf("the agent at %s does not know that this pod terminates, "+
+			"and may report a failure when the application ends: %w", c.address, err)
 	}
 	return nil
 }

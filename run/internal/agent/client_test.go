@@ -10,6 +10,7 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/testenv"
 )
 
 func client(t *testing.T, endpoint string) agent.Client {
@@ -21,20 +22,20 @@ func client(t *testing.T, endpoint string) agent.Client {
 	return client
 }
 
-func TestAGroupIsAwaitedWithItsMembers(t *testing.T) {
+func TestAwaitReturnsAnIntactGroupWithItsMembers(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 
-	intact, err := client(t, fake.Endpoint).Await(t.Context(), "team/trainer", 4, time.Minute)
+	intact, err := client(t, fake.Endpoint).Await(testenv.Context(t), "team/trainer", 4, time.Minute)
 
 	if err != nil || intact.Epoch != 4 || len(intact.Members) != 3 || !intact.Members[1].Self {
 		t.Fatalf("%+v, %v", intact, err)
 	}
 }
 
-func TestAGroupThatIsNotWholeInTimeIsARefusalToAskAgainAfter(t *testing.T) {
+func TestAwaitReturnsARetryable504WhenTheEpochDoesNotBeginInTime(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 
-	_, err := client(t, fake.Endpoint).Await(t.Context(), "team/trainer", 5, time.Millisecond)
+	_, err := client(t, fake.Endpoint).Await(testenv.Context(t), "team/trainer", 5, time.Millisecond)
 
 	var statusErr agent.StatusError
 	if !errors.As(err, &statusErr) || statusErr.Status != 504 || agent.IsFinal(err) {
@@ -42,32 +43,32 @@ func TestAGroupThatIsNotWholeInTimeIsARefusalToAskAgainAfter(t *testing.T) {
 	}
 }
 
-func TestAnswersInChunksAreReadToTheirEnd(t *testing.T) {
-	endpoint := saying(t, "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"+
+func TestClientDecodesAChunkedResponse(t *testing.T) {
+	endpoint := serveRaw(t, "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"+
 		"9\r\n{\"leaving\r\n7\r\n\":true}\r\n0\r\n\r\n")
 
-	groups, err := client(t, endpoint).Groups(t.Context())
+	groups, err := client(t, endpoint).Groups(testenv.Context(t))
 
 	if err != nil || !groups.Leaving {
 		t.Fatalf("%+v, %v", groups, err)
 	}
 }
 
-func TestRubbishIsNoAgent(t *testing.T) {
+func TestClientReturnsAFinalOneLineErrorWhenTheResponse(t *testing.T) {
 	for name, answer := range map[string]string{
-		"another protocol":        "SSH-2.0-OpenSSH_9.2\r\n",
-		"a page":                  "HTTP/1.1 200 OK\r\nContent-Length: 6\r\n\r\n<html>",
-		"an error page":           "HTTP/1.1 404 Not Found\r\nContent-Length: 6\r\n\r\n<html>",
-		"a line without end":      strings.Repeat("x", 10_000),
-		"headers without end":     "HTTP/1.1 200 OK\r\n" + strings.Repeat("A: b\r\n", 1000),
-		"a length that is none":   "HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n",
-		"a length without limit":  "HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\n",
-		"a chunk that is none":    "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nmany\r\n",
-		"a status that is none":   "HTTP/1.1 fine\r\n\r\n",
-		"an answer without group": "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}",
+		"is not HTTP":               "SSH-2.0-OpenSSH_9.2\r\n",
+		"is an HTML page":           "HTTP/1.1 200 OK\r\nContent-Length: 6\r\n\r\n<html>",
+		"is an HTML error page":     "HTTP/1.1 404 Not Found\r\nContent-Length: 6\r\n\r\n<html>",
+		"has an overlong line":      strings.Repeat("x", 10_000),
+		"has too many headers":      "HTTP/1.1 200 OK\r\n" + strings.Repeat("A: b\r\n", 1000),
+		"has a negative length":     "HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n",
+		"has an oversized length":   "HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\n",
+		"has an invalid chunk size": "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nmany\r\n",
+		"has an invalid status":     "HTTP/1.1 fine\r\n\r\n",
+		"has no group":              "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}",
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := client(t, saying(t, answer)).Await(t.Context(), "g", 1, time.Second)
+			_, err := client(t, serveRaw(t, answer)).Await(testenv.Context(t), "g", 1, time.Second)
 			if err == nil || !agent.IsFinal(err) || strings.Contains(err.Error(), "\n") {
 				t.Fatal(err)
 			}
@@ -75,24 +76,24 @@ func TestRubbishIsNoAgent(t *testing.T) {
 	}
 }
 
-func TestAnAgentOfBeforeAwaitIsNamedAsTheReason(t *testing.T) {
-	endpoint := saying(t, "HTTP/1.1 404 Not Found\r\nContent-Length: 27\r\n\r\n{\"error\":\"nothing is here\"}")
+func TestAwaitAdvisesAnUpgradeWhenTheAgentLacksTheRoute(t *testing.T) {
+	endpoint := serveRaw(t, "HTTP/1.1 404 Not Found\r\nContent-Length: 27\r\n\r\n{\"error\":\"nothing is here\"}")
 
-	_, err := client(t, endpoint).Await(t.Context(), "g", 1, time.Second)
+	_, err := client(t, endpoint).Await(testenv.Context(t), "g", 1, time.Second)
 
 	if !agent.IsFinal(err) || !strings.Contains(err.Error(), "upgrade the agent") {
 		t.Fatal(err)
 	}
 }
 
-func TestAnAgentThatBreaksOffMayBeAskedAgain(t *testing.T) {
+func TestClientReturnsARetryableErrorWhenTheConnectionCloses(t *testing.T) {
 	for name, answer := range map[string]string{
-		"before it answers": "",
-		"in the head":       "HTTP/1.1 200 OK\r\nContent-",
-		"in the body":       "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n9\r\n{",
+		"before the response": "",
+		"within the headers":  "HTTP/1.1 200 OK\r\nContent-",
+		"within the body":     "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n9\r\n{",
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := client(t, saying(t, answer)).Groups(t.Context())
+			_, err := client(t, serveRaw(t, answer)).Groups(testenv.Context(t))
 			if !errors.Is(err, io.ErrUnexpectedEOF) || agent.IsFinal(err) {
 				t.Fatal(err)
 			}
@@ -100,30 +101,30 @@ func TestAnAgentThatBreaksOffMayBeAskedAgain(t *testing.T) {
 	}
 }
 
-func TestAnAgentThatDoesNotAnswerIsToldOfTheTerminationForOneSecondOnly(t *testing.T) {
+func TestTerminatingTimesOutAfterOneSecondWhenTheAgentIsSilent(t *testing.T) {
 	silent, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer silent.Close()
 
-	begun := time.Now()
-	err = client(t, "http://"+silent.Addr().String()).Terminating(t.Context())
+	// The client's own timeout is longer than the test's, so only that of Terminating can end the call in time.
+	err = client(t, "http://"+silent.Addr().String()).WithTimeout(time.Hour).Terminating(testenv.Context(t))
 
 	var slow net.Error
-	if took := time.Since(begun); !errors.As(err, &slow) || !slow.Timeout() || took > 3*time.Second {
-		t.Fatal(took, err)
+	if !errors.As(err, &slow) || !slow.Timeout() || agent.TerminatingTimeout != time.Second {
+		t.Fatal(agent.TerminatingTimeout, err)
 	}
 }
 
-func TestAnAgentThatDoesNotAnswerIsGivenUp(t *testing.T) {
+func TestClientTimesOutWhenTheAgentIsSilent(t *testing.T) {
 	silent, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer silent.Close()
 
-	_, err = client(t, "http://"+silent.Addr().String()).WithTimeout(20 * time.Millisecond).Groups(t.Context())
+	_, err = client(t, "http://"+silent.Addr().String()).WithTimeout(20 * time.Millisecond).Groups(testenv.Context(t))
 
 	var slow net.Error
 	if !errors.As(err, &slow) || !slow.Timeout() {
@@ -131,10 +132,11 @@ func TestAnAgentThatDoesNotAnswerIsGivenUp(t *testing.T) {
 	}
 }
 
-func TestEndpoints(t *testing.T) {
+func TestNewClientAcceptsOnlyHTTPEndpointsWithAHostAndNoPath(t *testing.T) {
 	for endpoint, good := range map[string]bool{
 		"http://127.0.0.1:7117": true, "http://127.0.0.1:7117/": true, "http://[::1]:7117": true,
-		"127.0.0.1:7117": false, "https://127.0.0.1:7117": false, "http://": false, "": false, "http://127.0.0.1:7117/v1": false,
+		"127.0.0.1:7117": false, "https://127.0.0.1:7117": false, "http://": false, "": false,
+		"http://127.0.0.1:7117/v1": false,
 	} {
 		if _, err := agent.NewClient(endpoint); (err == nil) != good {
 			t.Errorf("%q: %v", endpoint, err)
@@ -142,8 +144,8 @@ func TestEndpoints(t *testing.T) {
 	}
 }
 
-// saying listens, and answers whatever is asked with that text and the end.
-func saying(t *testing.T, answer string) string {
+// serveRaw returns the endpoint of a server that answers every request with the text, and then closes the connection.
+func serveRaw(t *testing.T, answer string) string {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)

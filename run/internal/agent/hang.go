@@ -39,6 +39,7 @@ func (c Client) Diagnose(ctx context.Context, found Diagnosis) error {
 		if len(body) <= maxRequestBytes {
 			return c.call(ctx, "POST", "/v1/diagnosis", string(body), c.timeout, nil)
 		}
-		found.Output, found.ErrorLines = found.Output[:len(found.Output)*3/4], found.ErrorLines[len(found.ErrorLines)/4:]
+		found.Output = found.Output[:len(found.Output)*3/4]
+		found.ErrorLines = found.ErrorLines[len(found.ErrorLines)/4:]
 	}
 }

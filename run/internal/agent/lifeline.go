@@ -14,27 +14,30 @@ import (
 // shortTimeout limits the calls that delay the end of a command.
 const shortTimeout = time.Second
 
-// Lifeline is a connection that stays open while the application runs. If it closes without a leave, the application has failed.
+// Lifeline is a connection that stays open while the application runs. If it closes without a leave, the application
+// has failed.
 type Lifeline struct {
 	client Client
 	cancel context.CancelFunc
 	held   sync.WaitGroup
 }
 
-// Hold opens a lifeline, and reopens it whenever the connection is lost. It returns after the first attempt, so that a leave cannot reach the agent before the lifeline does.
+// Hold opens a lifeline, and reopens it whenever the connection is lost. It returns after the first attempt, so that a
+// leave cannot reach the agent before the lifeline does.
 func (c Client) Hold() *Lifeline {
 	l := &Lifeline{client: c}
 	l.open()
 	return l
 }
 
-// Restarting announces that the command is about to be ended, so that the end of its own lifelines is no failure. An agent that
-// misses this burns one more epoch at worst.
+// Restarting announces that the command is about to be ended, so that the end of its own lifelines is no failure. An
+// agent that misses this burns one more epoch at worst.
 func (l *Lifeline) Restarting() {
 	l.client.call(context.Background(), "POST", "/v1/restarting", "", shortTimeout, nil)
 }
 
-// Restarted announces that the command has ended and will start again. Older agents learn that only from a new lifeline.
+// Restarted announces that the command has ended and will start again. Older agents learn that only from a new
+// lifeline.
 func (l *Lifeline) Restarted() {
 	err := l.client.call(context.Background(), "POST", "/v1/restarted", "", l.client.timeout, nil)
 	var statusErr StatusError

@@ -22,8 +22,8 @@ type EpochEnd struct {
 	ByLeave bool
 }
 
-// Watch returns when that epoch of the group is over, or the context ends. An absent agent does not end the epoch. Each stream
-// begins with a snapshot, so nothing is lost between two streams.
+// Watch returns when that epoch of the group is over, or the context ends. An absent agent does not end the epoch. Each
+// stream begins with a snapshot, so nothing is lost between two streams.
 func (c Client) Watch(ctx context.Context, group string, epoch int64, log func(string)) EpochEnd {
 	pause := reconnectBackoff()
 	disconnected := false

@@ -5,21 +5,25 @@ import (
 	"testing"
 
 	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/testenv"
 )
 
-func TestAnEpochIsOver(t *testing.T) {
+func TestWatchReturnsWhyTheEpochEnded(t *testing.T) {
 	head := "HTTP/1.1 200 OK\r\nContent-Length: 4000\r\n\r\n"
-	intact := `data: {"groups":[{"group":"team/x","epoch":9,"fuse":"Burnt"},{"group":"team/g","epoch":4,"fuse":"Intact"}]}` + "\n\n"
-	for name, story := range map[string]struct{ stream, reason string }{
+	intact := `data: {"groups":[{"group":"team/x","epoch":9,"fuse":"Burnt"},` +
+		`{"group":"team/g","epoch":4,"fuse":"Intact"}]}` + "\n\n"
+	for name, c := range map[string]struct{ stream, reason string }{
 		"when its fuse burns": {
 			"event: snapshot\n" + intact + ": beat\n\n" +
 				`event: fuse-burnt` + "\n" + `data: {"group":"team/x","epoch":4}` + "\n\n" +
 				`event: member-failed` + "\n" + `data: {"group":"team/g","epoch":4}` + "\n\n" +
-				`event: fuse-burnt` + "\n" + `data: {"group":"team/g","epoch":4,"cause":{"kind":"Verdict","verdict":"Unreachable","subjects":[{"id":"c"},{"id":"a","name":"trainer-1"}]}}` + "\n\n",
+				`event: fuse-burnt` + "\n" + `data: {"group":"team/g","epoch":4,"cause":{"kind":"Verdict",` +
+				`"verdict":"Unreachable","subjects":[{"id":"c"},{"id":"a","name":"trainer-1"}]}}` + "\n\n",
 			"Unreachable c, trainer-1",
 		},
-		"when it had burnt before anybody looked": {
-			"event: snapshot\n" + `data: {"groups":[{"group":"team/g","epoch":4,"fuse":"Burnt","cause":{"kind":"Signal","subjects":[{"id":"a"}],"detail":"NaN\nin step 7"}}]}` + "\n\n",
+		"when the first snapshot shows a burnt fuse": {
+			"event: snapshot\n" + `data: {"groups":[{"group":"team/g","epoch":4,"fuse":"Burnt",` +
+				`"cause":{"kind":"Signal","subjects":[{"id":"a"}],"detail":"NaN\nin step 7"}}]}` + "\n\n",
 			"Signal a: NaN in step 7",
 		},
 		"when this member is removed": {
@@ -27,21 +31,22 @@ func TestAnEpochIsOver(t *testing.T) {
 				`event: group-removed` + "\n" + `data: {"group":"team/g","reason":"PodDeleted"}` + "\n\n",
 			"PodDeleted",
 		},
-		"when the next one has begun": {
+		"when the next epoch has begun": {
 			"event: snapshot\n" + intact + `event: fuse-intact` + "\n" + `data: {"group":"team/g","epoch":5}` + "\n\n",
 			"epoch 5 has begun",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			log := func(line string) { t.Error(line) }
-			if reason := client(t, saying(t, head+story.stream)).Watch(t.Context(), "team/g", 4, log).Reason; reason != story.reason {
-				t.Fatal(reason)
+			end := client(t, serveRaw(t, head+c.stream)).Watch(testenv.Context(t), "team/g", 4, log)
+			if end.Reason != c.reason {
+				t.Fatal(end.Reason)
 			}
 		})
 	}
 }
 
-func TestNothingIsOverWhileTheAgentIsAway(t *testing.T) {
+func TestWatchReconnectsAndKeepsTheEpochWhenTheAgentIsUnreachable(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 	var response []string
 	log := func(line string) {
@@ -54,14 +59,14 @@ func TestNothingIsOverWhileTheAgentIsAway(t *testing.T) {
 	}
 	fake.DropConnections()
 
-	reason := client(t, fake.Endpoint).Watch(t.Context(), "team/trainer", 4, log).Reason
+	reason := client(t, fake.Endpoint).Watch(testenv.Context(t), "team/trainer", 4, log).Reason
 
 	if reason != "Unreachable" || len(response) != 2 || !slices.Contains(response, "the agent is back") {
 		t.Fatalf("%s, %q", reason, response)
 	}
 }
 
-func TestALifelineIsOpenedAgainWhenTheAgentWasAway(t *testing.T) {
+func TestLifelineIsOpenedOnceAnUnreachableAgentIsBack(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
 	fake.DropConnections()
 	line := client(t, fake.Endpoint).Hold()

@@ -10,24 +10,24 @@ import (
 	"strconv"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/testenv"
 )
 
 // Agent is a fake agent.
 type Agent struct {
 	Endpoint string
 
-	mutex   sync.Mutex
-	changed chan struct{}
-	groups  agent.Groups
-	dropping    bool
-	calls   []string
-	old     atomic.Bool
-	first   agent.FirstError
+	mutex    sync.Mutex
+	changed  chan struct{}
+	groups   agent.Groups
+	dropping bool
+	calls    []string
+	old      atomic.Bool
+	first    agent.FirstError
 }
 
 // Start listens on a free port of 127.0.0.1 until the test ends.
@@ -44,19 +44,7 @@ func Start(t testing.TB, groups ...agent.Group) *Agent {
 
 // RefusingEndpoint returns an endpoint that refuses connections until the test ends.
 func RefusingEndpoint(t testing.TB) string {
-	socket, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM|syscall.SOCK_CLOEXEC, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { syscall.Close(socket) })
-	if err := syscall.Bind(socket, &syscall.SockaddrInet4{Addr: [4]byte{127, 0, 0, 1}}); err != nil {
-		t.Fatal(err)
-	}
-	bound, err := syscall.Getsockname(socket)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return fmt.Sprintf("http://127.0.0.1:%d", bound.(*syscall.SockaddrInet4).Port)
+	return fmt.Sprintf("http://127.0.0.1:%d", testenv.ReservePorts(t, 1))
 }
 
 // GroupOfThree returns an intact group of three members, in which this pod has rank 1.
@@ -134,27 +122,15 @@ func (a *Agent) Calls() []string {
 	return append([]string{}, a.calls...)
 }
 
-// Until waits for a line of the calls.
-func (a *Agent) Until(t testing.TB, line string) {
+// AwaitCall waits until Calls contains the line.
+func (a *Agent) AwaitCall(t testing.TB, line string) {
 	t.Helper()
-	a.UntilTimes(t, line, 1)
-}
-
-// UntilTimes waits until it is there so often.
-func (a *Agent) UntilTimes(t testing.TB, line string, times int) {
-	t.Helper()
-	timedOut := time.After(30 * time.Second)
+	timedOut := time.After(testenv.Timeout)
 	for {
 		a.mutex.Lock()
 		changed, calls := a.changed, a.calls
 		a.mutex.Unlock()
-		request := 0
-		for _, one := range calls {
-			if one == line {
-				request++
-			}
-		}
-		if request >= times {
+		if slices.Contains(calls, line) {
 			return
 		}
 		select {
@@ -231,7 +207,8 @@ func (a *Agent) handler() http.Handler {
 			Epoch  int64
 		}
 		json.NewDecoder(r.Body).Decode(&request)
-		a.change(fmt.Sprintf("burnt %d: %s", request.Epoch, request.Reason), func() { a.groups.Groups[0].Fuse = "Burnt" })
+		a.change(fmt.Sprintf("burnt %d: %s", request.Epoch, request.Reason),
+			func() { a.groups.Groups[0].Fuse = "Burnt" })
 		json.NewEncoder(w).Encode(agent.Group{Cause: agent.Cause{Detail: request.Reason}})
 	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -261,8 +238,9 @@ func (a *Agent) failure(w http.ResponseWriter, r *http.Request) {
 			repeats += a.first.Repeats
 		}
 		a.first = agent.FirstError{
-			Epoch: failure.Epoch, Pod: "trainer-2", ExitCode: failure.ExitCode, Step: new(int64(7)), ErrorLines: failure.ErrorLines,
-			Repeats: repeats, GivenUp: failure.GiveUpAfter > 0 && repeats >= failure.GiveUpAfter,
+			Epoch: failure.Epoch, Pod: "trainer-2", ExitCode: failure.ExitCode, Step: new(int64(7)),
+			ErrorLines: failure.ErrorLines, Repeats: repeats,
+			GivenUp: failure.GiveUpAfter > 0 && repeats >= failure.GiveUpAfter,
 		}
 	})
 	w.WriteHeader(204)

@@ -10,7 +10,7 @@ import (
 // Backoff doubles the delay between attempts, from Initial to Max.
 type Backoff struct {
 	Initial, Max time.Duration
-	attempts       int
+	attempts     int
 }
 
 // Next returns the next delay. It has a jitter of 20 %, so that members that failed together do not retry together.

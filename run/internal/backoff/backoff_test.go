@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-func TestPausesDoubleUpToTheMost(t *testing.T) {
+func TestDelayDoublesUpToMaxAndStartsOverAfterReset(t *testing.T) {
 	pause := Backoff{Initial: time.Second, Max: 5 * time.Second}
 	for range 2 {
 		for _, about := range []time.Duration{1, 2, 4, 5, 5} {

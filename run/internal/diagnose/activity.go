@@ -14,7 +14,8 @@ const cpuSampleTime = 300 * time.Millisecond
 
 const waitsForChild = "waiting for a child process"
 
-// waitReasons maps a part of the name of the kernel function in which a thread sleeps to its meaning. The first match counts.
+// waitReasons maps a part of the name of the kernel function in which a thread sleeps to its meaning. The first match
+// counts.
 var waitReasons = [][2]string{
 	{"pipe_read", "blocked reading a pipe"},
 	{"pipe_write", "blocked writing to a pipe"},
@@ -31,7 +32,8 @@ var waitReasons = [][2]string{
 	{"unix_stream", "blocked on a socket"},
 }
 
-// Inspect finds the process that does the command's work: the one with the most processor time, since launchers and shells use little.
+// Inspect finds the process that does the command's work: the one with the most processor time, since launchers and
+// shells use little.
 // The activity of its main thread completes "It is ...", and is empty if /proc does not show it.
 func Inspect(pids []int) (worker int, activity string) {
 	maxTicks := int64(-1)

@@ -18,26 +18,29 @@ import (
 // Options is the validated command line.
 type Options struct {
 	// Group may be empty where the pod is in one group only.
-	Group         string
-	Endpoint      string
-	Wait          time.Duration
-	AgentWait     time.Duration
-	WaitForAll    bool
-	Grace         time.Duration
-	Restarts      int
-	GiveUpAfter   int
-	ContinueOnJoin  bool
-	AgentOptional bool
-	Warm          bool
-	OnHang        string
-	ErrorLines    int
+	Group          string
+	Endpoint       string
+	Wait           time.Duration
+	AgentWait      time.Duration
+	WaitForAll     bool
+	Grace          time.Duration
+	Restarts       int
+	GiveUpAfter    int
+	ContinueOnJoin bool
+	AgentOptional  bool
+	Warm           bool
+	OnHang         string
+	ErrorLines     int
 	// PreStop is whether to tell the agent that the pod terminates, and to run no command.
 	PreStop bool
 	Version bool
 	// Members.Hosts is nil without --members.
-	Members  standalone.Settings
+	Members     standalone.Settings
 	Conventions ranks.Conventions
-	Command  []string
+	Command     []string
+	// CommandFollowsMembers is whether the command directly follows the hosts, and so may be a host of an unquoted
+	// list.
+	CommandFollowsMembers bool
 }
 
 const (
@@ -48,31 +51,34 @@ const (
 const usage = `usage: fusebox-run [OPTION]... [--] COMMAND [ARGUMENT]...
        fusebox-run --prestop
 
-Starts the command when its group is whole, ends it when the group's fuse burns, and starts it again with the others in the next epoch.
+Starts the command when its group is intact, ends it when the group's fuse burns, and starts it again with the others
+in the next epoch.
 
   --group NAME       the group, if this pod is in several (also: FUSEBOX_GROUP)
   --torchrun         set RANK, WORLD_SIZE, MASTER_ADDR, MASTER_PORT too, and what torchrun itself reads
   --master-port N    the MASTER_PORT (29500)
   --openmpi          set OMPI_COMM_WORLD_RANK, _SIZE and so on too
   --restarts N       how often to start the command again after it has failed itself (5)
-  --give-up-after N  end the job with exit code 123 when it has failed N times in a row with one exit code at one step (never)
+  --give-up-after N  end the job with exit code 123 after N failures in a row with one exit code at one step (never)
   --grace TIME       time between SIGTERM and SIGKILL when the fuse burns (5s)
-  --wait TIME        how long to wait for the group to be whole, in each epoch (10m)
+  --wait TIME        how long to wait for the group to be intact, in each epoch (10m)
   --wait-for-all     when the command is done, wait up to --wait for all others, and start again with them if one fails
   --warm             keep a second Python process with the same libraries imported, which takes over after a burn
-  --on-join WHAT     when a member joins late: burn, to start all again with it (default), or continue, to leave the others running
+  --on-join WHAT     when a member joins late: burn starts all again with it (default), continue leaves them running
   --on-hang COMMAND  run this shell command when the group waits for this pod; $FUSEBOX_PID is the process that hangs
-  --error-lines N    how many of the last lines of standard error go into the report of a hang or failure; 0 for none (10, at most 1 KiB)
+  --error-lines N    how many last lines of standard error go into the report of a hang or failure (10, at most 1 KiB)
   --agent-wait TIME  how long to wait for the agent's first answer (5s)
   --agent-optional   if no agent answers, run the command alone
-  --members HOSTS    outside Kubernetes: the job's hosts by rank, with commas; starts fusebox-agent from PATH, or FUSEBOX_AGENT
+  --members HOSTS    outside Kubernetes: the job's hosts by rank, as a list (a,b,c) or a hostfile's path (./hosts);
+                     starts the agent that FUSEBOX_AGENT names, or fusebox-agent from the PATH
   --self HOST        which of --members this host is, if several are addresses of this machine
   --members-port N   port for the agents of --members; the first host also listens on N + 1 (7946)
   --version          print the version and exit
   --prestop          tell the agent that this pod terminates, and exit; for the preStop hook of the agent's container
 
-The command gets FUSEBOX_EPOCH, FUSEBOX_RANK, FUSEBOX_WORLD_SIZE, FUSEBOX_MEMBERS (addresses by rank) and FUSEBOX_LEADER_ADDRESS.
-The agent is at FUSEBOX_ENDPOINT, or http://127.0.0.1:7117. Exit codes are the command's; 125 is a failure of fusebox-run.
+The command gets FUSEBOX_EPOCH, FUSEBOX_RANK, FUSEBOX_WORLD_SIZE, FUSEBOX_MEMBERS (addresses by rank) and
+FUSEBOX_LEADER_ADDRESS. The agent is at FUSEBOX_ENDPOINT, or http://127.0.0.1:7117. Exit codes are the command's;
+125 is a failure of fusebox-run.
 `
 
 // Parse reads the arguments after the program's name. It returns flag.ErrHelp after it has written the usage to out.
@@ -93,8 +99,9 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	durationVar(flags, &o.Wait, "wait", 10*time.Minute)
 	durationVar(flags, &o.AgentWait, "agent-wait", 5*time.Second)
 	flags.BoolVar(&o.WaitForAll, "wait-for-all", false, "")
-	flags.Func("members", "", func(hosts string) error {
-		o.Members.Hosts = strings.Split(hosts, ",")
+	var members *string
+	flags.Func("members", "", func(value string) error {
+		members = &value
 		return nil
 	})
 	flags.StringVar(&o.Members.Self, "self", "", "")
@@ -140,6 +147,15 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	case o.AgentWait < 0:
 		return o, fmt.Errorf("--agent-wait must be at least 0, not %v", o.AgentWait)
 	}
+	if members != nil {
+		var err error
+		if o.Members.Hosts, err = readHosts(*members); err != nil {
+			return o, err
+		}
+		o.Members.Self = withoutBrackets(o.Members.Self)
+		lastOption := words[len(words)-len(o.Command)-1]
+		o.CommandFollowsMembers = strings.HasSuffix(lastOption, *members)
+	}
 	return o, checkMembers(o)
 }
 
@@ -150,8 +166,6 @@ func checkMembers(o Options) error {
 		return errors.New("--self and --members-port need --members")
 	case m.Hosts == nil:
 		return nil
-	case slices.Contains(m.Hosts, "") || len(m.Hosts) > standalone.MaxHosts:
-		return fmt.Errorf("--members must be 1 to %d hosts, separated by commas", standalone.MaxHosts)
 	case m.Self != "" && !slices.Contains(m.Hosts, m.Self):
 		return fmt.Errorf("--self must be one of --members, not %q", m.Self)
 	case m.Port < 1 || m.Port > 65534:

@@ -14,7 +14,7 @@ func parse(words ...string) (Options, error) {
 	return Parse(words, func(string) string { return "" }, io.Discard)
 }
 
-func TestTheCommandIsWhatFollows(t *testing.T) {
+func TestWordsAfterTheOptionsAreTheCommandWithOrWithoutDoubleDash(t *testing.T) {
 	for _, words := range [][]string{
 		{"--torchrun", "--", "python", "-u", "--grace"},
 		{"--torchrun", "python", "-u", "--grace"},
@@ -26,7 +26,7 @@ func TestTheCommandIsWhatFollows(t *testing.T) {
 	}
 }
 
-func TestAPreStopHookTakesNoCommand(t *testing.T) {
+func TestPrestopIsAcceptedAloneAndRefusedWithACommand(t *testing.T) {
 	if o, err := parse("--prestop"); err != nil || !o.PreStop {
 		t.Errorf("%+v, %v", o, err)
 	}
@@ -35,7 +35,7 @@ func TestAPreStopHookTakesNoCommand(t *testing.T) {
 	}
 }
 
-func TestTheEnvironmentNamesGroupAndAgentAndOptionsWin(t *testing.T) {
+func TestGroupAndEndpointComeFromTheEnvironmentAndTheGroupOptionOverridesIt(t *testing.T) {
 	environment := func(name string) string {
 		return map[string]string{"FUSEBOX_GROUP": "a", "FUSEBOX_ENDPOINT": "http://127.0.0.1:1"}[name]
 	}
@@ -48,11 +48,12 @@ func TestTheEnvironmentNamesGroupAndAgentAndOptionsWin(t *testing.T) {
 	}
 }
 
-func TestWhatIsWrongIsSaidOnOneLine(t *testing.T) {
+func TestInvalidCommandLineIsRefusedWithAOneLineError(t *testing.T) {
 	for _, words := range []string{
-		"", "--", "--torchrun", "--tochrun true", "--grace 5 true", "--grace -5s true", "--wait 0s true", "--restarts -1 true",
-		"--restarts many true", "--master-port 0 true", "--master-port 65536 true", "--on-join maybe true", "--agent-wait -1s true",
-		"--members= true", "--members a,,b true", "--self a true", "--members-port 1 true", "--members a --self b true", "--members a --members-port 65535 true",
+		"", "--", "--torchrun", "--tochrun true", "--grace 5 true", "--grace -5s true", "--wait 0s true",
+		"--restarts -1 true", "--restarts many true", "--master-port 0 true", "--master-port 65536 true",
+		"--on-join maybe true", "--agent-wait -1s true", "--members= true", "--members a,,b true", "--self a true",
+		"--members-port 1 true", "--members a --self b true", "--members a --members-port 65535 true",
 		"--members a --give-up-after 2 true", "--members a --agent-optional true", "--members a --prestop",
 	} {
 		if _, err := parse(strings.Fields(words)...); err == nil || strings.Contains(err.Error(), "\n") {
@@ -61,13 +62,14 @@ func TestWhatIsWrongIsSaidOnOneLine(t *testing.T) {
 	}
 }
 
-func TestTheUsageNamesEveryOptionWithItsDefault(t *testing.T) {
+func TestHelpStatesTheDefaultsThatTheParserUses(t *testing.T) {
 	var out strings.Builder
 	if _, err := Parse([]string{"--help"}, func(string) string { return "" }, &out); !errors.Is(err, flag.ErrHelp) {
 		t.Fatal(err)
 	}
 	o, _ := parse("true")
-	if o.Restarts != 5 || o.Grace != 5*time.Second || o.Wait != 10*time.Minute || o.Conventions.MasterPort != 29500 || o.ContinueOnJoin {
+	if o.Restarts != 5 || o.Grace != 5*time.Second || o.Wait != 10*time.Minute || o.Conventions.MasterPort != 29500 ||
+		o.ContinueOnJoin {
 		t.Errorf("%+v", o)
 	}
 	for _, said := range []string{"itself (5)", "burns (5s)", "each epoch (10m)", "MASTER_PORT (29500)"} {

@@ -10,7 +10,8 @@ import (
 
 const maxCapturedBytes = 256 << 10
 
-// Capture runs a shell command beside the command, and returns its output. At the timeout or the size limit, its processes are killed.
+// Capture runs a shell command beside the command, and returns its output. At the timeout or the size limit, its
+// processes are killed.
 func (h *Host) Capture(script string, environment []string, timeout time.Duration) (string, error) {
 	devNull, err := os.Open(os.DevNull)
 	if err != nil {
@@ -36,7 +37,8 @@ func (h *Host) Capture(script string, environment []string, timeout time.Duratio
 	output, err := io.ReadAll(io.LimitReader(from, maxCapturedBytes))
 	if err != nil || len(output) == maxCapturedBytes {
 		syscall.Kill(-pid, syscall.SIGKILL)
-		return string(output), fmt.Errorf("it was killed, because it took over %v or printed over %d KiB", timeout, maxCapturedBytes>>10)
+		return string(output), fmt.Errorf("it was killed, because it took over %v or printed over %d KiB", timeout,
+			maxCapturedBytes>>10)
 	}
 	return string(output), nil
 }

@@ -21,7 +21,8 @@ var ErrUnkillable = errors.New("a process of the command hangs in the kernel and
 
 // Host starts commands, and reaps every descendant that ends, as process 1 of a container must.
 type Host struct {
-	// KeptErrorLines is how many lines ErrorLines returns. With 0, or on a terminal, the command writes to standard error itself.
+	// KeptErrorLines is how many lines ErrorLines returns. With 0, or on a terminal, the command writes to standard
+	// error itself.
 	KeptErrorLines int
 
 	mutex sync.Mutex
@@ -31,9 +32,11 @@ type Host struct {
 	pid    int
 	ended  chan int
 	reaped chan struct{}
-	// preexisting are the descendants that ran before NewHost, as when a shell script ends with exec fusebox-run. They are no part of the command.
+	// preexisting are the descendants that ran before NewHost, as when a shell script ends with exec fusebox-run. They
+	// are no part of the command.
 	preexisting map[int]bool
-	// terminal is whether commands may read from a terminal. They then stay in this process group, so Ctrl-C reaches both them and this process.
+	// terminal is whether commands may read from a terminal. They then stay in this process group, so Ctrl-C reaches
+	// both them and this process.
 	terminal bool
 	// witness is nil without a terminal.
 	witness *witness
@@ -44,7 +47,8 @@ type Host struct {
 // NewHost makes this process the subreaper, which adopts all orphaned descendants.
 func NewHost() *Host {
 	syscall.RawSyscall(syscall.SYS_PRCTL, setChildSubreaper, 1, 0)
-	h := &Host{reaped: make(chan struct{}, 1), preexisting: map[int]bool{}, terminal: isTerminal(0) || hasControllingTerminal()}
+	h := &Host{reaped: make(chan struct{}, 1), preexisting: map[int]bool{}}
+	h.terminal = isTerminal(0) || hasControllingTerminal()
 	if h.terminal {
 		h.witness = startWitness()
 	}
@@ -68,7 +72,8 @@ func (h *Host) OnOrphanExit(exited func(pid int, status syscall.WaitStatus)) {
 	h.onOrphanExit = exited
 }
 
-// Start runs the file, and returns a channel for its exit code, which is 128 + n after signal n. The command is killed when the calling thread ends, so call Start from a locked thread that lives as long as the process.
+// Start runs the file, and returns a channel for its exit code, which is 128 + n after signal n. The command is killed
+// when the calling thread ends, so call Start from a locked thread that lives as long as the process.
 func (h *Host) Start(file string, arguments, environment []string) (<-chan int, error) {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
@@ -180,7 +185,8 @@ func (h *Host) ErrorLines() string {
 	return h.tail.lines(h.KeptErrorLines)
 }
 
-// Traceback returns when the command began to print a Python traceback in the last seconds, and its last lines. at is zero if it did not.
+// Traceback returns when the command began to print a Python traceback in the last seconds, and its last lines. at is
+// zero if it did not.
 func (h *Host) Traceback() (at time.Time, lines string) {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()

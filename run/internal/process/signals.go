@@ -6,7 +6,9 @@ import (
 	"syscall"
 )
 
-// ForwardedSignals subscribes to the signals that are forwarded to the command. It leaves out those that the kernel or the Go runtime sends to this process itself, those of job control, and those that were ignored at the start, such as SIGHUP under nohup.
+// ForwardedSignals subscribes to the signals that are forwarded to the command. It leaves out those that the kernel or
+// the Go runtime sends to this process itself, those of job control, and those that were ignored at the start, such as
+// SIGHUP under nohup.
 func ForwardedSignals() <-chan os.Signal {
 	signals := make(chan os.Signal, 64)
 	for number := syscall.Signal(1); number <= 64; number++ {

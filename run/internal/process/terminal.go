@@ -17,7 +17,9 @@ const (
 	witnessStartTimeout = 10 * time.Second
 )
 
-// witness is a second process in this process group. A terminal sends Ctrl-C to the whole group, so the command already has that signal, while a SIGINT to this process alone must be forwarded. Go does not report a signal's sender, but the witness gets only the first kind.
+// witness is a second process in this process group. A terminal sends Ctrl-C to the whole group, so the command already
+// has that signal, while a SIGINT to this process alone must be forwarded. Go does not report a signal's sender, but
+// the witness gets only the first kind.
 type witness struct {
 	// reports has one byte for each SIGINT or SIGQUIT that the witness got.
 	reports *os.File
@@ -56,7 +58,8 @@ func startWitness() *witness {
 		return nil
 	}
 	defer output.Close()
-	if _, err := syscall.ForkExec("/proc/self/exe", []string{witnessName}, &syscall.ProcAttr{Files: []uintptr{input.Fd(), output.Fd()}}); err != nil {
+	attributes := &syscall.ProcAttr{Files: []uintptr{input.Fd(), output.Fd()}}
+	if _, err := syscall.ForkExec("/proc/self/exe", []string{witnessName}, attributes); err != nil {
 		return nil
 	}
 	w := &witness{reports: reports, held: held}

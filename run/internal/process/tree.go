@@ -23,7 +23,8 @@ type descendant struct {
 
 // descendants returns the living descendants of root, except the preexisting ones and their descendants.
 //
-// A scan of /proc is not atomic. It can miss a process that starts during the scan, or whose parent ends during it. So the result is empty only after two consistent scans in a row have found no process.
+// A scan of /proc is not atomic. It can miss a process that starts during the scan, or whose parent ends during it. So
+// the result is empty only after two consistent scans in a row have found no process.
 func descendants(root int, preexisting map[int]bool) []descendant {
 	emptyScans := 0
 	for range 10 {

@@ -32,9 +32,11 @@ func (w World) Environment(given []string, conventions Conventions) []string {
 		set = append(set,
 			"RANK="+rank, "WORLD_SIZE="+size, "MASTER_ADDR="+leader, "MASTER_PORT="+port,
 			"LOCAL_RANK=0", "LOCAL_WORLD_SIZE=1",
-			// PyTorch Lightning reads the pod's rank from these, and computes RANK itself. torchrun sets GROUP_RANK to the same number.
+			// PyTorch Lightning reads the pod's rank from these, and computes RANK itself. torchrun sets GROUP_RANK to
+			// the same number.
 			"NODE_RANK="+rank, "GROUP_RANK="+rank,
-			// If the command is torchrun, it reads its options from these, and sets the variables above for each process that it starts.
+			// If the command is torchrun, it reads its options from these, and sets the variables above for each
+			// process that it starts.
 			"PET_NNODES="+size, "PET_NODE_RANK="+rank, "PET_MASTER_ADDR="+leader, "PET_MASTER_PORT="+port)
 	}
 	if conventions.OpenMPI {

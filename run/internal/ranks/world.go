@@ -1,4 +1,5 @@
-// Package ranks orders the members of a group, the same way at every member, and turns that order into environment variables.
+// Package ranks orders the members of a group, the same way at every member, and turns that order into environment
+// variables.
 package ranks
 
 import (
@@ -25,7 +26,9 @@ func Alone() World {
 	return World{Hosts: []string{"127.0.0.1"}}
 }
 
-// WorldOf orders the members by name, and compares numbers in names by value. So a pod of a StatefulSet or an Indexed Job has its index as rank, and a replacement gets the rank of the pod that it replaces. Members without names are ordered by id.
+// WorldOf orders the members by name, and compares numbers in names by value. So a pod of a StatefulSet or an Indexed
+// Job has its index as rank, and a replacement gets the rank of the pod that it replaces. Members without names are
+// ordered by id.
 func WorldOf(group agent.Group) (World, error) {
 	members := slices.Clone(group.Members)
 	slices.SortFunc(members, func(a, b agent.Member) int {
@@ -35,7 +38,8 @@ func WorldOf(group agent.Group) (World, error) {
 	for rank, member := range members {
 		host, _, err := net.SplitHostPort(member.Address)
 		if err != nil {
-			return World{}, fmt.Errorf("member %s of group %s has no address: %q", member.ID, group.Name, member.Address)
+			return World{}, fmt.Errorf("member %s of group %s has no address: %q", member.ID, group.Name,
+				member.Address)
 		}
 		world.Hosts = append(world.Hosts, host)
 		if member.Self {

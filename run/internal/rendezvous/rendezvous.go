@@ -1,4 +1,5 @@
-// Package rendezvous waits until this pod's group is intact, so that all members start their commands in the same epoch.
+// Package rendezvous waits until this pod's group is intact, so that all members start their commands in the same
+// epoch.
 package rendezvous
 
 import (
@@ -14,7 +15,8 @@ import (
 	"fusebox.dev/run/internal/ranks"
 )
 
-// awaitTimeout is how long one call waits for the group. A restarted agent may miss a call that came before it knew its groups.
+// awaitTimeout is how long one call waits for the group. A restarted agent may miss a call that came before it knew its
+// groups.
 const awaitTimeout = 5 * time.Second
 
 // Group is this pod's group, as its agent reports it.
@@ -30,7 +32,7 @@ type Group struct {
 	LogDelay time.Duration
 	// ContinueOnJoin is whether running commands continue when a member joins late.
 	ContinueOnJoin bool
-	Log          func(string)
+	Log            func(string)
 
 	// hadLeft is whether this member had left before this program started.
 	hadLeft bool
@@ -72,7 +74,8 @@ func (g *Group) Begin(ctx context.Context) error {
 			}
 			if !logged && !time.Now().Before(logAfter) {
 				logged = true
-				g.Log(fmt.Sprintf("this pod is in no group yet, waiting up to %v: check that a FailureGroup selects it and has minMembers pods", g.Timeout))
+				g.Log(fmt.Sprintf("this pod is in no group yet, waiting up to %v: "+
+					"check that a FailureGroup selects it and has minMembers pods", g.Timeout))
 			}
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
@@ -104,7 +107,8 @@ func (g *Group) Meet(ctx context.Context, epoch int64) (ranks.World, error) {
 		case ctx.Err() != nil:
 			return ranks.World{}, context.Cause(ctx)
 		case err == nil && intact.Epoch != burntEpoch && g.joinedLate(intact):
-			g.Log(fmt.Sprintf("epoch %d began without this pod: burning the fuse, so that all members start again with it", intact.Epoch))
+			g.Log(fmt.Sprintf("epoch %d began without this pod: burning the fuse, "+
+				"so that all members start again with it", intact.Epoch))
 			if _, err := g.Burn(ctx, intact.Epoch, "a member joined"); err != nil {
 				return ranks.World{}, err
 			}
@@ -142,7 +146,8 @@ func (g *Group) joinedLate(intact agent.Group) bool {
 
 // Burn burns the fuse of the epoch, unless the group's fate is None. first is false if the fuse had burnt before.
 func (g *Group) Burn(ctx context.Context, epoch int64, reason string) (first bool, err error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, g.Timeout, errors.New("the agent did not answer the request to burn the fuse within --wait"))
+	ctx, cancel := context.WithTimeoutCause(ctx, g.Timeout,
+		errors.New("the agent did not answer the request to burn the fuse within --wait"))
 	defer cancel()
 	for pause := retryBackoff(); ; {
 		cause, err := g.Client.Burn(ctx, g.Name, epoch, reason)
@@ -164,7 +169,8 @@ func (g *Group) Watch(ctx context.Context, epoch int64) agent.EpochEnd {
 	return g.Client.Watch(ctx, g.Name, epoch, g.Log)
 }
 
-// Report tells the operator how the command failed. A report that is lost costs only the first error, so it is not repeated.
+// Report tells the operator how the command failed. A report that is lost costs only the first error, so it is not
+// repeated.
 func (g *Group) Report(failure agent.Failure) {
 	g.Client.ReportFailure(context.Background(), g.Name, failure)
 }
@@ -178,8 +184,8 @@ func (g *Group) FirstError() agent.FirstError {
 // Leave tells the agent that this pod's work is done.
 func (g *Group) Leave(ctx context.Context) error { return g.Client.Leave(ctx) }
 
-// AwaitOthers returns once all members have left, or the context ends. It names those that have not. Leaves after a burn
-// do not count, because members that were waiting have already turned to the next epoch.
+// AwaitOthers returns once all members have left, or the context ends. It names those that have not. Leaves after a
+// burn do not count, because members that were waiting have already turned to the next epoch.
 func (g *Group) AwaitOthers(ctx context.Context, epoch int64) (unfinished []string) {
 	unfinished = []string{"the other members"}
 	for pause := retryBackoff(); ; {

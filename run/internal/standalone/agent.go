@@ -12,6 +12,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"fusebox.dev/run/internal/process"
 )
 
 // agentStopTimeout is longer than the agent takes to deliver its leave.
@@ -26,6 +28,19 @@ type localAgent struct {
 	ended         chan struct{}
 }
 
+// findAgent returns the agent's program. The name is a command, a path, or the folder of an unpacked agent.
+func findAgent(name string) (string, error) {
+	if info, err := os.Stat(name); err == nil && info.IsDir() && strings.Contains(name, "/") {
+		name = filepath.Join(name, "bin/fusebox-agent")
+	}
+	program, err := process.Find(name, os.Getenv("PATH"))
+	if err != nil {
+		return "", fmt.Errorf(
+			"--members needs the agent (%v): put fusebox-agent on the PATH, or its path into FUSEBOX_AGENT", err)
+	}
+	return program, nil
+}
+
 func memberID(host int) string { return fmt.Sprint("member-", host) }
 
 func (a *localAgent) rosterPath() string { return filepath.Join(a.folder, "roster.json") }
@@ -36,7 +51,9 @@ func (a *localAgent) writeRoster(state jobState) error {
 	for host, name := range a.hosts.names {
 		if slices.Contains(state.Members, host) {
 			members = append(members, map[string]string{
-				"id": memberID(host), "name": fmt.Sprintf("member %d (%s)", host, name), "node": a.hosts.addresses[host].String(),
+				"id":      memberID(host),
+				"name":    fmt.Sprintf("member %d (%s)", host, name),
+				"node":    a.hosts.addresses[host].String(),
 				"address": netip.AddrPortFrom(a.hosts.addresses[host], a.hosts.port).String(),
 			})
 		}
@@ -52,15 +69,22 @@ func (a *localAgent) writeRoster(state jobState) error {
 	return os.Rename(next, a.rosterPath())
 }
 
-// start returns when the agent listens. The agent dies with the calling thread. Its warnings go to log, and its end to lost.
+// start returns when the agent listens. The agent dies with the calling thread. Its warnings go to log, and its end to
+// lost.
 func (a *localAgent) start(ctx context.Context, program string, log func(string), lost func(error)) error {
 	output, pipe, err := os.Pipe()
 	if err != nil {
 		return err
 	}
 	a.process, err = os.StartProcess(program, []string{
-		program, "--roster", a.rosterPath(), "--self", memberID(a.hosts.self), "--insecure", "--local-port", "0", "--health-port", "0", "--print-endpoint",
-	}, &os.ProcAttr{Files: []*os.File{nil, pipe, pipe}, Sys: &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}})
+		program, "--roster", a.rosterPath(), "--self", memberID(a.hosts.self), "--insecure",
+		"--local-port", "0", "--print-endpoint",
+		// With 0, the agent opens no health port. Agents up to 0.2.0 open a random one, but then refuse /prestop on it.
+		"--health-port", "0", "--local-prestop",
+	}, &os.ProcAttr{
+		Files: []*os.File{nil, pipe, pipe},
+		Sys:   &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL},
+	})
 	pipe.Close()
 	if err != nil {
 		return fmt.Errorf("the agent cannot be started: %w", err)

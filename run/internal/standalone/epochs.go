@@ -4,11 +4,11 @@ import "fmt"
 
 // epochs decides when an epoch begins, and with which hosts. It does no I/O, and is not thread-safe.
 //
-// An epoch begins when every host that has not finished waits for one. So a lost host is waited for, and a host that finishes
-// while the fuse burns is never counted.
+// An epoch begins when every host that has not finished waits for one. So a lost host is waited for, and a host that
+// finishes while the fuse burns is never counted.
 type epochs struct {
 	hosts   hosts
-	records   []hostRecord
+	records []hostRecord
 	epoch   int64
 	members []int
 	// ended says why the job is over.
@@ -33,7 +33,8 @@ func (e *epochs) report(host int, state hostState) bool {
 	}
 	s.hostState, s.connected = state, true
 	if state.Exited && state.ExitCode != 0 && e.ended == "" {
-		e.ended = fmt.Sprintf("fusebox-run on %s has ended with exit code %d, so the job ends: see its log", e.hosts.names[host], state.ExitCode)
+		e.ended = fmt.Sprintf("fusebox-run on %s has ended with exit code %d, so the job ends: see its log",
+			e.hosts.names[host], state.ExitCode)
 		return true
 	}
 	return e.beginIfDue()

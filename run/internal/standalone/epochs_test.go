@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestAnEpochBeginsWhenAllThatHaveNotFinishedWaitForIt(t *testing.T) {
+func TestEpochBeginsOnlyWhenEveryUnfinishedHostWaitsForIt(t *testing.T) {
 	waits := func(after int64) hostState { return hostState{Waiting: true, After: after} }
 	e := newEpochs(hosts{names: []string{"a", "b", "c"}})
 	for _, step := range []struct {

@@ -1,5 +1,6 @@
-// Package standalone runs a job outside Kubernetes. Each host starts an agent that reads a roster file, and the first host stands in for
-// the operator: it decides when an epoch begins, and with whom. Failures are still detected by the agents.
+// Package standalone runs a job outside Kubernetes. Each host starts an agent that reads a roster file, and the first
+// host stands in for the operator: it decides when an epoch begins, and with whom. Failures are still detected by the
+// agents.
 package standalone
 
 import (
@@ -7,6 +8,7 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
+	"os"
 	"slices"
 	"time"
 
@@ -27,7 +29,7 @@ type Settings struct {
 	Self string
 	// Port is that of the agents. The first host also listens on the next one.
 	Port int
-	// Agent is the agent's program.
+	// Agent is the agent's program, or its folder.
 	Agent string
 }
 
@@ -47,11 +49,13 @@ func resolve(ctx context.Context, settings Settings) (h hosts, err error) {
 			return h, err
 		}
 		if same := slices.Index(h.addresses, address); same >= 0 {
-			return h, fmt.Errorf("--members: %s and %s are both %s: give each member its own address, on one machine 127.0.0.1,127.0.0.2", h.names[same], name, address)
+			return h, fmt.Errorf("--members: %s and %s are both %s: give each member its own address, "+
+				"on one machine 127.0.0.1,127.0.0.2", h.names[same], name, address)
 		}
 		h.addresses = append(h.addresses, address)
 		if address.IsLoopback() != h.addresses[0].IsLoopback() {
-			return h, fmt.Errorf("--members: %s is %s and %s is %s, but other machines cannot reach a loopback address: list addresses, or correct /etc/hosts",
+			return h, fmt.Errorf("--members: %s is %s and %s is %s, "+
+				"but other machines cannot reach a loopback address: list addresses, or correct /etc/hosts",
 				h.names[0], h.addresses[0], name, address)
 		}
 	}
@@ -65,12 +69,19 @@ func lookUp(ctx context.Context, name string) (netip.Addr, error) {
 	defer cancel()
 	found, err := net.DefaultResolver.LookupNetIP(ctx, "ip", name)
 	if err != nil {
-		return netip.Addr{}, fmt.Errorf("--members: %q has no address (%v): list names or addresses, without ports", name, err)
+		return netip.Addr{}, lookupError(name, err)
 	}
 	for i := range found {
 		found[i] = found[i].Unmap()
 	}
 	return slices.MinFunc(found, netip.Addr.Compare), nil
+}
+
+func lookupError(name string, cause error) error {
+	if info, err := os.Stat(name); err == nil && !info.IsDir() {
+		return fmt.Errorf("--members: %s is a file and not a host: write ./%s to read it as a hostfile", name, name)
+	}
+	return fmt.Errorf("--members: %q has no address (%v): correct the name, or list the host's address", name, cause)
 }
 
 func (h hosts) findSelf(named string) (int, error) {

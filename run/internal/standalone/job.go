@@ -14,9 +14,8 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/backoff"
-	"fusebox.dev/run/internal/rendezvous"
-	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
+	"fusebox.dev/run/internal/rendezvous"
 )
 
 const (
@@ -24,7 +23,7 @@ const (
 	logDelay = 3 * time.Second
 	// exitReportTimeout limits the wait until the other side has received this host's exit code.
 	exitReportTimeout = 5 * time.Second
-	exitFailed       = 125
+	exitFailed        = 125
 )
 
 // Job is this host's part in a job: the group as its agent reports it, with epochs that come from the first host.
@@ -50,11 +49,12 @@ type Job struct {
 	absent       string
 }
 
-// Join returns when all hosts have connected and this host's agent runs. Call it from a thread that lives as long as the process.
+// Join returns when all hosts have connected and this host's agent runs. Call it from a thread that lives as long as
+// the process.
 func Join(ctx context.Context, settings Settings, group string, timeout time.Duration, log func(string)) (*Job, error) {
-	program, err := process.Find(settings.Agent, os.Getenv("PATH"))
+	program, err := findAgent(settings.Agent)
 	if err != nil {
-		return nil, fmt.Errorf("--members needs the agent (%v): put fusebox-agent on the PATH, or its path into FUSEBOX_AGENT", err)
+		return nil, err
 	}
 	h, err := resolve(ctx, settings)
 	if err != nil {
@@ -106,7 +106,10 @@ func (j *Job) join(ctx context.Context, program string, timeout time.Duration) (
 
 // dial connects from this host's listed address, because the first host identifies a host by its address.
 func (j *Job) dial(ctx context.Context) (*link, error) {
-	dialer := net.Dialer{Timeout: silenceTimeout, LocalAddr: net.TCPAddrFromAddrPort(netip.AddrPortFrom(j.hosts.addresses[j.hosts.self], 0))}
+	dialer := net.Dialer{
+		Timeout:   silenceTimeout,
+		LocalAddr: net.TCPAddrFromAddrPort(netip.AddrPortFrom(j.hosts.addresses[j.hosts.self], 0)),
+	}
 	pause := backoff.Backoff{Initial: 50 * time.Millisecond, Max: time.Second}
 	for logged := false; ; {
 		conn, err := dialer.DialContext(ctx, "tcp", j.hosts.serverAddress())
@@ -118,7 +121,8 @@ func (j *Job) dial(ctx context.Context) (*link, error) {
 			j.log(fmt.Sprintf("waiting for the first host, %s: %v", j.hosts.names[0], err))
 		}
 		if !pause.Wait(ctx) {
-			return nil, fmt.Errorf("%w: the first host does not answer at %s; start fusebox-run there", context.Cause(ctx), j.hosts.serverAddress())
+			return nil, fmt.Errorf("%w: the first host does not answer at %s; start fusebox-run there",
+				context.Cause(ctx), j.hosts.serverAddress())
 		}
 	}
 }
@@ -130,7 +134,8 @@ func (j *Job) follow() {
 	for epoch := int64(0); ; {
 		var state jobState
 		if err := j.link.receive(&state); err != nil {
-			j.end(fmt.Errorf("the first host, %s, is lost (%v); it begins the epochs, so the job ends: start it again on all hosts", j.hosts.names[0], err))
+			j.end(fmt.Errorf("the first host, %s, is lost (%v); it begins the epochs, so the job ends: "+
+				"start it again on all hosts", j.hosts.names[0], err))
 			return
 		}
 		if state.Ended != "" {
@@ -228,7 +233,8 @@ func (j *Job) Burn(ctx context.Context, epoch int64, reason string) (first bool,
 	return j.Group.Burn(ctx, epoch, reason)
 }
 
-// End reports the exit code, and stops the agent. Any code but 0 ends the job. With 0, the first host stays for as long as others are connected.
+// End reports the exit code, and stops the agent. Any code but 0 ends the job. With 0, the first host stays for as long
+// as others are connected.
 func (j *Job) End(ctx context.Context, code int) {
 	if j.link != nil {
 		j.update(func(s *hostState) { s.Exited, s.ExitCode = true, code })
@@ -246,7 +252,9 @@ func (j *Job) End(ctx context.Context, code int) {
 		ctx, cancel = context.WithTimeout(context.Background(), exitReportTimeout)
 		defer cancel()
 	}
-	line := time.AfterFunc(logDelay, func() { j.log("this host begins the epochs, so it stays until the others have ended") })
+	line := time.AfterFunc(logDelay, func() {
+		j.log("this host begins the epochs, so it stays until the others have ended")
+	})
 	defer line.Stop()
 	j.server.closeWhenIdle(ctx)
 }

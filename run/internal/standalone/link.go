@@ -12,9 +12,10 @@ import (
 const (
 	// heartbeatInterval is how often each side repeats its state.
 	heartbeatInterval = 2 * time.Second
-	// silenceTimeout is the time without a message after which the other side is lost. The agents notice that much sooner, and end the commands.
+	// silenceTimeout is the time without a message after which the other side is lost. The agents notice that much
+	// sooner, and end the commands.
 	silenceTimeout = 20 * time.Second
-	maxLineBytes = 64 << 10
+	maxLineBytes   = 64 << 10
 )
 
 // hostState is what a host tells the first host.
@@ -40,7 +41,8 @@ type jobState struct {
 	Ended string `json:"ended"`
 }
 
-// link is one end of a connection on which each side sends its whole state as a line of JSON. Only the latest state is kept, so nothing queues up.
+// link is one end of a connection on which each side sends its whole state as a line of JSON. Only the latest state is
+// kept, so nothing queues up.
 type link struct {
 	conn    net.Conn
 	lines   *bufio.Scanner

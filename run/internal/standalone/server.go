@@ -12,7 +12,8 @@ import (
 	"fusebox.dev/run/internal/backoff"
 )
 
-// server runs on the first host, and tells all hosts about the epochs. It identifies a host by its address, and holds one connection for each.
+// server runs on the first host, and tells all hosts about the epochs. It identifies a host by its address, and holds
+// one connection for each.
 type server struct {
 	job      string
 	hosts    hosts
@@ -28,9 +29,13 @@ type server struct {
 func listen(h hosts, job string) (*server, error) {
 	listener, err := net.Listen("tcp", h.serverAddress())
 	if err != nil {
-		return nil, fmt.Errorf("this is the first host, but it cannot begin epochs (%v): stop the process that uses the port, or choose another --members-port", err)
+		return nil, fmt.Errorf("this is the first host, but it cannot begin epochs (%v): "+
+			"stop the process that uses the port, or choose another --members-port", err)
 	}
-	s := &server{job: job, hosts: h, listener: listener, closed: make(chan struct{}, 1), epochs: newEpochs(h), links: map[int]*link{}}
+	s := &server{
+		job: job, hosts: h, listener: listener, closed: make(chan struct{}, 1), epochs: newEpochs(h),
+		links: map[int]*link{},
+	}
 	go s.accept()
 	return s, nil
 }
@@ -65,9 +70,11 @@ func (s *server) admit(l *link) (host int, refusal string) {
 	case host < 0:
 		return 0, fmt.Sprintf("the first host has no member at %s: give all hosts the same --members", from)
 	case s.epochs.records[host].Exited:
-		return 0, fmt.Sprintf("%s has already ended in this job: to run it again, start all hosts again", s.hosts.names[host])
+		return 0, fmt.Sprintf("%s has already ended in this job: to run it again, start all hosts again",
+			s.hosts.names[host])
 	case s.links[host] != nil:
-		return 0, fmt.Sprintf("another fusebox-run takes part as %s: end it, or give this job another --members-port", s.hosts.names[host])
+		return 0, fmt.Sprintf("another fusebox-run takes part as %s: end it, or give this job another --members-port",
+			s.hosts.names[host])
 	}
 	s.links[host] = l
 	return host, ""
@@ -81,7 +88,8 @@ func (s *server) serve(host int, l *link) {
 			return
 		}
 		if state.Job != s.job {
-			l.send(jobState{Ended: "the first host runs another job: give all hosts the same --members and --group, or this job another --members-port"})
+			l.send(jobState{Ended: "the first host runs another job: give all hosts the same --members and --group, " +
+				"or this job another --members-port"})
 			return
 		}
 		s.report(host, state)

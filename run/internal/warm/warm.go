@@ -1,5 +1,6 @@
-// Package warm gives the command's Python programs successors that have already imported their libraries. The work is done by the code in
-// python/, which each Python process loads at its start; this package provides its folder, its log, and the exit codes of successors.
+// Package warm gives the command's Python programs successors that have already imported their libraries. The work is
+// done by the code in python/, which each Python process loads at its start; this package provides its folder, its log,
+// and the exit codes of successors.
 package warm
 
 import (
@@ -30,7 +31,8 @@ type Folder struct {
 	log  *os.File
 }
 
-// Create makes a private folder in TMPDIR, or in /dev/shm if that is read-only or too long. Lines of successors go to log.
+// Create makes a private folder in TMPDIR, or in /dev/shm if that is read-only or too long. Lines of successors go to
+// log.
 func Create(log func(string)) (*Folder, error) {
 	parent := os.TempDir()
 	if len(parent) > maxParentBytes || syscall.Access(parent, writable) != nil {

@@ -38,7 +38,7 @@ def open_files() -> dict[int, str]:
 
 
 def forbidden_open_file(own: int) -> str:
-    """Returns "a GPU" or "a socket" if this process has one open, apart from the socket `own`, or else an empty string."""
+    """Returns "a GPU" or "a socket" if one is open, apart from the socket `own`, or else an empty string."""
     for descriptor, target in open_files().items():
         if target.startswith(_GPUS):
             return "a GPU"

@@ -95,7 +95,8 @@ class _Successor:
                 last_alive = now
             elif now - last_alive > (_ORPHAN_SECONDS if announced else 0):
                 self._end()
-            if journal.quiet_seconds(self._journal_path) >= _QUIET_SECONDS and self._import_new_entries() and not announced:
+            is_quiet = journal.quiet_seconds(self._journal_path) >= _QUIET_SECONDS
+            if is_quiet and self._import_new_entries() and not announced:
                 announced = True
                 log(self._folder, f"a successor of {self._program} is ready, with {len(sys.modules)} modules")
         return self._take_over(name)
