@@ -74,25 +74,27 @@ func TestIdleSupervisorUsesAlmostNoCPUAndAtMost10MB(t *testing.T) {
 	}
 }
 
-func TestRunningTrueCostsAtMost100msOfCPUTime(t *testing.T) {
-	var with, without, busy []time.Duration
+func TestRunningTrueUnderTheSupervisorCostsLittleCPUTime(t *testing.T) {
+	var elapsed, cpu, scanCPU []time.Duration
 	for range 20 {
 		r := prepare(t, agenttest.Start(t, agenttest.GroupOfThree(4)).Endpoint, "true")
 		begun := time.Now()
-		r.start(t).exitCode(t)
-		with = append(with, time.Since(begun))
-		busy = append(busy, r.ProcessState.UserTime()+r.ProcessState.SystemTime())
-		begun = time.Now()
-		exec.Command("true").Run()
-		without = append(without, time.Since(begun))
+		if code := r.start(t).exitCode(t); code != 0 {
+			t.Fatal(code)
+		}
+		elapsed = append(elapsed, time.Since(begun))
+		cpu = append(cpu, r.ProcessState.UserTime()+r.ProcessState.SystemTime())
+		scan := exec.CommandContext(testenv.Context(t), "sh", "-c", "cat /proc/[0-9]*/stat; true")
+		if err := scan.Run(); err != nil {
+			t.Fatal(err)
+		}
+		scanCPU = append(scanCPU, scan.ProcessState.UserTime()+scan.ProcessState.SystemTime())
 	}
-	for _, all := range [][]time.Duration{with, without, busy} {
-		slices.Sort(all)
-	}
-	t.Logf("start, end and leave: %v, of which the command alone %v; processor time %v (medians of 20)", with[10],
-		without[10], busy[10])
-	// The bound is on processor time, which does not depend on other work on the machine.
-	if busy[10] > 100*time.Millisecond {
-		t.Error("more than 100 ms")
+	median := func(all []time.Duration) time.Duration { return slices.Sorted(slices.Values(all))[len(all)/2] }
+	// Most of the work is scanning /proc, so the limit grows on a machine that is slow or has many processes.
+	limit := max(100*time.Millisecond, 25*median(scanCPU))
+	t.Logf("medians: %v from start to end, %v of CPU time (limit %v)", median(elapsed), median(cpu), limit)
+	if median(cpu) > limit {
+		t.Error("too much CPU time")
 	}
 }
