@@ -1,5 +1,5 @@
-# For promtool: each alert fires in a trouble of its kind, and none in ordinary life. Run by helm/check.
-rule_files: [fusebox/files/alerts.yaml]
+# For promtool: each alert fires on the fault that it describes, and none fires in normal operation.
+rule_files: [../../../helm/fusebox/files/alerts.yaml]
 evaluation_interval: 1m
 tests:
 - name: ordinary life, with a rolling update, a crash that is over within a minute and a node that is repaired

@@ -1,135 +1,149 @@
-#!/bin/sh
-# Checks built images: who they run as, how they start, also on an older processor, what their list of parts names, that there is no shell in them,
-# and that they share one runtime.
-# usage: check IMAGE.tar..., all of one architecture; prints one line per failed check and, last, "N passed, N failed".
-set -eu
-passed=0
-failed=0
-scratch=$(mktemp -d)
-trap 'rm -rf "$scratch"' EXIT
-here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
+"""What the built images contain, and how they start.
 
-verdict() { # NAME STATUS
-  if [ "$2" -eq 0 ]; then
-    passed=$((passed + 1))
-  else
-    failed=$((failed + 1))
-    echo "FAILED $1" >&2
-  fi
-}
+To check the archives that `./fusebox images --multi-arch` built for the other architecture, set FUSEBOX_IMAGE_ARCH to
+arm64 or amd64.
+"""
 
-has() { # IMAGE WHAT TEXT FILE
-  status=0
-  grep -Fq -- "$3" "$4" || status=1
-  verdict "$1: $2" "$status"
-}
+import os
+import platform
+import re
+import shutil
+import stat
+import subprocess
 
-shows() { # IMAGE WHAT PATTERN FILE
-  status=0
-  grep -Eq -- "$3" "$4" || status=1
-  verdict "$1: $2" "$status"
-}
+import pytest
+from unpacked_image import UnpackedImage
 
-lacks() { # IMAGE WHAT PATTERN FILE
-  status=0
-  if grep -Eq -- "$3" "$4"; then status=1; fi
-  verdict "$1: $2" "$status"
-}
+NAMES = ["agent", "operator", "sample"]
+MACHINE = {"amd64": "x86_64", "arm64": "aarch64"}
+ELF_MACHINE = {"amd64": 62, "arm64": 183}
+# Nehalem has no AVX, and Cortex-A53 is plain ARMv8.0.
+OLD_PROCESSOR = {"amd64": "Nehalem", "arm64": "cortex-a53"}
+APPLICATION_JAVA_OPTIONS = (
+    "-XX:+UseG1GC -XX:+UseZGC -XX:+UseParallelGC -Xms2g -Xmx8g -XX:MaxRAMPercentage=75 -XX:+AlwaysPreTouch -Xshare:off"
+    " -Xlog:gc:file=/logs/gc.log -XX:+UseConcMarkSweepGC -javaagent:/otel/javaagent.jar"
+)
 
-# Runs a program in the image's file system. The JVM finds its own folder through /proc.
-in_image() { # ROOT COMMAND...
-  folder=$1
-  shift
-  mkdir -p "$folder/proc"
-  unshare --map-root-user --pid --fork --root="$folder" --mount-proc "$@" >"$scratch/said" 2>&1 || {
-    head -20 "$scratch/said" >&2
-    return 1
-  }
-}
+each_image = pytest.mark.parametrize("name", NAMES)
+agent_and_operator = pytest.mark.parametrize("name", ["agent", "operator"])
 
-# Nehalem has no AVX, and Cortex-A53 is plain ARMv8.0. The start fails if the class archive does not fit.
-starts_on_old_processor() { # IMAGE ROOT MACHINE CPU
-  emulator=$("$here/qemu" "$3") || {
-    echo "skipped: $1 on $4" >&2
-    return
-  }
-  cp "$emulator" "$2/emulator"
-  case $1 in *sample-*) dry=--dry-run ;; *) dry='' ;; esac
-  strict=-Xshare:on
-  [ ! -e "$2/fusebox/classes.aot" ] || strict=-XX:AOTMode=on
-  status=0
-  in_image "$2" /emulator -cpu "$4" /java/bin/java $dry "$strict" @/fusebox/java.args --version || status=1
-  verdict "$1: starts on $4" "$status"
-}
 
-starts_with_options_for_applications() { # IMAGE ROOT
-  for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
-    status=0
-    (
-      export "$variable=-XX:+UseG1GC -XX:+UseZGC -XX:+UseParallelGC -Xms2g -Xmx8g -XX:MaxRAMPercentage=75 -XX:+AlwaysPreTouch -Xshare:off \
-        -Xlog:gc:file=/logs/gc.log -XX:+UseConcMarkSweepGC -javaagent:/otel/javaagent.jar"
-      in_image "$2" /fusebox/bin/start --version
-    ) || status=1
-    verdict "$1: starts in spite of $variable" "$status"
-  done
-}
+@pytest.fixture(scope="module")
+def images(image_archives, tmp_path_factory):
+    architecture = os.environ.get("FUSEBOX_IMAGE_ARCH")
+    if architecture and MACHINE.get(architecture) != platform.machine():
+        image_archives = {name: path.with_stem(f"{path.stem}-{architecture}") for name, path in image_archives.items()}
+    if missing := [str(path) for path in image_archives.values() if not path.exists()]:
+        pytest.fail(f"{missing[0]} is missing; build it with ./fusebox images --multi-arch")
+    unpacked = {name: UnpackedImage(image_archives[name], tmp_path_factory.mktemp(name)) for name in NAMES}
+    yield unpacked
+    for image in unpacked.values():
+        shutil.rmtree(image.root)
 
-[ $# -gt 0 ] || {
-  echo "tools/image/check: name image archives, for example */target/*-image.tar" >&2
-  exit 2
-}
-for image in "$@"; do
-  dir=$scratch/image
-  rm -rf "$dir"
-  mkdir "$dir"
-  tar -xf "$image" -C "$dir"
-  mkdir "$dir/unpacked"
-  : >"$scratch/files"
-  for layer in "$dir"/*.tar.gz; do
-    tar --warning=no-unknown-keyword -tvzf "$layer" >>"$scratch/files"
-    tar --warning=no-unknown-keyword -xzf "$layer" -C "$dir/unpacked"
-    if tar --warning=no-unknown-keyword -tzf "$layer" java/bin/java >/dev/null 2>&1; then
-      basename "$layer" >>"$scratch/runtimes"
-    fi
-  done
-  has "$image" "runs as an ordinary user" '"User":"65532:65532"' "$dir/config.json"
-  has "$image" "starts Java in a clean environment" '"Entrypoint":["/fusebox/bin/start"]' "$dir/config.json"
-  shows "$image" "may execute Java" '^-rwxr-xr-x .* java/bin/java$' "$scratch/files"
-  shows "$image" "may execute the loader" '^-rwxr-xr-x .* lib[^/]*/(.*/)?ld-[^/]*$' "$scratch/files"
-  has "$image" "carries its class archive" ' fusebox/classes.' "$scratch/files"
-  for part in openjdk glibc; do has "$image" "lists $part among its parts" "\"name\": \"$part\"" "$dir/unpacked/fusebox/bom.json"; done
-  has "$image" "carries the licences of what it ships" ' java/legal/java.base/LICENSE' "$scratch/files"
-  case $image in
-    */agent-image*.tar)
-      shows "$image" "carries fusebox-run" '^-rwxr-xr-x .* fusebox/bin/fusebox-run$' "$scratch/files"
-      shows "$image" "lists Go's library among its parts" 'pkg:golang/stdlib@1\.' "$dir/unpacked/fusebox/bom.json"
-      ;;
-    */operator-image*.tar)
-      has "$image" "does not grow with the node's CPUs" -XX:ActiveProcessorCount= "$dir/unpacked/fusebox/java.args"
-      ;;
-  esac
-  case $image in
-    */agent-image*.tar | */operator-image*.tar)
-      shows "$image" "carries BoringSSL" ' fusebox/native/.*tcnative' "$scratch/files"
-      has "$image" "lists it among its parts" 'pkg:github/google/boringssl@' "$dir/unpacked/fusebox/bom.json"
-      ;;
-  esac
-  machine=x86_64 cpu=Nehalem elf_machine=62
-  if grep -q '"architecture":"arm64"' "$dir/config.json"; then machine=aarch64 cpu=cortex-a53 elf_machine=183; fi
-  find "$dir/unpacked" -type f \( -path '*/bin/*' -o -name '*.so' -o -name '*.so.*' \) -exec od -An -j18 -N1 -tu1 {} \; | sort -u | xargs >"$scratch/machines"
-  shows "$image" "has programs for $machine only" "^$elf_machine\$" "$scratch/machines"
-  starts_on_old_processor "$image" "$dir/unpacked" "$machine" "$cpu"
-  case $machine$image in
-    *sample-*) ;;
-    "$(uname -m)"*) starts_with_options_for_applications "$image" "$dir/unpacked" ;;
-  esac
-  lacks "$image" "has no shell" '/(sh|bash|dash|ash|busybox)$' "$scratch/files"
-  lacks "$image" "has no set-user-id file" '^-..[sS]|^-.....[sS]' "$scratch/files"
-  lacks "$image" "has nothing in tmp" ' tmp/.' "$scratch/files"
-done
-status=0
-[ "$(sort -u "$scratch/runtimes" | wc -l)" -eq 1 ] && [ "$(wc -l <"$scratch/runtimes")" -eq $# ] || status=1
-verdict "all share one runtime layer" "$status"
 
-echo "$passed passed, $failed failed"
-[ "$failed" -eq 0 ]
+@pytest.fixture
+def image(images, name):
+    return images[name]
+
+
+def has_component(image, url_prefix):
+    return any(component.get("purl", "").startswith(url_prefix) for component in image.components())
+
+
+@each_image
+def test_image_runs_as_an_ordinary_user(image):
+    assert image.config["config"]["User"] == "65532:65532"
+
+
+@each_image
+def test_entry_point_is_the_program_that_starts_java_in_a_clean_environment(image):
+    assert image.config["config"]["Entrypoint"] == ["/fusebox/bin/start"]
+
+
+@each_image
+def test_java_and_the_dynamic_loader_are_executable(image):
+    assert image.is_executable("java/bin/java")
+    assert any(image.is_executable(path) for path in image.files if re.fullmatch(r"lib[^/]*/(.*/)?ld-[^/]*", path))
+
+
+@each_image
+def test_image_contains_its_class_archive(image):
+    assert any(path.startswith("fusebox/classes.") for path in image.files)
+
+
+@each_image
+def test_bill_of_materials_lists_openjdk_and_glibc(image):
+    assert {"openjdk", "glibc"} <= {component["name"] for component in image.components()}
+
+
+@each_image
+def test_image_contains_the_licence_of_java(image):
+    assert "java/legal/java.base/LICENSE" in image.files
+
+
+def test_agent_image_contains_fusebox_run_and_lists_the_library_of_go(images):
+    assert images["agent"].is_executable("fusebox/bin/fusebox-run")
+    assert has_component(images["agent"], "pkg:golang/stdlib@1.")
+
+
+def test_operator_image_fixes_the_number_of_processors_that_java_sees(images):
+    assert "-XX:ActiveProcessorCount=" in (images["operator"].root / "fusebox/java.args").read_text()
+
+
+@agent_and_operator
+def test_image_contains_and_lists_boringssl(image):
+    assert any(re.match(r"fusebox/native/.*tcnative", path) for path in image.files)
+    assert has_component(image, "pkg:github/google/boringssl@")
+
+
+@each_image
+def test_all_programs_and_libraries_have_the_architecture_of_the_image(image):
+    binaries = [path for path, entry in image.files.items() if entry.isfile() and re.search(r"bin/|\.so($|\.)", path)]
+    machines = {path: (image.root / path).read_bytes()[18] for path in binaries}
+    assert set(machines.values()) == {ELF_MACHINE[image.architecture]}, machines
+
+
+@each_image
+def test_java_starts_with_its_class_archive_on_an_old_processor(root, image, name):
+    find_qemu = [root / "tools/image/qemu", MACHINE[image.architecture]]
+    qemu = subprocess.run(find_qemu, capture_output=True, text=True, timeout=600)
+    if qemu.returncode != 0:
+        pytest.skip(qemu.stderr.strip())
+    shutil.copy(qemu.stdout.strip(), image.root / "emulator")
+    # With either option, the start fails if the class archive does not fit.
+    options = ["-XX:AOTMode=on" if "fusebox/classes.aot" in image.files else "-Xshare:on"]
+    if name == "sample":
+        options.append("--dry-run")
+    java = ["/java/bin/java", *options, "@/fusebox/java.args", "--version"]
+    done = image.run("/emulator", "-cpu", OLD_PROCESSOR[image.architecture], *java)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+@agent_and_operator
+@pytest.mark.parametrize("variable", ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"])
+def test_image_starts_in_spite_of_java_options_meant_for_the_application(image, variable):
+    if MACHINE[image.architecture] != platform.machine():
+        pytest.skip(f"this machine cannot run the entry point of an image for {image.architecture}")
+    done = image.run("/fusebox/bin/start", "--version", **{variable: APPLICATION_JAVA_OPTIONS})
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+@each_image
+def test_image_has_no_shell(image):
+    assert [path for path in image.files if re.search(r"/(sh|bash|dash|ash|busybox)$", path)] == []
+
+
+@each_image
+def test_image_has_no_set_user_id_or_set_group_id_file(image):
+    special = stat.S_ISUID | stat.S_ISGID
+    assert [path for path, entry in image.files.items() if entry.isfile() and entry.mode & special] == []
+
+
+@each_image
+def test_image_has_nothing_in_tmp(image):
+    assert [path for path in image.files if path.startswith("tmp/")] == []
+
+
+def test_all_images_share_one_runtime_layer(images):
+    (layer,) = images["agent"].runtime_layers
+    assert {name: image.runtime_layers for name, image in images.items()} == {name: [layer] for name in NAMES}

@@ -1,0 +1,61 @@
+"""Metrics, scrapes, the dashboard and the alerts."""
+
+import json
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+from rendered_chart import named
+
+
+@pytest.fixture(scope="session")
+def promtool(root):
+    """The installed promtool, or Debian's, unpacked below target/. Installing that package would start a server."""
+    if installed := shutil.which("promtool"):
+        return installed
+    folder = root / "target/promtool"
+    if not (folder / "complete").exists():
+        folder.mkdir(parents=True, exist_ok=True)
+        unpack = "apt-get download prometheus && dpkg-deb -x prometheus_*.deb . && rm ./*.deb && touch complete"
+        if subprocess.run(["sh", "-c", unpack], cwd=folder, timeout=600).returncode != 0:
+            pytest.skip("promtool is missing, and apt-get could not download the package prometheus")
+    return folder / "usr/bin/promtool"
+
+
+def test_service_offers_the_metrics_port_by_default(render):
+    assert named(render().one("Service")["spec"]["ports"], "metrics")["port"] == 9090
+
+
+def test_no_object_names_the_metrics_port_when_metrics_are_disabled(render):
+    assert "9090" not in json.dumps(render("--set=metrics.enabled=false,networkPolicy.enabled=true").objects)
+
+
+def test_service_monitor_scrapes_the_metrics_port_of_the_operator(render):
+    (endpoint,) = render("--set=monitoring.serviceMonitor=true").one("ServiceMonitor")["spec"]["endpoints"]
+    assert endpoint["port"] == "metrics"
+
+
+def test_pod_monitor_scrapes_the_health_port_of_the_agents(render):
+    chart = render("--set=monitoring.podMonitor=true")
+    (endpoint,) = chart.one("PodMonitor")["spec"]["podMetricsEndpoints"]
+    assert named(chart.agent["ports"], endpoint["port"]) == {"name": "fusebox-health", "containerPort": 7118}
+
+
+def test_dashboard_has_the_label_by_which_grafana_finds_it(render):
+    dashboard = render("--set=monitoring.dashboard=true").one("ConfigMap", "fusebox-operator-dashboard")
+    assert dashboard["metadata"]["labels"]["grafana_dashboard"] == "1"
+    assert json.loads(dashboard["data"]["fusebox.json"])["panels"]
+
+
+def test_prometheus_rule_contains_the_alerts(render):
+    groups = render("--set=monitoring.rules=true").one("PrometheusRule")["spec"]["groups"]
+    assert "FuseboxNodeHeld" in [rule["alert"] for group in groups for rule in group["rules"]]
+
+
+# The marker keeps this case with the chart's others: the quick tests download nothing.
+@pytest.mark.helm
+def test_each_alert_fires_on_its_fault_and_none_in_normal_operation(promtool):
+    cases = Path(__file__).with_name("alerts-test.yaml")
+    done = subprocess.run([promtool, "test", "rules", cases], capture_output=True, text=True, timeout=300)
+    assert done.returncode == 0, done.stdout + done.stderr

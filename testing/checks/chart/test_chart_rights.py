@@ -1,0 +1,107 @@
+"""The rights that the chart gives to the operator. In the result of `verbs`, None stands for the whole cluster."""
+
+READ = {"get", "list", "watch"}
+
+
+def test_operator_reads_pods_in_the_whole_cluster_by_default(render):
+    assert render().verbs("pods") == {None: READ}
+
+
+def test_operator_reads_and_watches_only_the_namespaces_of_watch_namespaces(render):
+    chart = render("--set=watchNamespaces={team-a,team-b}")
+    assert chart.verbs("pods") == {"team-a": READ, "team-b": READ}
+    assert "--watch-namespaces=team-a,team-b" in chart.operator["args"]
+
+
+def test_operator_has_no_cluster_wide_right_with_watch_namespaces_and_without_node_facts(render):
+    assert render("--set=watchNamespaces={team-a,team-b},nodeFacts.enabled=false").all("ClusterRoleBinding") == []
+
+
+def test_no_rule_has_a_wildcard(render):
+    chart = render("--set=podActions.enabled=true,nodeActions.enabled=true,metrics.authorization=true")
+    rules = [rule for role in chart.all("Role", "ClusterRole") for rule in role["rules"]]
+    assert rules
+    assert [rule for rule in rules if any("*" in entry for entries in rule.values() for entry in entries)] == []
+
+
+def test_operator_reads_nodes_and_their_leases_but_changes_no_node_by_default(render):
+    chart = render()
+    assert chart.verbs("nodes") == {None: READ}
+    assert chart.verbs("leases")["kube-node-lease"] == {"list", "watch"}
+
+
+def test_operator_reads_neither_nodes_nor_their_leases_without_node_facts(render):
+    chart = render("--set=nodeFacts.enabled=false")
+    assert chart.verbs("nodes") == {}
+    assert chart.verbs("leases").keys() == {"fusebox-system"}
+
+
+def test_node_actions_grant_the_patch_of_nodes_with_a_policy_that_restricts_it(render):
+    chart = render("--set=nodeActions.enabled=true")
+    assert chart.verbs("nodes") == {None: READ | {"patch"}}
+    assert chart.guarded_resources() == {"nodes"}
+
+
+def test_node_actions_with_watch_namespaces_may_write_events_in_the_default_namespace(render):
+    chart = render("--set=watchNamespaces={team-a},nodeActions.enabled=true")
+    assert chart.verbs("events")["default"] == {"create", "patch"}
+
+
+def test_node_actions_are_open_to_all_namespaces_unless_some_are_listed(render):
+    assert "--node-action-namespaces" not in " ".join(render("--set=nodeActions.enabled=true").operator["args"])
+    chart = render("--set=nodeActions.enabled=true,nodeActions.namespaces={team-a,team-b}")
+    assert "--node-action-namespaces=team-a,team-b" in chart.operator["args"]
+
+
+def test_remediation_template_may_be_read_and_its_objects_created_and_deleted(render):
+    chart = render("--set=nodeActions.templates={fencetemplates.fence.example}")
+    assert chart.verbs("fencetemplates") == {"fusebox-system": {"get"}}
+    assert chart.verbs("fences") == {"fusebox-system": {"get", "create", "delete"}}
+
+
+def test_operator_uses_the_leases_of_medik8s_only_with_shared_leases(render):
+    assert "medik8s-leases" not in render("--set=nodeActions.enabled=true").verbs("leases")
+    assert "create" in render("--set=nodeActions.sharedLeases=true").verbs("leases")["medik8s-leases"]
+
+
+def test_operator_may_not_evict_delete_or_mark_pods_by_default(render):
+    chart = render()
+    assert chart.verbs("pods/eviction") == chart.verbs("pods/status") == {}
+    assert "delete" not in chart.verbs("pods")[None]
+
+
+def test_pod_actions_grant_eviction_with_a_policy_that_restricts_the_status_of_pods(render):
+    chart = render("--set=podActions.enabled=true")
+    assert chart.verbs("pods/eviction") == {None: {"create"}}
+    assert chart.guarded_resources() == {"pods/status"}
+
+
+def test_pod_actions_of_a_confined_release_hold_only_in_the_watched_namespaces(render):
+    chart = render("--set=watchNamespaces={team-a},podActions.enabled=true,nodeFacts.enabled=false")
+    assert chart.verbs("pods/eviction") == {"team-a": {"create"}}
+
+
+def test_confined_release_with_pod_actions_has_no_admission_policy(render):
+    chart = render("--set=watchNamespaces={team-a},podActions.enabled=true,nodeFacts.enabled=false")
+    assert chart.all("ValidatingAdmissionPolicy") == []
+
+
+def test_identity_grants_token_reviews_and_only_the_secret_of_the_authorities(render):
+    chart = render()
+    assert chart.verbs("tokenreviews") == {None: {"create"}}
+    (rule,) = chart.operator_rules("secrets")
+    assert (rule["namespace"], rule["resourceNames"]) == ("fusebox-system", ["fusebox-authorities"])
+
+
+def test_operator_without_identity_may_neither_review_tokens_nor_read_secrets(render):
+    chart = render("--set=identity.enabled=false")
+    assert chart.verbs("tokenreviews") == chart.verbs("secrets") == {}
+
+
+def test_operator_without_identity_still_writes_the_config_map_of_the_authorities(render):
+    rules = render("--set=identity.enabled=false").operator_rules("configmaps")
+    assert [rule["resourceNames"] for rule in rules if "patch" in rule["verbs"]] == [["fusebox-authorities"]]
+
+
+def test_metrics_authorization_grants_access_reviews(render):
+    assert render("--set=metrics.authorization=true").verbs("subjectaccessreviews") == {None: {"create"}}

@@ -1,0 +1,114 @@
+"""The agent's container, in the snippet and in the injection policy."""
+
+import pytest
+from rendered_chart import named
+
+DIGEST = "sha256:" + "7".zfill(64)
+
+
+def test_agent_image_uses_the_given_registry_repository_and_digest(render):
+    chart = render(f"--set=agentImage.registry=r.example,agentImage.repository=a,agentImage.digest={DIGEST}")
+    assert chart.agent["image"] == f"r.example/a@{DIGEST}"
+
+
+def test_agent_connects_to_the_operator_of_its_release(render):
+    assert "--operator=fusebox-operator.fusebox-system.svc:7443" in render().agent["args"]
+
+
+def test_agent_gets_no_peer_port_option_by_default(render):
+    chart = render()
+    assert "--peer-port" not in " ".join(chart.agent["args"]) + chart.injection
+
+
+def test_peer_port_reaches_the_option_and_the_container_port_of_the_agent(render):
+    agent = render("--set=agent.peerPort=17946").agent
+    assert "--peer-port=17946" in agent["args"]
+    assert named(agent["ports"], "fusebox-peers")["containerPort"] == 17946
+
+
+def test_requests_and_limits_reach_the_agent(render):
+    resources = render("--set=agent.resources.requests.cpu=130m,agent.resources.limits.memory=200Mi").agent["resources"]
+    assert (resources["requests"]["cpu"], resources["limits"]["memory"]) == ("130m", "200Mi")
+
+
+def test_guaranteed_snippet_uses_the_cpu_limit_as_request_and_limit(render):
+    (agent,) = render("--set=agent.cpuLimit=700m").snippet("sidecar-guaranteed.yaml")["spec"]["initContainers"]
+    assert agent["resources"]["limits"]["cpu"] == "700m"
+    assert agent["resources"]["requests"] == agent["resources"]["limits"]
+
+
+@pytest.mark.parametrize(("kubernetes", "value"), [("1.36.0", "auto"), ("v1.37.2-gke.1", "auto"), ("1.35.9", "true")])
+def test_exit_code_88_restarts_all_containers_from_kubernetes_1_36_or_when_forced(render, kubernetes, value):
+    agent = render(f"--kube-version={kubernetes}", f"--set=agent.restartInPlace={value}").agent
+    rule = {"action": "RestartAllContainers", "exitCodes": {"operator": "In", "values": [88]}}
+    assert agent["restartPolicyRules"] == [rule]
+    assert "--restart-in-place" in agent["args"]
+
+
+@pytest.mark.parametrize(("kubernetes", "value"), [("1.35.9", "auto"), ("1.36.0", "false")])
+def test_agent_does_not_restart_in_place_before_kubernetes_1_36_or_when_disabled(render, kubernetes, value):
+    chart = render(f"--kube-version={kubernetes}", f"--set=agent.restartInPlace={value}")
+    assert "restartPolicyRules" not in chart.agent
+    assert "--restart-in-place" not in chart.agent["args"]
+    assert "RestartAllContainers" not in chart.injection
+    assert "--restart-in-place" not in chart.injection
+
+
+def test_agent_accepts_the_prestop_call_only_from_the_hook_in_its_own_container(render):
+    agent = render().agent
+    assert agent["lifecycle"]["preStop"]["exec"]["command"] == ["/fusebox/bin/fusebox-run", "--prestop"]
+    assert "--local-prestop" in agent["args"]
+
+
+def test_agent_requires_the_client_header_only_when_the_value_is_set(render):
+    assert "--require-client-header" not in " ".join(render().agent["args"]) + render().injection
+    assert "--require-client-header" in render("--set=agent.requireClientHeader=true").agent["args"]
+
+
+def test_empty_mount_hides_the_api_token_of_the_application_from_the_agent(render):
+    mounts = {mount["mountPath"]: mount for mount in render().agent["volumeMounts"]}
+    mount = mounts["/var/run/secrets/kubernetes.io/serviceaccount"]
+    assert (mount["name"], mount["readOnly"]) == ("fusebox-state", True)
+
+
+def test_snippet_names_a_user_id_for_pods_that_run_as_root(render):
+    assert render().agent["securityContext"]["runAsUser"] == 65532
+
+
+@pytest.mark.parametrize("option", ["--api-versions=security.openshift.io/v1", "--set=openShift=true"])
+@pytest.mark.parametrize("key", ["sidecar.yaml", "sidecar-guaranteed.yaml"])
+def test_snippet_names_no_user_or_group_id_on_openshift(render, option, key):
+    (agent,) = render(option).snippet(key)["spec"]["initContainers"]
+    assert not {"runAsUser", "runAsGroup"} & agent["securityContext"].keys()
+
+
+def test_agent_has_no_network_probe_or_hook_that_istio_would_redirect(render):
+    agent = render().agent
+    for handler in [*agent["lifecycle"].values(), *(agent[key] for key in agent if key.endswith("Probe"))]:
+        assert not {"httpGet", "tcpSocket", "grpc"} & handler.keys()
+
+
+def test_volumes_of_the_snippet_do_not_keep_the_autoscaler_from_removing_a_node(render):
+    annotations = render().snippet()["metadata"]["annotations"]
+    assert annotations["cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes"] == "fusebox-state,fusebox-files"
+
+
+def test_agent_gets_a_token_for_the_audience_of_fusebox(render):
+    sources = named(render().snippet()["spec"]["volumes"], "fusebox-identity")["projected"]["sources"]
+    assert [each["serviceAccountToken"]["audience"] for each in sources if "serviceAccountToken" in each] == [
+        "fusebox.dev"
+    ]
+
+
+def test_neither_agent_nor_operator_accepts_plain_text_when_insecure_is_false(render):
+    chart = render("--set=insecure=false")
+    assert "--insecure" not in chart.agent["args"] + chart.operator["args"]
+
+
+def test_injection_policy_exists_from_kubernetes_1_36(render):
+    assert "fusebox-agent" in render("--kube-version=1.36.0").injection
+
+
+@pytest.mark.parametrize("option", ["--kube-version=1.35.0", "--set=injection=off"])
+def test_injection_policy_is_left_out_before_kubernetes_1_36_or_when_off(render, option):
+    assert render(option).all("MutatingAdmissionPolicy") == []
