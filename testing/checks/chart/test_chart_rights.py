@@ -81,9 +81,9 @@ def test_pod_actions_of_a_confined_release_hold_only_in_the_watched_namespaces(r
     assert chart.verbs("pods/eviction") == {"team-a": {"create"}}
 
 
-def test_confined_release_with_pod_actions_has_no_admission_policy(render):
+def test_confined_release_with_pod_actions_has_the_policy_that_restricts_the_status_of_pods(render):
     chart = render("--set=watchNamespaces={team-a},podActions.enabled=true,nodeFacts.enabled=false")
-    assert chart.all("ValidatingAdmissionPolicy") == []
+    assert chart.guarded_resources() == {"pods/status"}
 
 
 def test_identity_grants_token_reviews_and_only_the_secret_of_the_authorities(render):
