@@ -1,74 +1,56 @@
-#!/usr/bin/env -S python3 -B
-"""Follows one hang on the embedded cluster from the kernel to the restart. Needs no PyTorch. Last line: "N passed, N failed"."""
+"""Follows one hang on the embedded cluster, from the kernel to the restart. It needs no PyTorch."""
 
 import json
-import pathlib
-import subprocess
 import sys
+from pathlib import Path
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+import pytest
 
-import cluster
+sys.path.append(str(Path(__file__).resolve().parents[2] / "measure/hang"))
+
 from group import API, Group, named
 
-results = []
+
+@pytest.fixture
+def group(kube, busybox, monkeypatch):
+    """Six ranks under fusebox-run that exchange data."""
+    for name, value in kube.environment.items():
+        monkeypatch.setenv(name, value)
+    kube.install()
+    with Group("check", ["server"], supervisor=["--on-hang", 'echo "stack of $(cat /proc/$FUSEBOX_PID/comm)"']) as job:
+        job.until_progressing()
+        yield job
 
 
-def expect(what, text, *parts):
-    results.append(all(part in text for part in parts))
-    if not results[-1]:
-        print(f"FAILED {what}: wanted {parts} in\n{text}", file=sys.stderr)
+def test_hung_rank_is_named_and_is_restarted_only_after_the_pause_of_its_group_ends(kube, group):
+    def plugin(command):
+        return kube.kubectl("fusebox", command, "job", "-n", group.namespace)
 
+    def hang_seconds():
+        return json.loads(kube.output(*group.curl(f"{API}/groups/job"))).get("hang", {}).get("seconds", 0)
 
-def follow(group):
-    def plugin(*words):
-        return subprocess.check_output(
-            [cluster.ROOT / "deploy/kubectl-fusebox", *words, "job", "-n", group.namespace], text=True
-        )
-
-    def hang():
-        return json.loads(subprocess.check_output(group.curl(f"{API}/groups/job"))).get("hang", {})
-
-    group.until_progressing()
-    subprocess.run(group.curl("-d", '{"step": 41230}', f"{API}/progress"), check=True)
+    kube.output(*group.curl("-d", '{"step": 41230}', f"{API}/progress"))
     began = group.hang(3, "pipe")
-    report = group.until("the event", lambda: group.seen("hang-detected", began))[0]
-    expect("the event", str(named(report)), "[3]")
+    report = group.until("the agent's event", lambda: group.seen("hang-detected", began))[0]
+    assert named(report) == [3]
+
     group.until("the diagnosis", lambda: group.kubectl("get", "fgrp", "job", "-o", "jsonpath={.status.hang.output}"))
-    group.until(
-        "a Kubernetes event",
-        lambda: group.kubectl("get", "events", "--field-selector=reason=MemberHangs", "-o", "name"),
-    )
-    expect(
-        "kubectl fusebox why",
-        plugin("why"),
-        "5 members wait for rank-3. It is blocked reading a pipe.",
-        "hangs pipe",
-        "stack of python3",
-    )
-    expect("kubectl get", group.kubectl("get", "fgrp", "-o", "wide"), "41230", "MemberHangs")
+    group.until("an Event", lambda: group.kubectl("get", "events", "--field-selector=reason=MemberHangs", "-o", "name"))
+    why = plugin("why")
+    assert "5 members wait for rank-3. It is blocked reading a pipe." in why
+    assert "hangs pipe" in why
+    assert "stack of python3" in why
+    table = group.kubectl("get", "fgrp", "-o", "wide")
+    assert "41230" in table
+    assert "MemberHangs" in table
 
     plugin("pause")
-    group.kubectl(
-        "patch", "fgrp", "job", "--type=merge", "-p", '{"spec": {"detection": {"hang": {"burnAfterSeconds": 3}}}}'
-    )
-    later = hang()["seconds"] + 4
-    group.until("the hang to go on", lambda: group.seen("fuse-burnt") or hang().get("seconds", 0) > later)
-    expect("a paused group", f"{len(group.seen('fuse-burnt'))} burns", "0 burns")
+    burn_soon = {"spec": {"detection": {"hang": {"burnAfterSeconds": 3}}}}
+    group.kubectl("patch", "fgrp", "job", "--type=merge", "-p", json.dumps(burn_soon))
+    later = hang_seconds() + 4
+    group.until("the hang to go on", lambda: group.seen("fuse-burnt") or hang_seconds() > later)
+    assert group.seen("fuse-burnt") == []
+
     plugin("resume")
     group.until("the restart", lambda: group.working_since(began) and group.seen("hang-ended", began))
-    expect("the incident", plugin("why"), "Signal rank-3 (MemberHangs: No progress for")
-
-
-cluster.begin()
-cluster.install()
-try:
-    with Group(
-        "check", ["server"], supervisor=["--on-hang", 'echo "stack of $(cat /proc/$FUSEBOX_PID/comm)"']
-    ) as running:
-        follow(running)
-except TimeoutError as late:
-    results.append(False)
-    print(f"FAILED {late}", file=sys.stderr)
-print(f"{results.count(True)} passed, {results.count(False)} failed")
-sys.exit(not all(results))
+    assert "Signal rank-3 (MemberHangs: No progress for" in plugin("why")

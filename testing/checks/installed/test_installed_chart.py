@@ -1,237 +1,238 @@
-#!/bin/sh
-# Checks the chart, the sample and the images on the cluster that kubectl points to: install, the sample as a group, upgrade,
-# uninstall and install again while the group lives on. It uses the namespaces fusebox-system and fusebox-demo and removes them.
-# Needs the images there: eval "$(./fusebox cluster env)" && ./fusebox images && helm/check-on-cluster
-# Prints one line per check and, last, "N passed, N failed".
-set -eu
-root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
-cd "$root"
-passed=0
-failed=0
-scratch=$(mktemp -d)
+"""The chart, the sample and the images on the embedded cluster. The cases of a class share one installation."""
 
-demo() {
-  kubectl --namespace fusebox-demo "$@"
-}
+import json
+import re
 
-clean_up() {
-  tools/helm uninstall fusebox --namespace fusebox-system --ignore-not-found --wait
-  kubectl delete namespace fusebox-demo fusebox-system --ignore-not-found
-  kubectl delete customresourcedefinition failuregroups.fusebox.dev --ignore-not-found
-}
+import pytest
+from cluster_client import TIMEOUT, failure_group, until
 
-check() { # NAME COMMAND...
-  name=$1
-  shift
-  if "$@" >"$scratch/said" 2>&1; then
-    passed=$((passed + 1))
-    echo "passed $name" >&2
-  else
-    failed=$((failed + 1))
-    echo "FAILED $name" >&2
-    tail -20 "$scratch/said" | sed 's/^/    /' >&2
-  fi
-}
+pytestmark = pytest.mark.long
 
-install() {
-  tools/helm upgrade --install fusebox helm/fusebox --namespace fusebox-system --create-namespace --wait --timeout 120s "$@"
-}
+DEMO = "--namespace=fusebox-demo"
+AS_OPERATOR = "--as=system:serviceaccount:fusebox-system:fusebox-operator"
+TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount"
+APP = {"name": "app", "image": "app"}
 
-label_restricted() {
-  kubectl label namespace fusebox-system pod-security.kubernetes.io/enforce=restricted --overwrite
-}
 
-intact() {
-  demo wait failuregroup/trainer --for=condition=FuseIntact --timeout=60s
-}
+def pods_told(kube, event):
+    """The sample's pods whose application has logged that event."""
+    options = ["--container=app", "--prefix", "--tail=-1", "--max-log-requests=20"]
+    lines = kube.kubectl(DEMO, "logs", "--selector=app=trainer", *options).splitlines()
+    return {line.split()[0] for line in lines if f" told {event} " in line}
 
-epoch() {
-  demo get failuregroup trainer --output 'jsonpath={.status.epoch}'
-}
 
-# How many applications said so; each line names its pod.
-told() { # EVENT
-  demo logs --selector app=trainer --container app --prefix --tail=-1 --max-log-requests 20 | grep " told $1 " | cut -d ' ' -f 1 | sort -u | wc -l
-}
+def sample_group(kube):
+    return kube.get(DEMO, "fgrp/trainer")
 
-six_are_told() { # EVENT
-  tries=0
-  while [ "$(told "$1")" -ne 6 ]; do
-    tries=$((tries + 1))
-    [ "$tries" -lt 30 ] || {
-      echo "told $1: $(told "$1") of 6"
-      return 1
+
+def pauses(kube):
+    return sample_group(kube)["spec"]["remediation"]["pauseRequests"]
+
+
+@pytest.fixture(scope="class")
+def sample(kube):
+    """The operator and the sample run, both in namespaces that demand restricted pods."""
+    kube.kubectl("create", "namespace", "fusebox-system")
+    kube.kubectl("label", "namespace", "fusebox-system", "pod-security.kubernetes.io/enforce=restricted")
+    kube.install()
+    kube.start_sample()
+    until("six applications to log fuse-intact", lambda: len(pods_told(kube, "fuse-intact")) == 6)
+
+
+@pytest.mark.usefixtures("sample")
+class TestDefaultInstallation:
+    def test_all_six_applications_of_the_sample_are_told_that_the_fuse_is_intact(self, kube):
+        assert len(pods_told(kube, "fuse-intact")) == 6
+
+    @pytest.mark.parametrize(
+        "request_",
+        [
+            "get secrets",
+            "create pods",
+            "delete pods",
+            "create pods --subresource=eviction",
+            "patch nodes",
+            "delete fgrp",
+        ],
+    )
+    def test_operator_lacks_the_right(self, kube, request_):
+        assert kube.run("kubectl", "auth", "can-i", *request_.split(), AS_OPERATOR, "-A").stdout.strip() == "no"
+
+    def test_plugin_finds_the_cluster_ready(self, kube):
+        assert "ok       an operator that is ready" in kube.kubectl("fusebox", "check")
+
+    def test_plugin_shows_six_agents_that_each_see_six_healthy_members(self, kube):
+        def healthy_rows():
+            return re.findall(r"^trainer-\S+ +6 +0 +0$", kube.kubectl("fusebox", "matrix", "trainer", DEMO), re.M)
+
+        until("six agents that see six healthy members", lambda: len(healthy_rows()) == 6)
+
+    def test_plugin_shows_the_status_and_the_history_of_the_group(self, kube):
+        assert "trainer" in kube.kubectl("fusebox", "status")
+        assert "whether repairs are allowed now" in kube.kubectl("fusebox", "why", "trainer", DEMO)
+
+    def test_plugin_pauses_and_resumes_the_named_group(self, kube):
+        kube.kubectl("fusebox", "pause", "trainer", DEMO, "--reason", 'Kim "looks"')
+        paused = pauses(kube)
+        kube.kubectl("fusebox", "resume", "trainer", DEMO)
+        assert (paused, pauses(kube)) == (['Kim "looks"'], [])
+
+    def test_plugin_pauses_all_groups_once_and_resumes_them_without_ending_a_stall(self, kube):
+        kube.kubectl(DEMO, "annotate", "--overwrite", "fgrp/trainer", "fusebox.dev/resume=before")
+        kube.kubectl("fusebox", "pause", "--all", "--reason", "an upgrade")
+        kube.kubectl("fusebox", "pause", "--all", "--reason", "an upgrade")
+        paused = sample_group(kube)
+        kube.kubectl("fusebox", "resume", "--all")
+        assert paused["spec"]["remediation"]["pauseRequests"] == ["an upgrade"]
+        assert "fusebox-pause" in [entry["manager"] for entry in paused["metadata"]["managedFields"]]
+        assert pauses(kube) == []
+        assert sample_group(kube)["metadata"]["annotations"]["fusebox.dev/resume"] == "before"
+
+    def test_snippet_of_the_config_map_adds_the_agent_to_a_deployment(self, kube):
+        kube.kubectl(DEMO, "create", "deployment", "plain", "--image=app", "--replicas=0")
+        snippet = kube.get("-n", "fusebox-system", "configmap/fusebox-sidecar")["data"]["sidecar.yaml"]
+        kube.kubectl(DEMO, "patch", "deployment/plain", "--patch", snippet)
+        (agent,) = kube.get(DEMO, "deployment/plain")["spec"]["template"]["spec"]["initContainers"]
+        assert agent["name"] == "fusebox-agent"
+
+    def test_group_without_a_selector_is_refused_with_the_name_of_the_field(self, kube):
+        done = kube.run("kubectl", DEMO, "apply", "-f", "-", stdin=json.dumps(failure_group("bad", minMembers=2)))
+        assert done.returncode != 0
+        assert "spec.selector" in done.stderr
+
+
+def admitted_pod(kube, spec, annotations=None):
+    """The spec of a pod with the label fusebox.dev/inject, as the API server would store it."""
+    metadata = {"name": "try", "labels": {"fusebox.dev/inject": "true"}, "annotations": annotations}
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": [APP]} | spec}
+    created = kube.kubectl(
+        "create", "-n", "default", "--dry-run=server", "-f", "-", "-o", "json", stdin=json.dumps(pod)
+    )
+    return json.loads(created)["spec"]
+
+
+def mounts(container):
+    return {mount["mountPath"]: mount["name"] for mount in container.get("volumeMounts", [])}
+
+
+@pytest.fixture(scope="class")
+def injection(kube):
+    if kube.minor_version() < 36:
+        pytest.skip("injection by label needs Kubernetes 1.36")
+    kube.install()
+    until("the API server to load the injection policy", lambda: "initContainers" in admitted_pod(kube, {}))
+
+
+@pytest.mark.usefixtures("injection")
+class TestInjection:
+    GETS_THE_AGENT = {
+        "plain": {},
+        "pod-level-resources": {
+            "resources": {"requests": {"cpu": 1, "memory": "1Gi"}, "limits": {"cpu": 2, "memory": "1Gi"}},
+            "containers": [APP | {"resources": {"requests": {"cpu": "1", "memory": "1Gi"}}}],
+        },
+        "volumes-of-a-snippet": {
+            "containers": [APP | {"volumeMounts": [{"name": "fusebox-files", "mountPath": "/var/run/fusebox"}]}],
+            "volumes": [{"name": "fusebox-state", "emptyDir": {}}, {"name": "fusebox-files", "emptyDir": {}}],
+        },
     }
-    sleep 1
-  done
-}
+    GETS_NO_AGENT = {
+        "own-agent": ({"containers": [{"name": "fusebox-agent", "image": "agent"}]}, None),
+        "windows": ({"os": {"name": "windows"}}, None),
+        "windows-nodes": ({"nodeSelector": {"kubernetes.io/os": "windows"}}, None),
+        "static-pod": ({"nodeName": "none"}, {"kubernetes.io/config.mirror": "x"}),
+    }
 
-nobody_is_told() { # EVENT
-  [ "$(told "$1")" -eq 0 ]
-}
+    @pytest.mark.parametrize("kind", GETS_THE_AGENT)
+    def test_labelled_pod_gets_the_agent_and_its_files(self, kube, kind):
+        pod = admitted_pod(kube, self.GETS_THE_AGENT[kind])
+        assert [container["name"] for container in pod["initContainers"]] == ["fusebox-agent"]
+        assert "/var/run/fusebox" in mounts(pod["containers"][0])
 
-same_epoch() {
-  now=$(epoch)
-  echo "epoch $now, was $first_epoch"
-  [ "$now" = "$first_epoch" ]
-}
+    def test_injected_agent_does_not_get_the_api_token_of_the_application(self, kube):
+        pod = admitted_pod(kube, {})
+        token = mounts(pod["containers"][0])[TOKEN_PATH]
+        assert token.startswith("kube-api-access")
+        assert token not in mounts(pod["initContainers"][0]).values()
 
-notes_patch_fits() {
-  demo create deployment plain --image=fusebox/sample:0.3.0 --replicas=0 &&
-    kubectl --namespace fusebox-system get configmap fusebox-sidecar --output 'jsonpath={.data.sidecar\.yaml}' >"$scratch/sidecar.yaml" &&
-    demo patch deployment plain --patch-file "$scratch/sidecar.yaml" &&
-    demo get deployment plain --output 'jsonpath={.spec.template.spec.initContainers[*].name}' | grep -x fusebox-agent
-}
+    @pytest.mark.parametrize("kind", GETS_NO_AGENT)
+    def test_labelled_pod_that_cannot_take_the_agent_stays_as_it_is(self, kube, kind):
+        pod = admitted_pod(kube, *self.GETS_NO_AGENT[kind])
+        assert "initContainers" not in pod
+        assert "/var/run/fusebox" not in mounts(pod["containers"][0])
 
-plugin_sees_six() {
-  deploy/kubectl-fusebox matrix trainer --namespace fusebox-demo >"$scratch/matrix"
-  cat "$scratch/matrix"
-  [ "$(grep -c '^trainer-.* 6 *0 *0$' "$scratch/matrix")" -eq 6 ]
-}
 
-plugin_pauses() {
-  deploy/kubectl-fusebox pause trainer -n fusebox-demo --reason 'Kim "looks"' &&
-    [ "$(demo get failuregroup trainer --output 'jsonpath={.spec.remediation.pauseRequests[0]}')" = 'Kim "looks"' ] &&
-    deploy/kubectl-fusebox resume trainer -n fusebox-demo &&
-    [ "$(demo get failuregroup trainer --output 'jsonpath={.spec.remediation.pauseRequests}')" = '[]' ] &&
-    deploy/kubectl-fusebox pause --all --reason everybody &&
-    deploy/kubectl-fusebox pause --all --reason everybody &&
-    demo get failuregroup trainer --output 'jsonpath={.metadata.managedFields[*].manager}' | grep -w fusebox-pause &&
-    [ "$(demo get failuregroup trainer --output 'jsonpath={.spec.remediation.pauseRequests[0]}')" = everybody ] &&
-    demo annotate --overwrite failuregroup trainer fusebox.dev/resume=before &&
-    deploy/kubectl-fusebox resume --all &&
-    [ "$(demo get failuregroup trainer --output 'jsonpath={.spec.remediation.pauseRequests}')" = '[]' ] &&
-    [ "$(demo get failuregroup trainer --output 'jsonpath={.metadata.annotations.fusebox\.dev/resume}')" = before ] &&
-    deploy/kubectl-fusebox status && deploy/kubectl-fusebox why trainer -n fusebox-demo
-}
+def try_as_operator(kube, *words):
+    """Sends a change with the operator's account. The API server checks it, and stores nothing."""
+    return kube.run("kubectl", AS_OPERATOR, DEMO, *words, "--dry-run=server")
 
-refuses_no_selector() {
-  ! printf '%s\n' 'apiVersion: fusebox.dev/v1alpha1' 'kind: FailureGroup' 'metadata: {name: bad, namespace: fusebox-demo}' 'spec: {minMembers: 2}' |
-    kubectl apply --filename - 2>"$scratch/refusal" && cat "$scratch/refusal" && grep -q 'spec.selector' "$scratch/refusal"
-}
 
-definition_and_group_stay() {
-  kubectl get customresourcedefinition failuregroups.fusebox.dev && demo get failuregroup trainer
-}
+def patch_status(pod, patch):
+    return ["patch", pod, "--subresource=status", "--patch", json.dumps(patch)]
 
-operator_may_not() { # VERB RESOURCE
-  [ "$(kubectl auth can-i "$1" "$2" --as=system:serviceaccount:fusebox-system:fusebox-operator --all-namespaces)" = no ]
-}
 
-as_operator() { # COMMAND...
-  kubectl --as=system:serviceaccount:fusebox-system:fusebox-operator "$@"
-}
+@pytest.fixture(scope="class")
+def targets(kube, sample):
+    """A node and a pod, once the operator has the rights to repair them and the policies restrict those rights."""
+    kube.install("--set=nodeActions.enabled=true,podActions.enabled=true")
+    # kubectl reads the status before it patches it.
+    kube.kubectl(DEMO, "create", "role", "reader", "--verb=get", "--resource=pods/status")
+    account = "--serviceaccount=fusebox-system:fusebox-operator"
+    kube.kubectl(DEMO, "create", "rolebinding", "reader", "--role=reader", account)
+    node = kube.get("nodes")["items"][0]["metadata"]["name"]
+    pod = kube.kubectl(DEMO, "get", "pods", "--selector=app=trainer", "--output=name").split()[0]
+    for probe in (["label", "node", node, "probe=yes"], patch_status(pod, {"status": {"reason": "Probe"}})):
+        until("the policies", lambda probe=probe: "denied request" in try_as_operator(kube, *probe).stderr)
+    return {"node": node, "pod": pod}
 
-may_hold_a_node() {
-  as_operator cordon "$node" && as_operator uncordon "$node"
-}
 
-# What a stolen account would do with the right to patch nodes.
-may_not_otherwise_change_a_node() {
-  for change in "label node $node stolen=yes" "annotate node $node stolen=yes" "taint node $node stolen=yes:NoExecute"; do
-    # shellcheck disable=SC2086 # several words
-    ! as_operator $change || return 1
-  done
-}
+class TestRightsForRepairs:
+    OTHER_STATUS_CHANGES = {
+        "address": {"status": {"podIP": "198.51.100.7", "podIPs": [{"$patch": "replace"}, {"ip": "198.51.100.7"}]}},
+        "phase": {"status": {"phase": "Failed"}},
+        "message": {"status": {"message": "x"}},
+        "ready": {"status": {"conditions": [{"type": "Ready", "status": "False"}]}},
+        "label": {"metadata": {"labels": {"app": "other"}}},
+        "annotation": {"metadata": {"annotations": {"x": "y"}}},
+        "finalizer": {"metadata": {"finalizers": ["x.example/y"]}},
+    }
 
-# The containers of a pod with the label fusebox.dev/inject: "true", as the API server would store it.
-labelled_pod() { # FIELDS [METADATA]
-  printf '{apiVersion: v1, kind: Pod, metadata: {name: try, labels: {fusebox.dev/inject: "true"}%s}, spec: {%s}}' "${2-}" "$1" |
-    kubectl create --namespace default --dry-run=server --filename - \
-      --output 'jsonpath={range .spec.initContainers[*]}{.name}: {.resources} {.volumeMounts}{"\n"}{end}{range .spec.containers[*]}{.name}: {.volumeMounts}{"\n"}{end}' >"$scratch/pod" &&
-    cat "$scratch/pod"
-}
+    def test_operator_may_cordon_and_uncordon_a_node(self, kube, targets):
+        assert " cordoned" in kube.kubectl(AS_OPERATOR, "cordon", targets["node"])
+        assert " uncordoned" in kube.kubectl(AS_OPERATOR, "uncordon", targets["node"])
 
-gets_agent() { # FIELDS
-  labelled_pod "$@" && grep -q '^fusebox-agent: ' "$scratch/pod" && grep -q '^app: .*"/var/run/fusebox"' "$scratch/pod"
-}
+    @pytest.mark.parametrize(("verb", "value"), [("label", "x=y"), ("annotate", "x=y"), ("taint", "x=y:NoExecute")])
+    def test_operator_may_not_change_anything_else_of_a_node(self, kube, targets, verb, value):
+        assert "denied request: the operator may" in try_as_operator(kube, verb, "node", targets["node"], value).stderr
 
-stays_as_it_is() { # FIELDS [METADATA]
-  labelled_pod "$@" && ! grep -q 'fusebox-agent: {\|/var/run/fusebox' "$scratch/pod"
-}
+    def test_operator_may_mark_a_pod_as_the_target_of_a_disruption(self, kube, targets):
+        mark = {"type": "DisruptionTarget", "status": "True", "reason": "FuseboxRemediation"}
+        done = try_as_operator(kube, *patch_status(targets["pod"], {"status": {"conditions": [mark]}}))
+        assert done.returncode == 0, done.stderr
 
-# Of the agent's mounts, that of the path at which applications find their token.
-agent_sees_no_token() {
-  labelled_pod "$app" && grep '^app: ' "$scratch/pod" | grep -q '/var/run/secrets/kubernetes.io/serviceaccount","name":"kube-api-access' &&
-    ! grep '^fusebox-agent: ' "$scratch/pod" | grep kube-api-access
-}
+    @pytest.mark.parametrize("change", OTHER_STATUS_CHANGES)
+    def test_operator_may_not_change_anything_else_through_the_status_of_a_pod(self, kube, targets, change):
+        done = try_as_operator(kube, *patch_status(targets["pod"], self.OTHER_STATUS_CHANGES[change]))
+        assert "denied request: the operator may change" in done.stderr
 
-status_patch() { # PATCH
-  as_operator --namespace fusebox-demo patch "$pod" --subresource=status --type=strategic --patch "$1"
-}
 
-# As before the operator deletes a pod.
-may_mark_a_pod() {
-  status_patch '{"status": {"conditions": [{"type": "DisruptionTarget", "status": "True", "reason": "FuseboxRemediation"}]}}'
-}
+@pytest.mark.usefixtures("sample")
+def test_group_keeps_its_epoch_through_upgrades_and_a_reinstallation(kube):
+    def epoch_once_intact():
+        kube.kubectl(DEMO, "wait", "fgrp/trainer", "--for=condition=FuseIntact", TIMEOUT)
+        return sample_group(kube)["status"]["epoch"]
 
-# What a stolen account would do with the right to patch the status of pods.
-may_not_otherwise_change_a_status() {
-  # shellcheck disable=SC2016 # $patch is a word of Kubernetes
-  for change in '{"status": {"podIP": "198.51.100.7", "podIPs": [{"$patch": "replace"}, {"ip": "198.51.100.7"}]}}' '{"status": {"phase": "Failed"}}' '{"status": {"message": "x"}}' \
-    '{"status": {"conditions": [{"type": "Ready", "status": "False"}]}}' '{"metadata": {"labels": {"app": "other"}}}' '{"metadata": {"annotations": {"x": "y"}}}' \
-    '{"metadata": {"finalizers": ["x.example/y"]}}'; do
-    echo "$change"
-    status_patch "$change" 2>&1 | grep 'denied request: the operator may change' || return 1
-  done
-}
+    epoch = epoch_once_intact()
+    kube.kubectl("-n", "fusebox-system", "scale", "deployment/fusebox-operator", "--replicas=0")
+    kube.install("--force-conflicts")
+    assert kube.get("-n", "fusebox-system", "deployment/fusebox-operator")["spec"]["replicas"] == 2
 
-# shellcheck disable=SC2154 # status
-trap 'status=$?; clean_up >/dev/null 2>&1 || true; rm -rf "$scratch"; exit $status' EXIT
-trap 'exit 130' INT TERM
-clean_up >/dev/null 2>&1
+    kube.install("--set=resources.requests.cpu=60m,metrics.enabled=false")
+    assert epoch_once_intact() == epoch
 
-check "the chart installs and its operator gets ready" install
-check "its namespace may demand restricted pods" label_restricted
-for pair in "get secrets" "create pods" "delete pods" "create pods/eviction" "patch nodes" "delete failuregroups"; do
-  # shellcheck disable=SC2086 # two words on purpose
-  check "the operator may not $pair" operator_may_not $pair
-done
-check "the sample applies in a namespace that demands restricted pods" kubectl apply --filename deploy/samples/trainer.yaml
-check "all its pods run" demo rollout status deployment/trainer --timeout=120s
-check "the fuse is intact" intact
-check "every application is told so" six_are_told fuse-intact
-check "the plugin finds the cluster ready" deploy/kubectl-fusebox check
-check "and six agents that see all" plugin_sees_six
-check "it pauses a group and lets it go on" plugin_pauses
-check "the sidecar of the notes fits a deployment" notes_patch_fits
-check "a group without a selector is refused by name" refuses_no_selector
-if kubectl get mutatingadmissionpolicies >/dev/null 2>&1; then
-  app='containers: [{name: app, image: app}]'
-  sized='containers: [{name: app, image: app, resources: {requests: {cpu: "1", memory: 1Gi}}}]'
-  mount='volumeMounts: [{name: fusebox-files, mountPath: /var/run/fusebox}]'
-  volumes='volumes: [{name: fusebox-state, emptyDir: {}}, {name: fusebox-files, emptyDir: {}}]'
-  check "a pod gets the agent by its label" gets_agent "$app"
-  check "which does not see the application's token" agent_sees_no_token
-  check "also one with resources as a whole" gets_agent "resources: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 2, memory: 1Gi}}, $sized"
-  check "and one that kept the volumes of a snippet" gets_agent "containers: [{name: app, image: app, $mount}], $volumes"
-  check "a pod with such a container of its own stays as it is" stays_as_it_is 'containers: [{name: fusebox-agent, image: agent}]'
-  check "a Windows pod does, too" stays_as_it_is "os: {name: windows}, $app"
-  check "and one that selects such nodes" stays_as_it_is "nodeSelector: {kubernetes.io/os: windows}, $app"
-  check "and the mirror of a static pod" stays_as_it_is "nodeName: none, $app" ', annotations: {kubernetes.io/config.mirror: x}'
-fi
-first_epoch=$(epoch)
-kubectl --namespace fusebox-system scale deployment/fusebox-operator --replicas=0 >&2
-check "an upgrade brings back an operator that was scaled to 0" install --force-conflicts
-check "an upgrade replaces the operator" install --set resources.requests.cpu=60m --set metrics.enabled=false
-check "the fuse is intact after the upgrade" intact
-check "and in the same epoch" same_epoch
-check "an upgrade lets it act on nodes and pods" install --set nodeActions.enabled=true,podActions.enabled=true
-node=$(kubectl get nodes --output 'jsonpath={.items[0].metadata.name}')
-check "the operator may hold a node" may_hold_a_node
-check "and change nothing else of it" may_not_otherwise_change_a_node
-pod=$(demo get pods --selector app=trainer --output name | head -1)
-# kubectl reads before it patches.
-demo create role reader --verb=get --resource=pods/status >&2
-demo create rolebinding reader --role=reader --serviceaccount=fusebox-system:fusebox-operator >&2
-check "it may mark a pod" may_mark_a_pod
-check "and change nothing else of its status" may_not_otherwise_change_a_status
-check "uninstalling works" tools/helm uninstall fusebox --namespace fusebox-system --wait
-check "definition and group stay" definition_and_group_stay
-check "installing again takes them over" install
-check "the fuse is intact under the new operator" intact
-check "and still in the same epoch" same_epoch
-check "nobody was told of a burn" nobody_is_told fuse-burnt
+    kube.uninstall()
+    assert sample_group(kube)["status"]["epoch"] == epoch
 
-echo "$passed passed, $failed failed"
-[ "$failed" -eq 0 ]
+    kube.install()
+    assert epoch_once_intact() == epoch
+    assert pods_told(kube, "fuse-burnt") == set()

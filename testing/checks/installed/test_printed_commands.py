@@ -1,26 +1,20 @@
-#!/usr/bin/env -S python3 -B
-"""Runs the commands of the README and the guides as printed, on the embedded cluster, and checks what they print.
-
-Needs a cluster without Fusebox (./fusebox cluster up), the images (./fusebox images), and curl. Leaves out what the cluster's version lacks.
-Prints one line per step and, last, "N passed, N failed".
-"""
+"""Runs the commands of the README and the guides as printed, on the embedded cluster. Each case follows one page."""
 
 import json
-import os
 import re
 import subprocess
-import sys
 import textwrap
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(ROOT / "tools/launch"))
+import cluster as embedded
+import pytest
+import yaml
+from cluster_client import TIMEOUT, WAIT_SECONDS, failure_group, until
 
-import cluster  # noqa: E402
-from cluster import kubectl  # noqa: E402
+pytestmark = pytest.mark.long
 
-STEP_SECONDS = 300
 SNIPPET = "kubectl -n fusebox-system get configmap"
+DEPLOYED = "STATUS: deployed"
 # A job whose members pass a block around a ring. The file /dev/shm/hang makes one of them read from a dead pipe.
 RING = """
 import os, socket, time
@@ -37,64 +31,47 @@ while True:
     following.sendall(bytes(16384))
     previous.recv(16384, socket.MSG_WAITALL)
 """
-results: list[bool] = []
 
 
-def printed(page: str, start: str) -> str:
-    """Returns the page's indented line that starts so, with the lines that are indented below it."""
-    text = (ROOT / page).read_text(encoding="utf-8")
-    found = re.search(rf"^( {{4,}}){re.escape(start)}.*\n(\1 .*\n)*", text, re.MULTILINE)
-    if not found:
-        sys.exit(f"docs/check-on-cluster: {page} has no command that starts with {start}; adapt the check to the page")
-    return textwrap.dedent(found[0]).strip()
+class Page:
+    def __init__(self, kube, name):
+        self.kube, self.name = kube, name
+        text = (kube.root / name).read_text(encoding="utf-8")
+        # Fenced blocks become indented ones.
+        self.text = re.sub(r"^ *```.*?^ *```", lambda block: textwrap.indent(block[0], "    "), text, flags=re.M | re.S)
+
+    def printed(self, start):
+        """The first line of code that starts so, with the lines that are indented below it."""
+        found = re.search(rf"^( {{4,}}){re.escape(start)}.*\n(\1 .*\n)*", self.text, re.MULTILINE)
+        assert found, f"{self.name} has no code that starts with {start}; adapt the test to the page"
+        return textwrap.dedent(found[0]).strip()
+
+    def run(self, start, prefix="", **placeholders):
+        """Runs one command of the page, which must succeed, and returns its output."""
+        command = self.printed(start)
+        for name, value in placeholders.items():
+            command = re.sub(rf"\b{name}\b", value, command)
+        return self.kube.output("bash", "-eo", "pipefail", "-c", prefix + command)
+
+    def patch_group(self, name):
+        """Applies the page's example of a spec to a group in the namespace ml."""
+        return self.kube.kubectl("-n", "ml", "patch", "fgrp", name, "--type=merge", "-p", self.printed("spec:"))
 
 
-def shell(command: str) -> tuple[bool, str]:
-    done = subprocess.run(
-        ["bash", "-eo", "pipefail", "-c", command],
-        cwd=ROOT,
-        check=False,
-        text=True,
-        timeout=STEP_SECONDS,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.STDOUT,
-    )
-    return done.returncode == 0, done.stdout
+def until_prints(kube, command, pattern):
+    until(f"{command} to print {pattern}", lambda: re.search(pattern, kube.run("sh", "-c", command).stdout, re.DOTALL))
 
 
-def record(name: str, passed: bool, output: str) -> None:
-    results.append(passed)
-    print("passed" if passed else "FAILED", name.splitlines()[0][:150], flush=True)
-    if not passed:
-        print(textwrap.indent(output, "    "), flush=True)
+def await_rollout(kube, namespace, deployment):
+    kube.kubectl("-n", namespace, "rollout", "status", f"deployment/{deployment}", TIMEOUT)
 
 
-def run(page: str, start: str, prints: str = "", prefix: str = "", **placeholders: str) -> None:
-    """Runs one command of the page once."""
-    command = printed(page, start)
-    for name, value in placeholders.items():
-        command = re.sub(rf"\b{name}\b", value, command)
-    passed, output = shell(prefix + command)
-    record(f"{page}: {command}", passed and bool(re.search(prints, output, re.DOTALL)), output)
-
-
-def becomes(command: str, prints: str) -> None:
-    """Waits for an effect that a page promises."""
-    passed = cluster.wait(lambda: re.search(prints, shell(command)[1], re.DOTALL), STEP_SECONDS / 2)
-    record(f"  then {command}: {prints}", bool(passed), "" if passed else shell(command)[1])
-
-
-def patch_group(page: str, namespace: str, name: str) -> None:
-    output = kubectl("-n", namespace, "patch", "fgrp", name, "--type=merge", "-p", printed(page, "spec:"), check=False)
-    record(f"{page}: spec", "patched" in output, output)
-
-
-def deploy(name: str, *command: str) -> None:
-    """Creates a Deployment in ml, without an agent, that runs this machine's programs."""
-    mounts, volumes = cluster.mounts("docs", ROOT / "docs")
+def deploy(kube, name, *command):
+    """Creates a Deployment of three pods in the namespace ml, without an agent. It runs this machine's programs."""
+    mounts, volumes = embedded.mounts("checks", Path(__file__).parent)
     container = {
         "name": "app",
-        "image": cluster.IMAGE,
+        "image": embedded.IMAGE,
         "imagePullPolicy": "Never",
         "command": command,
         "volumeMounts": mounts,
@@ -105,137 +82,136 @@ def deploy(name: str, *command: str) -> None:
         "spec": {"terminationGracePeriodSeconds": 3, "containers": [container], "volumes": volumes},
     }
     spec = {"replicas": 3, "selector": {"matchLabels": {"app": name}}, "template": pod}
-    cluster.apply(
-        {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name}, "spec": spec}, namespace="ml"
-    )
+    kube.apply("ml", {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name}, "spec": spec})
 
 
-def readme() -> None:
-    page, demo = "README.md", "kubectl -n fusebox-demo "
-    run(page, "helm install", "STATUS: deployed")
-    run("docs/start/install.md", "deploy/kubectl-fusebox check")
-    run(page, "kubectl apply")
-    run(page, demo + "rollout", "successfully rolled out")
-    run(page, demo + "wait --for=condition")
-    run(page, demo + "get", "Intact")
-    run(page, demo + "exec")
-    run(page, demo + "wait --for=jsonpath")
-    run(page, demo + "logs", r"\A([^\n]*told fuse-burnt[^\n]*\n){6}\Z")
-    run(page, demo + "describe", "FuseBurnt")
+def test_readme_installs_the_sample_and_one_failure_is_told_to_all_six_pods(kube):
+    page, demo = Page(kube, "README.md"), "kubectl -n fusebox-demo "
+    assert DEPLOYED in page.run("helm install")
+    assert "missing" not in Page(kube, "docs/start/install.md").run("kubectl fusebox check")
+    page.run("kubectl apply")
+    assert "successfully rolled out" in page.run(demo + "rollout")
+    page.run(demo + "wait --for=condition")
+    assert "Intact" in page.run(demo + "get")
+    page.run(demo + "exec")
+    page.run(demo + "wait --for=jsonpath")
+    assert ["told fuse-burnt" in line for line in page.run(demo + "logs").splitlines()] == [True] * 6
+    assert "FuseBurnt" in page.run(demo + "describe")
 
 
-def repairs(recent: bool) -> None:
-    page = "docs/guides/repairs.md"
-    run(page, "kubectl -n fusebox-demo patch", "patched")
-    run(page, "helm upgrade", "STATUS: deployed")
-    run(page, SNIPPET, "patched")
-    becomes("kubectl -n fusebox-demo rollout status deployment/trainer", "successfully")
-    if recent:
-        becomes("kubectl -n fusebox-demo get deployment trainer -o yaml", "RestartAllContainers")
-    job = "{apiVersion: batch/v1, kind: Job, metadata: {name: j}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}}}"
-    policy = "spec:\n" + textwrap.indent(printed(page, "podFailurePolicy:"), "  ")
-    manifest = kubectl("patch", "--local", "-f", "-", "--type=merge", "-p", policy, "-o", "json", text="---\n" + job)
-    output = kubectl("create", "--dry-run=server", "-f", "-", "-o", "json", text=manifest, check=False)
-    record(f"{page}: podFailurePolicy", "DisruptionTarget" in output, output)
-    kubectl("delete", "namespace", "fusebox-demo", "--wait=false")
+def test_repairs_guide_sets_the_mode_grants_the_right_and_adds_the_restart_rule(kube):
+    kube.install()
+    kube.start_sample()
+    page = Page(kube, "docs/guides/repairs.md")
+    assert "patched" in page.run("kubectl -n fusebox-demo patch")
+    assert DEPLOYED in page.run("helm upgrade")
+    assert "patched" in page.run(SNIPPET)
+    await_rollout(kube, "fusebox-demo", "trainer")
+    (agent,) = kube.get("-n", "fusebox-demo", "deployment/trainer")["spec"]["template"]["spec"]["initContainers"]
+    actions = [rule["action"] for rule in agent.get("restartPolicyRules", [])]
+    assert actions == (["RestartAllContainers"] if kube.minor_version() >= 36 else [])
 
 
-def own_workload() -> None:
-    page, api = "docs/guides/add-fusebox.md", "docs/reference/agent-api.md"
-    kubectl("create", "namespace", "ml")
-    deploy("train", "sh", "-c", "cd /dev/shm; touch healthz; exec /usr/bin/python3 -m http.server 8080")
-    run(page, SNIPPET, "patched")
-    run(page, "echo", "created")
-    run(page, "kubectl -n ml wait", "condition met")
-    becomes("kubectl -n ml rollout status deployment/train", "successfully")
-    patch_group("docs/guides/application-checks.md", "ml", "train")
-    becomes("kubectl -n ml get pods -l app=train --no-headers | wc -l", r"\A3\n")
-    inside = "kubectl -n ml exec deploy/train -c app -- "
-    run(api, "curl http", '"ml/train"', prefix=inside)
-    becomes(inside + "curl -fs -X POST http://127.0.0.1:7117/v1/groups/train/signal", "train")
-    becomes("kubectl -n ml logs deploy/train -c app", '/healthz HTTP/1.1" 200')
-    events = printed(api, "curl -N http")
-    becomes(
-        f"{inside}sh -c '(sleep 1; rm /dev/shm/healthz) & timeout 10 {events}'", "event: fuse-burnt.*ApplicationFailed"
-    )
-    kubectl("-n", "ml", "delete", "deployment/train", "fgrp/train")
+def test_pod_failure_policy_of_the_repairs_guide_is_accepted_in_a_job(kube):
+    policy = yaml.safe_load(Page(kube, "docs/guides/repairs.md").printed("podFailurePolicy:"))
+    pod = {"spec": {"restartPolicy": "Never", "containers": [{"name": "app", "image": "app"}]}}
+    job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "job"}, "spec": {"template": pod} | policy}
+    assert "DisruptionTarget" in kube.kubectl("create", "--dry-run=server", "-f-", "-ojson", stdin=json.dumps(job))
 
 
-def hung_job() -> None:
-    page = "docs/guides/hangs.md"
-    run("docs/guides/add-fusebox.md", "kubectl label", "labeled")
-    spec = {"selector": {"matchLabels": {"app": "trainer"}}, "minMembers": 3}
-    cluster.apply(
-        {"apiVersion": "fusebox.dev/v1alpha1", "kind": "FailureGroup", "metadata": {"name": "trainer"}, "spec": spec},
-        namespace="ml",
-    )
-    deploy("trainer", "/var/run/fusebox/bin/fusebox-run", "--", "/usr/bin/python3", "-c", RING)
-    patch_group(page, "ml", "trainer")
-    becomes(
-        "kubectl -n ml get fgrp trainer -o jsonpath='{.status.conditions[?(@.type==\"ApplicationProgressing\")].status}'",
-        "True",
-    )
-    becomes("kubectl -n ml exec deploy/trainer -c app -- cat /var/run/fusebox/trainer/fuse", "Intact")
-    kubectl("-n", "ml", "exec", "deploy/trainer", "-c", "app", "--", "touch", "/dev/shm/hang")
-    shown = re.sub(
-        r"trainer\\-#", r"trainer-\\S+", re.sub(r"\d+", "#", re.escape(printed(page, "MemberHangs:")))
-    ).replace("#", r"\d+")
-    becomes(
-        printed(page, "$ kubectl fusebox why").removeprefix("$ ") + " -n ml",
-        printed(page, "whether the job") + r"\s+" + shown,
-    )
-    kubectl("-n", "ml", "exec", "deploy/trainer", "-c", "app", "--", "busybox", "killall", "-9", "python3")
-    becomes("kubectl fusebox cost -n ml", r"trainer[^\n]*[1-9]")
+@pytest.mark.usefixtures("busybox")
+def test_guides_add_the_agent_and_a_check_to_a_deployment_and_curl_sees_the_check_fail(kube):
+    page, api = Page(kube, "docs/guides/add-fusebox.md"), Page(kube, "docs/reference/agent-api.md")
+    kube.install()
+    kube.kubectl("create", "namespace", "ml")
+    deploy(kube, "train", "sh", "-c", "cd /dev/shm; touch healthz; exec /usr/bin/python3 -m http.server 8080")
+    assert "patched" in page.run(SNIPPET)
+    assert "created" in page.run("echo")
+    assert "condition met" in page.run("kubectl -n ml wait")
+    await_rollout(kube, "ml", "train")
+    assert "patched" in Page(kube, "docs/guides/application-checks.md").patch_group("train")
+
+    until_prints(kube, "kubectl -n ml get pods --no-headers | wc -l", r"\A3\n")
+    pod = kube.kubectl("-n", "ml", "get", "pods", "--output=name").split()[0]
+    inside = f"kubectl -n ml exec {pod} -c app -- "
+    group = json.loads(api.run("curl http", prefix=inside))
+    assert "ml/train" in group.values()
+    assert "train" in kube.output("sh", "-c", inside + "curl -fs -X POST http://127.0.0.1:7117/v1/groups/train/signal")
+    until("the next epoch", lambda: json.loads(api.run("curl http", prefix=inside))["epoch"] > group["epoch"])
+    until_prints(kube, f"kubectl -n ml logs {pod} -c app", '/healthz HTTP/1.1" 200')
+
+    follow = ["timeout", str(WAIT_SECONDS), *inside.split(), *api.printed("curl -N http").split()]
+    with subprocess.Popen(follow, env=kube.environment, stdout=subprocess.PIPE, text=True) as stream:
+        try:
+            assert "event: snapshot\n" in stream.stdout
+            kube.output(*inside.split(), "rm", "/dev/shm/healthz")
+            assert "event: fuse-burnt\n" in stream.stdout
+            assert any("ApplicationFailed" in line for line in stream.stdout)
+        finally:
+            stream.terminate()
 
 
-def operate(recent: bool) -> None:
-    page = "docs/operate/stop.md"
-    if recent:
-        run(page, "kubectl fusebox pause", "trainer")
-        becomes("kubectl fusebox resume --all", "trainer")
-        run(page, "kubectl -n NAMESPACE", "patched", NAMESPACE="ml", NAME="trainer")
-    kubectl("delete", "namespace", "ml", "--wait=false")
-    run("docs/operate/tenants.md", "helm upgrade", "STATUS: deployed")
-    run("docs/operate/sizing.md", "helm upgrade", "STATUS: deployed")
-    run("docs/operate/upgrade.md", "helm upgrade", "STATUS: deployed", TAG="0.2.0")
-    becomes("kubectl -n fusebox-system rollout status deployment/fusebox-operator", "successfully")
-    run(page, "kubectl -n fusebox-system scale", "scaled")
-    for start in [
-        "helm uninstall",
-        "kubectl delete customresourcedefinition",
-        "kubectl delete configmaps",
-        "kubectl delete namespace",
-    ]:
-        run("docs/operate/uninstall.md", start)
+@pytest.mark.usefixtures("busybox")
+def test_hangs_guide_names_the_hung_member_as_printed_and_cost_counts_the_restart(kube):
+    if kube.minor_version() < 36:
+        pytest.skip("injection by label needs Kubernetes 1.36")
+    page, inside = Page(kube, "docs/guides/hangs.md"), "kubectl -n ml exec deploy/trainer -c app -- "
+    kube.install()
+    kube.kubectl("create", "namespace", "ml")
+    assert "labeled" in Page(kube, "docs/guides/add-fusebox.md").run("kubectl label")
+    kube.apply("ml", failure_group("trainer", selector={"matchLabels": {"app": "trainer"}}, minMembers=3))
+    deploy(kube, "trainer", "/var/run/fusebox/bin/fusebox-run", "--", "/usr/bin/python3", "-c", RING)
+    assert "patched" in page.patch_group("trainer")
+    kube.kubectl("-n", "ml", "wait", "fgrp/trainer", "--for=condition=ApplicationProgressing", TIMEOUT)
+    until_prints(kube, inside + "cat /var/run/fusebox/trainer/fuse", "Intact")
+
+    kube.output(*inside.split(), "touch", "/dev/shm/hang")
+    # The numbers and the pod's name differ from those on the page.
+    report = re.sub(r"\d+", r"\\d+", re.escape(page.printed("MemberHangs:"))).replace(r"trainer\-\d+", r"trainer-\S+")
+    why = page.printed("$ kubectl fusebox why").removeprefix("$ ")
+    until_prints(kube, f"{why} -n ml", page.printed("whether the job") + r"\s+" + report)
+
+    kube.run(*inside.split(), "busybox", "killall", "-9", "python3")
+    until_prints(kube, "kubectl fusebox cost -n ml", r"ml/trainer +[1-9]")
 
 
-def without_helm() -> None:
-    page = "docs/start/install.md"
-    run(page, "kubectl apply --server-side", "serverside-applied")
-    becomes("kubectl -n fusebox-system rollout status deployment/fusebox-operator", "successfully")
-    run(page, "sed", "job.batch/ranks created")
-    becomes("kubectl -n fusebox-run wait --for=condition=Ready failuregroup/ranks", "condition met")
-    kubectl("delete", "namespace", "fusebox-run")
-    kubectl("delete", "-f", str(ROOT / "deploy/fusebox.yaml"))
+def test_emergency_stop_pauses_with_and_without_the_plugin_and_stops_the_operator(kube):
+    def pauses():
+        return kube.get("-n", "ml", "fgrp/trainer")["spec"]["remediation"]["pauseRequests"]
+
+    page = Page(kube, "docs/operate/stop.md")
+    kube.install()
+    kube.kubectl("create", "namespace", "ml")
+    kube.apply("ml", failure_group("trainer", selector={"matchLabels": {"app": "trainer"}}))
+    assert "trainer" in page.run("kubectl fusebox pause")
+    assert len(pauses()) == 1
+    assert "trainer" in kube.kubectl("fusebox", "resume", "--all")
+    assert pauses() == []
+    assert "patched" in page.run("kubectl -n NAMESPACE", NAMESPACE="ml", NAME="trainer")
+    assert len(pauses()) == 1
+    assert "scaled" in page.run("kubectl -n fusebox-system scale")
 
 
-def main() -> None:
-    if sys.argv[1:]:
-        print(__doc__, end="")
-        return
-    cluster.begin()
-    os.environ["PATH"] += os.pathsep + str(ROOT / "deploy")
-    recent = int(json.loads(kubectl("get", "--raw", "/version"))["minor"]) >= 36
-    readme()
-    repairs(recent)
-    own_workload()
-    if recent:
-        hung_job()
-    operate(recent)
-    without_helm()
-    print(f"{sum(results)} passed, {results.count(False)} failed")
-    sys.exit(not all(results))
+@pytest.mark.parametrize("name", ["tenants", "sizing", "upgrade"])
+def test_printed_helm_upgrade_leaves_a_ready_operator(kube, version, name):
+    kube.install()
+    assert DEPLOYED in Page(kube, f"docs/operate/{name}.md").run("helm upgrade fusebox helm/fusebox", TAG=version)
+    await_rollout(kube, "fusebox-system", "fusebox-operator")
 
 
-if __name__ == "__main__":
-    main()
+def test_uninstall_page_removes_the_operator_its_namespace_and_the_definition(kube):
+    page = Page(kube, "docs/operate/uninstall.md")
+    kube.install()
+    page.run("helm uninstall")
+    for kind in ("customresourcedefinition", "configmaps", "namespace"):
+        page.run(f"kubectl delete {kind}")
+    assert "namespace/fusebox-system" not in kube.namespaces()
+    assert "fusebox" not in kube.kubectl("get", "customresourcedefinitions,clusterroles", "--output=name")
+
+
+def test_install_page_without_helm_runs_the_sample_without_the_restart_rule(kube):
+    page = Page(kube, "docs/start/install.md")
+    assert "serverside-applied" in page.run("kubectl apply --server-side", prefix="cd deploy; ")
+    await_rollout(kube, "fusebox-system", "fusebox-operator")
+    assert "job.batch/ranks created" in page.run("sed")
+    kube.kubectl("-n", "fusebox-run", "wait", "--for=condition=Ready", "failuregroup/ranks", TIMEOUT)
