@@ -82,6 +82,7 @@ def test_third_party_notices_name_go_and_every_library_of_the_agent(agent_progra
     assert libraries
     assert [name for name in libraries if not name.startswith(tuple(listed))] == []
     assert "The Go Authors" in notices
+    assert "Protocol Buffers" in notices
 
 
 def test_agent_prints_its_version_and_nothing_on_standard_error(agent_program, version):
@@ -208,7 +209,7 @@ def install_chart(in_release, version):
 
 @pytest.mark.parametrize("name", ["agent", "operator", "sample"])
 def test_image_archive_loads_into_the_nodes_under_its_default_name(release, root, cluster, version, name):
-    loaded = run(root / "fusebox", "cluster", "load", f"{name}-image.tar", cwd=release)
+    loaded = run(root / "fusebox", "cluster", "load", release / f"{name}-image.tar")
     assert loaded.stdout.endswith(f"fusebox/{name}:{version}\n")
 
 

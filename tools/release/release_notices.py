@@ -50,6 +50,10 @@ def licence_files() -> Iterator[tuple[str, str]]:
         with zipfile.ZipFile(jars[name]) as jar:
             for entry in filter(LICENCE_FILE.fullmatch, sorted(jar.namelist())):
                 yield f"{name}, {entry}", jar.read(entry).decode(errors="replace")
+            if name.startswith("protobuf-java-"):
+                # This jar has its licence only as the first comment of each source file.
+                comment = jar.read("google/protobuf/any.proto").decode().partition("\n\n")[0]
+                yield name, re.sub(r"(?m)^// ?", "", comment)
 
 
 def third_party_notices() -> str:
