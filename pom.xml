@@ -479,6 +479,10 @@
         <version>3.5.4</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
+          <!-- The deadline of every test, setup and teardown method that has no @Timeout. -->
+          <properties>
+            <configurationParameters>junit.jupiter.execution.timeout.default=15m</configurationParameters>
+          </properties>
           <!-- What a fuzzer needs; kept inputs run without its instrumentation. testing/fuzz/run turns that on. -->
           <argLine>-XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
