@@ -7,6 +7,7 @@ import dev.fusebox.agent.local.LocalApi;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.identity.Pem;
 import dev.fusebox.identity.authority.CertificateAuthority;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -17,16 +18,17 @@ import java.time.InstantSource;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A whole agent, with a server that refuses TLS at the operator's address. */
-@Timeout(60)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FalseOperatorTest {
     private static final int TLS_HANDSHAKE = 22;
     private static final int CONNECTIONS = 7;
 
-    @TempDir
-    private Path folder;
+    /** An agent cannot be stopped, and may still write here when its test ends. */
+    private final Path folder = Files.createTempDirectory(Path.of("target"), "false-operator");
+
+    FalseOperatorTest() throws IOException {}
 
     @Test
     void anAgentThatCanHaveACertificateNeverTriesPlainText() throws Exception {

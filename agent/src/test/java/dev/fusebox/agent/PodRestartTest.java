@@ -20,6 +20,7 @@ import dev.fusebox.proto.v1.Roster;
 import dev.fusebox.proto.v1.RosterMember;
 import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,6 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A whole agent and a fake operator: the messages between them until the agent exits to restart its pod. */
 @Timeout(60)
@@ -38,8 +38,8 @@ class PodRestartTest {
     private static final GroupEpoch G =
             GroupEpoch.newBuilder().setGroup("team/g").setEpoch(1).build();
 
-    @TempDir
-    Path folder;
+    /** An agent cannot be stopped, and may still write here when its test ends. */
+    private final Path folder = Files.createTempDirectory(Path.of("target"), "pod-restart");
 
     private final TestOperator operator = new TestOperator(0);
     private final CountDownLatch ended = new CountDownLatch(1);

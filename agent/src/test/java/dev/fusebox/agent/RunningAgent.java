@@ -18,10 +18,16 @@ final class RunningAgent {
     /** Only a guard against a test that hangs. */
     private static final int GUARD_MILLISECONDS = 20_000;
 
-    private final int localPort = freePort();
-    final int healthPort = freePort();
+    private final int localPort;
+    final int healthPort;
 
     RunningAgent(String podAddress, String... arguments) throws Exception {
+        // Both sockets are open at once, so that the ports differ.
+        try (ServerSocket local = onFreePort();
+                ServerSocket health = onFreePort()) {
+            localPort = local.getLocalPort();
+            healthPort = health.getLocalPort();
+        }
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--insecure", "--peer-port=0", "--local-port=" + localPort, "--health-port=" + healthPort));
         AgentOptions options = new AgentOptionsParser(new CommandLineArguments(all.toArray(String[]::new)))
@@ -53,10 +59,8 @@ final class RunningAgent {
         return events;
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
+    private static ServerSocket onFreePort() throws IOException {
+        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
     /** The response to one request to 127.0.0.1, read line by line. */

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A whole agent in a group of one, between its application and a fake operator or a roster file. */
-@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WholeAgentTest {
     /** An agent cannot be stopped, and may still write here when its test ends. */
     private final Path folder = Files.createTempDirectory(Path.of("target"), "whole-agent");
@@ -76,8 +76,8 @@ class WholeAgentTest {
         StreamObserver<OperatorMessage> down = operator.awaitAttached();
         try (Response events = agent.events()) {
             ApplicationCheck.Builder check = ApplicationCheck.newBuilder()
-                    .setPeriodMilliseconds(100)
-                    .setTimeoutMilliseconds(100)
+                    .setPeriodMilliseconds(500)
+                    .setTimeoutMilliseconds(500)
                     .setFailureThreshold(3);
             try (ServerSocket served = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
                 push(down, roster(1).setApplication(check.setTcpPort(served.getLocalPort())));

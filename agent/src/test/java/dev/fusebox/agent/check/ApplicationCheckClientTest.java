@@ -6,6 +6,7 @@ import dev.fusebox.agent.peer.LoopThread;
 import dev.fusebox.agent.pod.ApplicationCheck;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -29,9 +30,13 @@ class ApplicationCheckClientTest {
     }
 
     private boolean runCheck(ApplicationCheck.Kind kind) throws Exception {
+        return runCheck(kind, 20_000);
+    }
+
+    private boolean runCheck(ApplicationCheck.Kind kind, int timeoutMillis) throws Exception {
         CompletableFuture<Boolean> healthy = new CompletableFuture<>();
         ApplicationCheckClient looks = new ApplicationCheckClient(loop.eventLoop());
-        loop.run(() -> looks.start(kind, 1_000, healthy::complete));
+        loop.run(() -> looks.start(kind, timeoutMillis, healthy::complete));
         return healthy.get(30, TimeUnit.SECONDS);
     }
 
@@ -67,19 +72,22 @@ class ApplicationCheckClientTest {
 
     @Test
     void nobodyThereIsAMiss() throws Exception {
-        int port = application.getLocalPort();
-        application.close();
-        assertThat(runCheck(new ApplicationCheck.TcpPort(port))).isFalse();
-        assertThat(runCheck(new ApplicationCheck.HttpGet("/", port))).isFalse();
-        assertThat(runCheck(new ApplicationCheck.GrpcPort(port))).isFalse();
+        // A bound socket that does not listen keeps other processes off the port.
+        try (Socket reserved = new Socket()) {
+            reserved.bind(new InetSocketAddress("127.0.0.1", 0));
+            int port = reserved.getLocalPort();
+            assertThat(runCheck(new ApplicationCheck.TcpPort(port))).isFalse();
+            assertThat(runCheck(new ApplicationCheck.HttpGet("/", port))).isFalse();
+            assertThat(runCheck(new ApplicationCheck.GrpcPort(port))).isFalse();
+        }
     }
 
     /** The server accepts and stays silent, as the kernel does for a stalled process. */
     @Test
     void silenceIsAMissAtTheTimeout() throws Exception {
-        assertThat(runCheck(new ApplicationCheck.HttpGet("/", application.getLocalPort())))
+        assertThat(runCheck(new ApplicationCheck.HttpGet("/", application.getLocalPort()), 1_000))
                 .isFalse();
-        assertThat(runCheck(new ApplicationCheck.GrpcPort(application.getLocalPort())))
+        assertThat(runCheck(new ApplicationCheck.GrpcPort(application.getLocalPort()), 1_000))
                 .isFalse();
     }
 }

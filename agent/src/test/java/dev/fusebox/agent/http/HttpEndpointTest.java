@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HttpEndpointTest {
     private static final String ASK = "GET /prestop HTTP/1.1\r\nHost: a\r\n\r\n";
     private static final StreamingBody.Listener UNCONCERNED = new StreamingBody.Listener() {

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LocalApiTest {
     private static final MemberId SELF = new MemberId("m0");
     private static final GroupEpoch G = new GroupEpoch("team/trainer", 4);

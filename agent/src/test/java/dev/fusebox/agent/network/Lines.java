@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -44,7 +45,9 @@ final class Lines {
 
     /** Waits for the end of the stream. */
     void awaitEnd() throws InterruptedException {
-        reader.join();
+        if (!reader.join(Duration.ofNanos(HANG_NANOS))) {
+            throw new AssertionError("the stream did not end in a minute; its lines were " + all());
+        }
     }
 
     private void read(InputStream in) {

@@ -32,6 +32,7 @@ class SixAgentsIT {
     }
 
     @BeforeEach
+    @Timeout(180)
     void startAgents() throws IOException, InterruptedException {
         AgentGroup group = new AgentGroup(HOME, network, MEMBERS, folder);
         epoch = group.formEpoch();

@@ -101,8 +101,13 @@ final class TestNetwork implements AutoCloseable {
 
     static void run(List<String> command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        // The output is small enough to wait in the pipe.
+        if (!process.waitFor(60, TimeUnit.SECONDS)) {
+            process.destroyForcibly();
+            throw new AssertionError(String.join(" ", command) + " did not end in a minute");
+        }
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
+        if (process.exitValue() != 0) {
             throw new AssertionError(String.join(" ", command) + " (needs root, iproute2 and nftables): " + output);
         }
     }

@@ -22,7 +22,6 @@ import dev.fusebox.identity.Credential;
 import dev.fusebox.identity.SpiffeId;
 import dev.fusebox.identity.authority.CertificateAuthority;
 import dev.fusebox.proto.v1.OperatorMessage;
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -66,15 +65,15 @@ class AgentHeap {
     @Test
     @Timeout(600)
     void measure(@TempDir Path folder) throws Exception {
-        int localPort;
-        try (ServerSocket free = new ServerSocket(0)) {
-            localPort = free.getLocalPort();
-        }
         try (loop;
                 TestOperator operator = new TestOperator(0)) {
+            int localPort;
+            try (ServerSocket free = new ServerSocket(0)) {
+                localPort = free.getLocalPort();
+            }
             Process agent = start(folder, operator, localPort);
             try {
-                StreamObserver<OperatorMessage> down = attached(operator);
+                StreamObserver<OperatorMessage> down = operator.awaitAttached();
                 for (String step : System.getProperty("sizes", "1x8").split(",", -1)) {
                     String[] countAndSize = step.split("x", -1);
                     for (int i = 0; i < Integer.parseInt(countAndSize[0]); i++) {
@@ -93,16 +92,6 @@ class AgentHeap {
                 System.out.println(Files.readString(folder.resolve("log")));
             }
         }
-    }
-
-    /** Returns the stream with the hello. On a busy machine the agent gives up its first attempts. */
-    private static StreamObserver<OperatorMessage> attached(TestOperator operator) throws InterruptedException {
-        operator.next();
-        StreamObserver<OperatorMessage> down = operator.awaitAttached();
-        while (((ServerCallStreamObserver<OperatorMessage>) down).isCancelled()) {
-            down = operator.awaitAttached();
-        }
-        return down;
     }
 
     private void report(String step, Process agent, int localPort) throws Exception {

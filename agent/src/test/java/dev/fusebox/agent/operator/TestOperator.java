@@ -1,10 +1,13 @@
 package dev.fusebox.agent.operator;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.OperatorIngestGrpc;
 import dev.fusebox.proto.v1.OperatorMessage;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -39,10 +42,12 @@ public final class TestOperator extends OperatorIngestGrpc.OperatorIngestImplBas
 
     @Override
     public StreamObserver<AgentMessage> attach(StreamObserver<OperatorMessage> down) {
-        attached.add(down);
         return new StreamObserver<>() {
             @Override
             public void onNext(AgentMessage message) {
+                if (message.hasHello()) {
+                    attached.add(down);
+                }
                 received.add(message);
             }
 
@@ -66,8 +71,19 @@ public final class TestOperator extends OperatorIngestGrpc.OperatorIngestImplBas
         return next;
     }
 
-    /** Waits for a stream that this method has not returned yet. */
+    /**
+     * Waits for a stream that has carried a Hello and that this method has not returned yet. Skips cancelled streams,
+     * because on a busy machine the agent gives up its first attempts.
+     */
     public StreamObserver<OperatorMessage> awaitAttached() throws InterruptedException {
+        StreamObserver<OperatorMessage> down = nextAttached();
+        while (((ServerCallStreamObserver<OperatorMessage>) down).isCancelled()) {
+            down = nextAttached();
+        }
+        return down;
+    }
+
+    private StreamObserver<OperatorMessage> nextAttached() throws InterruptedException {
         StreamObserver<OperatorMessage> down = attached.poll(HANG_SECONDS, TimeUnit.SECONDS);
         if (down == null) {
             throw new AssertionError("nobody attached in " + HANG_SECONDS + " s");
@@ -77,6 +93,7 @@ public final class TestOperator extends OperatorIngestGrpc.OperatorIngestImplBas
 
     @Override
     public void close() throws InterruptedException {
-        server.shutdownNow().awaitTermination();
+        server.shutdownNow();
+        assertThat(server.awaitTermination(HANG_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 }

@@ -35,6 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,8 @@ class BadInputTest {
     void close() throws Exception {
         peer.close();
         thread.run(transport::close);
-        server.shutdownNow().awaitTermination();
+        server.shutdownNow();
+        assertThat(server.awaitTermination(30, TimeUnit.SECONDS)).isTrue();
         thread.close();
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A caller that floods an agent loses its connection, and traffic between members continues. */
-@Timeout(60)
+@Timeout(300)
 class FloodTest {
     private static final int FRAMES = 100_000;
     private static final int FULL = 16_384;

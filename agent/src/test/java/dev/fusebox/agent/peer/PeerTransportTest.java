@@ -11,7 +11,9 @@ import dev.fusebox.core.message.ProbeReplyProof;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
@@ -101,15 +103,16 @@ class PeerTransportTest {
 
     @Test
     void whereNobodyListensADialEndsInABrokenStreamAndAProbeIsRefused() throws Exception {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
-        a.loop.run(() -> a.transport.dial(B, "127.0.0.1:" + port));
-        assertThat(a.inputs.next()).isEqualTo(new Input.StreamClosed(B));
+        // A bound socket that does not listen keeps other processes off the port.
+        try (Socket reserved = new Socket()) {
+            reserved.bind(new InetSocketAddress("127.0.0.1", 0));
+            String address = "127.0.0.1:" + reserved.getLocalPort();
+            a.loop.run(() -> a.transport.dial(B, address));
+            assertThat(a.inputs.next()).isEqualTo(new Input.StreamClosed(B));
 
-        a.loop.run(() -> a.transport.sendFreshProbe("127.0.0.1:" + port, query(5), SECOND));
-        assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeRefused(B, 5));
+            a.loop.run(() -> a.transport.sendFreshProbe(address, query(5), SECOND));
+            assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeRefused(B, 5));
+        }
     }
 
     @Test
@@ -142,10 +145,11 @@ class PeerTransportTest {
         b.loop.eventLoop().execute(() -> awaitUninterruptibly(processor));
         for (int nonce = 1; nonce <= 3; nonce++) {
             long asked = nonce;
-            a.loop.run(() -> a.transport.sendFreshProbe(b.address(), query(asked), SECOND / 10));
+            a.loop.run(() -> a.transport.sendFreshProbe(b.address(), query(asked), SECOND));
             assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeAccepted(B, nonce));
         }
-        a.loop.eventLoop().schedule(processor::countDown, 200, TimeUnit.MILLISECONDS);
+        // The reply must come after the timeout of the probes.
+        a.loop.eventLoop().schedule(processor::countDown, 1_100, TimeUnit.MILLISECONDS);
 
         answer(1);
         assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeAnswered(B, reply(1)));

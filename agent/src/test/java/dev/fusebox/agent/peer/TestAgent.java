@@ -1,5 +1,7 @@
 package dev.fusebox.agent.peer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.core.message.Message;
@@ -9,6 +11,7 @@ import io.grpc.Server;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -71,7 +74,7 @@ final class TestAgent implements AutoCloseable {
     public void close() throws Exception {
         loop.run(transport::close);
         server.shutdownNow();
-        server.awaitTermination();
+        assertThat(server.awaitTermination(30, TimeUnit.SECONDS)).isTrue();
         loop.close();
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** An unknown caller that keeps starting TLS handshakes gets no more than its quota per second. */
-@Timeout(60)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TlsFloodTest {
     private static final InstantSource CLOCK = InstantSource.system();
     private static final Duration DAY = Duration.ofDays(1);

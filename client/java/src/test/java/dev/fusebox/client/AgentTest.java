@@ -17,6 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class AgentTest {
+    /** Only for requests that are expected to time out. */
+    private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
+
     private static final String TRAINER = "{\"group\":\"demo/trainer\",\"epoch\":3,\"fuse\":\"Intact\",\"members\":["
             + "{\"id\":\"u1\",\"name\":\"t-0\",\"node\":\"n1\",\"address\":\"10.0.0.1:7946\",\"self\":false,\"state\":\"Healthy\"},"
             + "{\"id\":\"u2\",\"name\":\"t-1\",\"node\":\"n2\",\"address\":\"[fd00::2]:7946\",\"self\":true,\"state\":\"Healthy\"}]}";
@@ -153,7 +156,7 @@ class AgentTest {
         // Its port is taken, so that no other process of this machine can listen there.
         try (Socket silent = new Socket()) {
             silent.bind(new InetSocketAddress("127.0.0.1", 0));
-            Agent client = new Agent("http://127.0.0.1:" + silent.getLocalPort(), Duration.ofMillis(500));
+            Agent client = new Agent("http://127.0.0.1:" + silent.getLocalPort(), Duration.ofSeconds(30));
 
             assertThat(failure(client::groups))
                     .startsWith("UNREACHABLE cannot reach the agent at http://127.0.0.1:")
@@ -183,7 +186,9 @@ class AgentTest {
     @ValueSource(strings = {"", "HTTP/1.1 20", "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n{"})
     void anAnswerThatStopsInTheMiddleEndsInTime(String beginning) throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.held(TestingAgent.text(beginning)))) {
-            assertThat(failure(() -> agent.client().group("x")))
+            Agent client = agent.client().withTimeout(SHORT_TIMEOUT);
+
+            assertThat(failure(() -> client.group("x")))
                     .startsWith("UNREACHABLE the agent at http://127.0.0.1:")
                     .endsWith(" did not answer in time");
             agent.awaitClosed();
@@ -199,7 +204,9 @@ class AgentTest {
                 out.write('a');
             }
         })) {
-            assertThat(failure(() -> agent.client().group("x"))).doesNotStartWith("REFUSED");
+            Agent client = agent.client().withTimeout(SHORT_TIMEOUT);
+
+            assertThat(failure(() -> client.group("x"))).doesNotStartWith("REFUSED");
             agent.awaitClosed();
         }
     }

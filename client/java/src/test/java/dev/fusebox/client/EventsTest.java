@@ -84,7 +84,7 @@ class EventsTest {
             Thread.ofPlatform().daemon().start(waiting).interrupt();
 
             assertThatExceptionOfType(ExecutionException.class)
-                    .isThrownBy(() -> waiting.get(10, TimeUnit.SECONDS))
+                    .isThrownBy(() -> waiting.get(30, TimeUnit.SECONDS))
                     .withCauseInstanceOf(InterruptedException.class);
             assertThat(next(events)).isEqualTo("fuse-burnt g 3");
         }

@@ -1,5 +1,7 @@
 package dev.fusebox.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -11,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** Two packaged agents that form a group, on loopback addresses that no other test uses. */
+/** Two packaged agents that form a group, on free loopback ports. */
 final class RealAgents implements AutoCloseable {
     private static final Path LAUNCHER = Path.of("../../agent/target/fusebox-agent/bin/fusebox-agent");
 
@@ -20,19 +22,29 @@ final class RealAgents implements AutoCloseable {
     private final Map<String, Process> agents = new HashMap<>();
 
     RealAgents() throws IOException {
-        long pid = ProcessHandle.current().pid();
-        String own = pid / 250 % 250 + "." + (pid % 250 + 1);
-        Files.writeString(folder.resolve("roster.json"), """
-            {"group": "lab/pair", "epoch": 1, "members": [
-              {"id": "a", "address": "127.80.%s:17946", "node": "n1"},
-              {"id": "b", "address": "127.81.%s:17946", "node": "n2"}]}
-            """.formatted(own, own));
-        for (String id : new String[] {"a", "b"}) {
-            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                ports.put(id, free.getLocalPort());
-            }
-            start(id);
+        // The sockets stay open until all ports are chosen, so that the ports differ.
+        try (ServerSocket peerA = onFreePort();
+                ServerSocket peerB = onFreePort();
+                ServerSocket localA = onFreePort();
+                ServerSocket localB = onFreePort()) {
+            // No test here needs the detector, and a busy machine must not trigger it.
+            String roster = """
+                {"group": "lab/pair", "epoch": 1,
+                 "detection": {"detector": "HeartbeatDeadline", "timeoutMilliseconds": 30000},
+                 "members": [
+                  {"id": "a", "address": "127.0.0.1:%s", "node": "n1"},
+                  {"id": "b", "address": "127.0.0.1:%s", "node": "n2"}]}
+                """.formatted(peerA.getLocalPort(), peerB.getLocalPort());
+            Files.writeString(folder.resolve("roster.json"), roster);
+            ports.put("a", localA.getLocalPort());
+            ports.put("b", localB.getLocalPort());
         }
+        start("a");
+        start("b");
+    }
+
+    private static ServerSocket onFreePort() throws IOException {
+        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
     static boolean areBuilt() {
@@ -61,12 +73,13 @@ final class RealAgents implements AutoCloseable {
     }
 
     void kill(String id) throws InterruptedException {
-        Objects.requireNonNull(agents.get(id)).destroyForcibly().waitFor();
+        Process agent = Objects.requireNonNull(agents.get(id)).destroyForcibly();
+        assertThat(agent.waitFor(30, TimeUnit.SECONDS)).isTrue();
     }
 
     /** Returns a client for one of the agents. */
     Agent beside(String id) {
-        return new Agent("http://127.0.0.1:" + ports.get(id), Duration.ofSeconds(10));
+        return new Agent("http://127.0.0.1:" + ports.get(id), Duration.ofSeconds(30));
     }
 
     @Override

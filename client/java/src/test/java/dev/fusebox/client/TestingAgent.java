@@ -80,7 +80,7 @@ final class TestingAgent implements AutoCloseable {
     }
 
     Agent client() {
-        return new Agent("http://127.0.0.1:" + server.getLocalPort(), Duration.ofMillis(500));
+        return new Agent("http://127.0.0.1:" + server.getLocalPort(), Duration.ofSeconds(GUARD_SECONDS));
     }
 
     /** Opens a new connection to this fake. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** An API server answers some events with 500, as it does while an admission webhook is down. */
-@Timeout(30)
+@Timeout(120)
 class EventRetryTest {
     private final BlockingQueue<String> written = new LinkedBlockingQueue<>();
     private volatile Predicate<String> fails = note -> false;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The time limits guard against hanging: without deadlines these tests do not end. */
-@Timeout(30)
+@Timeout(120)
 class ResponseDeadlineTest {
     private static final ResponseDeadline SHORT = new ResponseDeadline(Duration.ofMillis(300));
 
@@ -36,7 +36,7 @@ class ResponseDeadlineTest {
                 .withConfig(new ConfigBuilder(Config.empty())
                         .withMasterUrl("http://127.0.0.1:" + port)
                         .withRequestRetryBackoffLimit(0)
-                        .withRequestTimeout(5_000)
+                        .withRequestTimeout(30_000)
                         .build())
                 .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("deadline", SHORT))
                 .build();

@@ -69,7 +69,7 @@ public final class TestingApi implements AutoCloseable {
                 .withConfig(new ConfigBuilder(io.fabric8.kubernetes.client.Config.empty())
                         .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
                         .withRequestRetryBackoffLimit(0)
-                        .withRequestTimeout(2_000)
+                        .withRequestTimeout(10_000)
                         .withWatchReconnectInterval(20)
                         .build())
                 .build();

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Agents may fill so much of it and no more; what Kubernetes says always finds room. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WorkQueueTest {
     private final WorkQueue inbox = new WorkQueue(Duration.ZERO);
 
@@ -38,7 +41,7 @@ class WorkQueueTest {
         FutureTask<Boolean> accepted = new FutureTask<>(() -> queue.submitFromAgent(() -> {}));
         Thread agent = Thread.ofPlatform().daemon().start(accepted);
         while (agent.isAlive() && agent.getState() != Thread.State.TIMED_WAITING) {
-            Thread.onSpinWait();
+            LockSupport.parkNanos(1_000_000);
         }
         assertThat(accepted.isDone()).isFalse();
         queue.take(0).forEach(Runnable::run);
