@@ -27,7 +27,10 @@
     <module>operator</module>
     <module>client/java</module>
     <module>testing/sample</module>
+    <module>testing/cluster/harness</module>
     <module>testing/e2e</module>
+    <module>testing/compat</module>
+    <module>testing/measure</module>
     <module>testing/measure/load</module>
     <module>lab/world</module>
   </modules>

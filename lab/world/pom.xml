@@ -42,7 +42,7 @@
     <!-- The rules that say which actions are wrong. -->
     <dependency>
       <groupId>dev.fusebox</groupId>
-      <artifactId>fusebox-e2e</artifactId>
+      <artifactId>fusebox-harness</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

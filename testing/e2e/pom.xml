@@ -11,7 +11,7 @@
   </parent>
   <artifactId>fusebox-e2e</artifactId>
   <name>Fusebox end to end</name>
-  <description>The demo, and tests of the whole on a real cluster: what users see, from the outside.</description>
+  <description>End-to-end tests on the embedded cluster.</description>
 
   <properties>
     <fusebox.e2e.groups/>
@@ -20,39 +20,10 @@
 
   <dependencies>
     <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-client-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-client</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-httpclient-vertx</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-httpclient-jdk</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <scope>runtime</scope>
+      <groupId>dev.fusebox</groupId>
+      <artifactId>fusebox-harness</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
@@ -63,27 +34,18 @@
 
   <build>
     <plugins>
-      <!-- The demo runs from its jars, without Maven. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>run-from-jars</id>
-            <phase>package</phase>
-            <goals><goal>copy-dependencies</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <includeScope>runtime</includeScope>
-            </configuration>
-          </execution>
-        </executions>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- On the embedded cluster, which must be up with the images loaded: ./fusebox test sees to that. -->
+    <!-- Starts the embedded cluster, which needs root. Build the images first, with ./fusebox images. -->
     <profile>
       <id>e2e</id>
       <build>
@@ -111,7 +73,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Ten minutes of idling and the like; their numbers go to docs/develop/figures.md. -->
+    <!-- The tests that take minutes or need an idle machine. -->
     <profile>
       <id>e2e-long</id>
       <properties>

@@ -1,50 +1,66 @@
 # Sourced after java.sh: builds what is missing or older than its sources.
 # shellcheck shell=sh disable=SC2154
 
-# is_built STAMP PATH...: whether no file below the paths, tests aside, has changed since the stamp was set.
+# The folders that the agent is built from. The root pom, which holds the version, counts for every build.
+agent_sources="proto core identity agent"
+
+# is_built STAMP PATH...: whether no source below the paths is newer than the stamp. Tests and pages do not count.
 is_built() {
   stamp=$1
   shift
-  [ -f "$stamp" ] && [ -z "$(cd "$root" && find pom.xml "$@" -name target -prune -o -path '*/src/test' -prune -o -type f -newer "$stamp" -print 2>/dev/null | head -n 1)" ]
+  [ -f "$stamp" ] && [ -z "$(cd "$root" && find pom.xml "$@" \
+    \( -name target -o -name __pycache__ -o -name '*.md' -o -path '*/src/test' \) -prune \
+    -o -type f -newer "$stamp" -print -quit 2>/dev/null)" ]
 }
 
-# build WHAT MODULE[,MODULE] SOURCE...: packages the modules if a source has changed. The first module holds the stamp.
+# build WHAT MODULE[,MODULE] SOURCES: packages the modules if one of the sources, a list of paths, has changed. The
+# first module holds the stamp.
 build() {
   what=$1 modules=$2
-  shift 2
-  is_built "$root/${modules%%,*}/target/built" "$@" && return
+  # shellcheck disable=SC2086 # several paths
+  is_built "$root/${modules%%,*}/target/built" $3 && return
   step "building $what"
+  # The jars of another version would otherwise stay on the class path.
+  for module in $(echo "$modules" | tr , ' '); do
+    [ ! -d "$root/$module/target" ] ||
+      find "$root/$module/target" -name 'fusebox-*.jar' ! -name "*-$("$root/tools/version").jar" -delete
+  done
   begun=$(mktemp)
   maven -Pquick -pl "$modules" -am -Dmaven.test.skip=true package >&2 || fail "the build failed; the reason is above"
   mv "$begun" "$root/${modules%%,*}/target/built"
 }
 
-build_e2e() {
-  build "the demo's program" testing/e2e testing/e2e
+# build_with_harness WHAT MODULE: a module that needs nothing but the test harness.
+build_with_harness() {
+  build "$1" "$2" "testing/cluster/harness $2/pom.xml $2/src"
 }
 
 build_lab() {
-  build "the lab" lab core lab
+  build "the lab" lab "core lab/pom.xml lab/src"
 }
 
-# build_agent: the agent that runs outside of Kubernetes, in agent/target/fusebox-agent. A build of the images makes it too.
+# build_agent: the agent for use outside Kubernetes, in agent/target/fusebox-agent. A build of the images makes it too.
 build_agent() {
-  is_built "$root/target/images-built" proto core identity agent || build "the agent" agent proto core identity agent
+  # shellcheck disable=SC2086 # several paths
+  is_built "$root/target/images-built" $agent_sources || build "the agent" agent "$agent_sources"
 }
 
 # build_sample: the agent, and an application to run next to it, in testing/sample/target/lib.
 build_sample() {
-  build "agent and sample; the first build downloads their libraries" testing/sample,agent proto core identity agent client/java testing/sample
+  build "agent and sample; the first build downloads their libraries" testing/sample,agent \
+    "$agent_sources client/java testing/sample"
 }
 
-# build_swarm: the load generator, in testing/measure/load/target, and the operator, in operator/target/fusebox-operator.
-build_swarm() {
-  build "the swarm and the operator" testing/measure/load,operator proto core identity api agent operator testing/e2e testing/measure/load
+# build_load: the load generator, in testing/measure/load/target, and the operator, in operator/target/fusebox-operator.
+build_load() {
+  build "the swarm and the operator" testing/measure/load,operator \
+    "$agent_sources api operator testing/cluster/harness testing/measure/load"
 }
 
 # build_images: the archives that ./fusebox images makes.
 build_images() {
-  is_built "$root/target/images-built" proto core identity api agent run operator client/java testing/sample tools/image && return
+  # shellcheck disable=SC2086 # several paths
+  is_built "$root/target/images-built" $agent_sources api run operator client/java testing/sample tools/image && return
   step "building the images"
   "$root/tools/image/build" >&2 || fail "the images could not be built; the reason is above"
 }

@@ -57,3 +57,16 @@ maven() {
   # shellcheck disable=SC2154 # set by the sourcing script
   (cd "$root" && mvn -q -B -Dstyle.color=never --threads 1C "$@")
 }
+
+# For programs that share the machine with the cluster that they measure: a small heap, and no optimising compiler.
+# shellcheck disable=SC2034 # used by the sourcing scripts
+small_jvm="-XX:TieredStopAtLevel=1 -Xmx192m"
+
+# run_java MODULE JVM_OPTIONS CLASS ARGUMENT...: replaces the shell with a program of a packaged module.
+run_java() {
+  class_path="$root/$1/target/fusebox-${1##*/}-$("$root/tools/version").jar:$root/$1/target/lib/*"
+  jvm_options=$2
+  shift 2
+  # shellcheck disable=SC2086 # several options
+  exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xshare:auto $jvm_options -cp "$class_path" "$@"
+}

@@ -9,9 +9,9 @@
     <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
-  <artifactId>fusebox-swarm</artifactId>
-  <name>Fusebox swarm</name>
-  <description>Thousands of agents' streams in one process, and what they cost the operator; ./fusebox measure swarm measures it.</description>
+  <artifactId>fusebox-load</artifactId>
+  <name>Fusebox load test</name>
+  <description>Measures the operator under the streams of thousands of agents: ./fusebox measure swarm.</description>
 
   <dependencies>
     <dependency>
@@ -30,10 +30,9 @@
       <groupId>dev.fusebox</groupId>
       <artifactId>fusebox-identity</artifactId>
     </dependency>
-    <!-- Commands, metrics and percentiles of the tests of the whole. -->
     <dependency>
       <groupId>dev.fusebox</groupId>
-      <artifactId>fusebox-e2e</artifactId>
+      <artifactId>fusebox-harness</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.compat;
+package dev.fusebox.compat;
 
-import dev.fusebox.e2e.command.CommandLines;
-import dev.fusebox.e2e.command.Progress;
-import dev.fusebox.e2e.loopback.LoopbackGroup;
+import dev.fusebox.harness.command.CommandLines;
+import dev.fusebox.harness.command.Progress;
+import dev.fusebox.harness.loopback.LoopbackGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

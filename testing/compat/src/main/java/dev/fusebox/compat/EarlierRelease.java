@@ -1,18 +1,18 @@
-package dev.fusebox.e2e.compat;
+package dev.fusebox.compat;
 
-import dev.fusebox.e2e.cluster.Chart;
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.cluster.Target;
-import dev.fusebox.e2e.command.Cleanup;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Patience;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.command.Progress;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.GroupWatch;
+import dev.fusebox.harness.cluster.Chart;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.cluster.Target;
+import dev.fusebox.harness.command.Cleanup;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.command.Poll;
+import dev.fusebox.harness.command.Progress;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.GroupWatch;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -46,8 +46,8 @@ final class EarlierRelease implements AutoCloseable {
     /** An operator that has just begun to lead does nothing for a minute. */
     private static final Duration LEADING = Duration.ofSeconds(75);
 
-    private final Site site;
-    private final Site old;
+    private final ClusterAccess site;
+    private final ClusterAccess old;
     private final String tag;
     private final EmbeddedCluster cluster;
     private final Progress progress;
@@ -63,7 +63,7 @@ final class EarlierRelease implements AutoCloseable {
     }
 
     /** It is installed, and has no groups yet. */
-    private EarlierRelease(Site site, Site old, String tag, EmbeddedCluster cluster, Progress progress) {
+    private EarlierRelease(ClusterAccess site, ClusterAccess old, String tag, EmbeddedCluster cluster, Progress progress) {
         this.site = site;
         this.old = old;
         this.tag = tag;
@@ -80,7 +80,7 @@ final class EarlierRelease implements AutoCloseable {
      * @param before its checkout, with the images built
      * @param tag of the images
      */
-    static EarlierRelease installed(Site site, Path before, String tag, EmbeddedCluster cluster, Progress progress) {
+    static EarlierRelease installed(ClusterAccess site, Path before, String tag, EmbeddedCluster cluster, Progress progress) {
         progress.step("installing release " + tag);
         // While an operator is there that lets groups go.
         Stream.of(HOLDER_NAMESPACE, SPENDER_NAMESPACE)
@@ -90,8 +90,8 @@ final class EarlierRelease implements AutoCloseable {
                 .run(KUBECTL);
         site.kubectl("--namespace", Chart.NAMESPACE, "delete", "configmap", "fusebox-ledger", "--ignore-not-found")
                 .run(KUBECTL);
-        Site.images(before).forEach(cluster::load);
-        Site old = new Site(before, site.client(), site.environment(), site.context());
+        ClusterAccess.images(before).forEach(cluster::load);
+        ClusterAccess old = new ClusterAccess(before, site.client(), site.environment(), site.context());
         old.chart().install("nodeActions.enabled=true", "image.tag=" + tag, "agentImage.tag=" + tag);
         return new EarlierRelease(site, old, tag, cluster, progress);
     }
@@ -268,7 +268,7 @@ final class EarlierRelease implements AutoCloseable {
     }
 
     static void await(String what, BooleanSupplier so) {
-        Patience.until(what, PATIENCE, POLL, so);
+        Poll.until(what, PATIENCE, POLL, so);
     }
 
     private void leave() {

@@ -1,10 +1,10 @@
-package dev.fusebox.e2e.compat;
+package dev.fusebox.compat;
 
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.command.Progress;
-import dev.fusebox.e2e.loopback.LoopbackAgent;
-import dev.fusebox.e2e.loopback.LoopbackGroup;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.command.Progress;
+import dev.fusebox.harness.loopback.LoopbackAgent;
+import dev.fusebox.harness.loopback.LoopbackGroup;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,11 @@
-package dev.fusebox.e2e.compat;
+package dev.fusebox.compat;
 
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.cluster.Reservation;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.CommandLines;
-import dev.fusebox.e2e.command.Progress;
-import dev.fusebox.e2e.life.OperatorActions;
+import dev.fusebox.harness.audit.OperatorActions;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.ClusterLock;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.command.CommandLines;
+import dev.fusebox.harness.command.Progress;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -41,8 +41,8 @@ public final class Upgrade implements Callable<Integer> {
     public Integer call() {
         Progress progress = new Progress(System.nanoTime(), System.err);
         EmbeddedCluster cluster = new EmbeddedCluster(Path.of(root));
-        try (Reservation reservation = Reservation.take();
-                Site site = Site.prepared(Path.of(root), cluster, NODES, progress);
+        try (ClusterLock reservation = ClusterLock.take();
+                ClusterAccess site = ClusterAccess.prepared(Path.of(root), cluster, NODES, progress);
                 OperatorActions deeds = new OperatorActions(site.client(), cluster);
                 EarlierRelease earlier = EarlierRelease.installed(site, Path.of(before), tag, cluster, progress)) {
             String node = earlier.begin();
@@ -50,7 +50,7 @@ public final class Upgrade implements Callable<Integer> {
             earlier.loseNode(node);
             earlier.leaveInTheMiddle(node);
             deeds.next().forEach(deed -> progress.step("the earlier release " + deed.text()));
-            Takeover takeover = new Takeover(site, cluster, earlier, deeds, System.out);
+            UpgradeChecks takeover = new UpgradeChecks(site, cluster, earlier, deeds, System.out);
             progress.step("upgrading");
             site.chart().install("podActions.enabled=true", "nodeActions.enabled=true");
             return takeover.check(node) ? 0 : 1;

@@ -1,12 +1,12 @@
-package dev.fusebox.e2e.compat;
+package dev.fusebox.compat;
 
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.life.OperatorAction;
-import dev.fusebox.e2e.life.OperatorActions;
+import dev.fusebox.harness.audit.OperatorAction;
+import dev.fusebox.harness.audit.OperatorActions;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
 import io.fabric8.kubernetes.api.model.Node;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -17,11 +17,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** What the operator of this checkout makes of what the earlier release left. */
-final class Takeover {
+final class UpgradeChecks {
     /** The first minute of a leader, the patience with a kubelet, and a look. */
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(110);
 
-    private final Site site;
+    private final ClusterAccess site;
     private final EmbeddedCluster cluster;
     private final EarlierRelease earlier;
     private final OperatorActions deeds;
@@ -31,7 +31,7 @@ final class Takeover {
     private int failed;
 
     /** To be made before the upgrade. */
-    Takeover(Site site, EmbeddedCluster cluster, EarlierRelease earlier, OperatorActions deeds, PrintStream out) {
+    UpgradeChecks(ClusterAccess site, EmbeddedCluster cluster, EarlierRelease earlier, OperatorActions deeds, PrintStream out) {
         this.site = site;
         this.cluster = cluster;
         this.earlier = earlier;

@@ -3,7 +3,7 @@ package dev.fusebox.world.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.wire.OperatorCodec;
-import dev.fusebox.e2e.life.OperatorAction;
+import dev.fusebox.harness.audit.OperatorAction;
 import dev.fusebox.operator.ingest.MessageCheck;
 import dev.fusebox.operator.ingest.RedundantReports;
 import dev.fusebox.operator.ingest.RosterDiffEncoder;

@@ -1,8 +1,8 @@
 package dev.fusebox.world.cluster;
 
-import dev.fusebox.e2e.life.History;
-import dev.fusebox.e2e.life.Judge;
-import dev.fusebox.e2e.life.OperatorAction;
+import dev.fusebox.harness.audit.ActionChecker;
+import dev.fusebox.harness.audit.History;
+import dev.fusebox.harness.audit.OperatorAction;
 import dev.fusebox.operator.kubernetes.ApiRequests;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ public final class Referee {
     /** Returns the wrong actions so far. */
     public List<String> wrongActions() {
         History history = new History(lost.all(), taken.all(), forbidden.all());
-        return new Judge()
+        return new ActionChecker()
                 .judge(actions, history, "").stream()
                         .map(fault -> "wrong action: " + fault.text())
                         .toList();

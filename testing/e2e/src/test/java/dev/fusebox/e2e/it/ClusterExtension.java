@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.observe.ProcessorWaits;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.observe.CpuWaits;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** Gives tests the embedded cluster with images and chart on it, installed once for all classes. */
-final class TestCluster implements ParameterResolver {
+final class ClusterExtension implements ParameterResolver {
     /** The order of classes that use the operator's first minute, in which it repairs nothing. */
     static final int DURING_WARM_UP = 10;
 
@@ -25,38 +25,29 @@ final class TestCluster implements ParameterResolver {
 
     private static final int NODES = 3;
 
-    /** What tests stand on; closed after the last one. */
-    record Ground(Path root, EmbeddedCluster cluster, Site site, ProcessorWaits waits) implements AutoCloseable {
-        @Override
-        public void close() {
-            waits.close();
-            site.close();
-        }
-    }
-
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == Ground.class;
+        return parameter.getParameter().getType() == ClusterFixture.class;
     }
 
     @Override
-    public Ground resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    public ClusterFixture resolveParameter(ParameterContext parameter, ExtensionContext context) {
         return ground(context);
     }
 
     /** Made at the first call. */
-    static Ground ground(ExtensionContext context) {
+    static ClusterFixture ground(ExtensionContext context) {
         return context.getRoot()
-                .getStore(ExtensionContext.Namespace.create(TestCluster.class))
-                .computeIfAbsent(Ground.class, type -> make(), Ground.class);
+                .getStore(ExtensionContext.Namespace.create(ClusterExtension.class))
+                .computeIfAbsent(ClusterFixture.class, type -> make(), ClusterFixture.class);
     }
 
-    private static Ground make() {
+    private static ClusterFixture make() {
         Path root = Path.of(System.getProperty("fusebox.root", "")).toAbsolutePath();
         EmbeddedCluster cluster = new EmbeddedCluster(root);
         cluster.up(NODES);
-        Site.images(root).forEach(cluster::load);
-        Site site = Site.embedded(root, cluster);
+        ClusterAccess.images(root).forEach(cluster::load);
+        ClusterAccess site = ClusterAccess.embedded(root, cluster);
         // Operators that an earlier run left run the image of then, under the same tag.
         site.stopOperators();
         site.chart()
@@ -64,6 +55,6 @@ final class TestCluster implements ParameterResolver {
                         "podActions.enabled=true",
                         "nodeActions.enabled=true",
                         "imagePullSecrets[0].name=" + PULL_SECRET);
-        return new Ground(root, cluster, site, ProcessorWaits.ofThisMachine());
+        return new ClusterFixture(root, cluster, site, CpuWaits.ofThisMachine());
     }
 }

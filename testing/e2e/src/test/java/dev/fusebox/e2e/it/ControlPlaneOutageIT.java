@@ -1,17 +1,17 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.Chart;
-import dev.fusebox.e2e.cluster.Effect;
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.cluster.Target;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.LoggedNotice;
-import dev.fusebox.e2e.trial.Outcome;
-import dev.fusebox.e2e.trial.Scene;
-import dev.fusebox.e2e.trial.Trial;
+import dev.fusebox.harness.cluster.Chart;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.cluster.FaultTime;
+import dev.fusebox.harness.cluster.Target;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.LoggedNotice;
+import dev.fusebox.harness.trial.Outcome;
+import dev.fusebox.harness.trial.Trial;
+import dev.fusebox.harness.trial.TrialSetup;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
@@ -21,9 +21,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Neither API server nor operator is in the way of a notice, nor the API server in that of a new start; the status catches up. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-@Order(TestCluster.OUTAGES + 1)
-class OutageIT {
+@ExtendWith(ClusterExtension.class)
+@Order(ClusterExtension.OUTAGES + 1)
+class ControlPlaneOutageIT {
     private static final int MEMBERS = 6;
     private static final long PROMISED_MILLIS = 4000;
     private static final int LOG_SECONDS = 600;
@@ -34,16 +34,16 @@ class OutageIT {
 
     private final TestGroup group;
 
-    OutageIT(TestCluster.Ground ground) {
+    ControlPlaneOutageIT(ClusterFixture ground) {
         this.group = new TestGroup(ground, "e2e-outage", MEMBERS);
     }
 
     @Test
     void withoutApiServerAndOperatorEverySurvivorIsToldAndTheStatusCatchesUp() {
         Trial trial = group.trial();
-        Scene scene = trial.prepare(FaultKind.KILL, MEMBERS, 1, "");
+        TrialSetup scene = trial.prepare(FaultKind.KILL, MEMBERS, 1, "");
         String operator = group.ground.site().operatorPod();
-        Effect effect;
+        FaultTime effect;
         try {
             group.ground.cluster().stopApi();
             group.ground.cluster().kill(new Target.Pod(Chart.NAMESPACE, operator));
@@ -77,11 +77,11 @@ class OutageIT {
     @Test
     void withEveryMemberBackTheNextEpochBeginsWithoutTheApiServer() {
         Trial trial = group.trial();
-        Scene scene = trial.prepare(FaultKind.KILL, MEMBERS, 2, "");
+        TrialSetup scene = trial.prepare(FaultKind.KILL, MEMBERS, 2, "");
         long back;
         group.ground.cluster().stopApi();
         try {
-            Effect effect = trial.inject(scene);
+            FaultTime effect = trial.inject(scene);
             Pause.until(effect.atNanos() + OUTAGE.toNanos());
         } finally {
             back = group.ground.cluster().startApi().atNanos();

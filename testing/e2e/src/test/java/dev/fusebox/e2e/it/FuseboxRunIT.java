@@ -1,11 +1,11 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.Namespaces;
-import dev.fusebox.e2e.cluster.Neighbours;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.Patience;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.Namespaces;
+import dev.fusebox.harness.cluster.NoisyNeighbours;
+import dev.fusebox.harness.command.Poll;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -25,9 +25,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A command in an image that knows nothing of Fusebox, behind fusebox-run, as deploy/samples/run.yaml has it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
+@ExtendWith(ClusterExtension.class)
 @SinceKubernetes(36)
-class RunIT {
+class FuseboxRunIT {
     private static final String NAMESPACE = "fusebox-run";
     private static final int RANKS = 4;
     private static final Pattern BEGUN = Pattern.compile("^epoch (\\d+): rank (\\d) of 4, ", Pattern.MULTILINE);
@@ -37,11 +37,11 @@ class RunIT {
     private static final String KILL_SLEEP =
             "for p in /proc/[0-9]*; do read -r line <$p/cmdline; case $line in sleep*) kill ${p#/proc/} ;; esac; done";
 
-    private final Site site;
+    private final ClusterAccess site;
 
-    RunIT(TestCluster.Ground ground) throws IOException {
+    FuseboxRunIT(ClusterFixture ground) throws IOException {
         this.site = ground.site();
-        Neighbours.load(ground.root(), ground.cluster());
+        NoisyNeighbours.load(ground.root(), ground.cluster());
         Namespaces.delete(site.client(), NAMESPACE);
         try (InputStream yaml = Files.newInputStream(ground.root().resolve("deploy/samples/run.yaml"))) {
             for (HasMetadata item : site.client().load(yaml).items()) {
@@ -51,7 +51,7 @@ class RunIT {
                             .getSpec()
                             .getContainers()
                             .getFirst()
-                            .setImage(Neighbours.IMAGE);
+                            .setImage(NoisyNeighbours.IMAGE);
                 }
                 site.client().resource(item).forceConflicts().serverSideApply();
             }
@@ -77,7 +77,7 @@ class RunIT {
     /** Waits until each command has begun so often, and all in one epoch; what each said, by pod. */
     private Map<String, List<String>> awaitLives(int count) {
         Map<String, List<String>> lives = new TreeMap<>();
-        Patience.until("begun " + count + " times", TestGroup.PATIENCE, POLL, () -> {
+        Poll.until("begun " + count + " times", TestGroup.PATIENCE, POLL, () -> {
             lives.clear();
             pods().forEach(pod -> lives.put(pod, lives(pod)));
             return lives.size() == RANKS && lives.values().stream().allMatch(said -> said.size() >= count);
@@ -89,7 +89,7 @@ class RunIT {
         String log = site.kubectl("-n", NAMESPACE, "logs", pod, "-c", "rank")
                 .end(Duration.ofSeconds(30))
                 .output();
-        return BEGUN.matcher(log).results().map(RunIT::life).toList();
+        return BEGUN.matcher(log).results().map(FuseboxRunIT::life).toList();
     }
 
     private static String life(MatchResult begun) {

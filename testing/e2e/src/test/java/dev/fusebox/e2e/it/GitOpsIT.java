@@ -1,12 +1,12 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.Namespaces;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.Command;
-import dev.fusebox.e2e.command.Patience;
-import dev.fusebox.e2e.observe.GroupEvents;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.Namespaces;
+import dev.fusebox.harness.command.Command;
+import dev.fusebox.harness.command.Poll;
+import dev.fusebox.harness.observe.GroupEvents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,15 +21,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Groups that helm and kubectl apply manage. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-@Order(TestCluster.DURING_WARM_UP)
+@ExtendWith(ClusterExtension.class)
+@Order(ClusterExtension.DURING_WARM_UP)
 class GitOpsIT {
     private static final String NAMESPACE = "e2e-gitops";
 
-    private final Site site;
+    private final ClusterAccess site;
     private final Path sample;
 
-    GitOpsIT(TestCluster.Ground ground) {
+    GitOpsIT(ClusterFixture ground) {
         site = ground.site();
         sample = ground.root().resolve("deploy/samples/failuregroup.yaml");
         Namespaces.delete(site.client(), NAMESPACE);
@@ -83,7 +83,7 @@ class GitOpsIT {
                 Files.writeString(folder.resolve("group.yaml"), Files.readString(sample) + "    pauseRequests: []\n");
         run("kubectl", "apply", "--filename=" + listed);
         GroupEvents events = new GroupEvents(site.client(), NAMESPACE, "trainer");
-        Patience.until("a warning", TestGroup.PATIENCE, Duration.ofMillis(200), () -> events.count("PauseRemoved") > 0);
+        Poll.until("a warning", TestGroup.PATIENCE, Duration.ofMillis(200), () -> events.count("PauseRemoved") > 0);
         assertThat(events.all())
                 .filteredOn(event -> event.reason().equals("PauseRemoved"))
                 .allMatch(event -> event.note().endsWith("incident"));

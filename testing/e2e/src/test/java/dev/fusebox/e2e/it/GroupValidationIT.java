@@ -1,12 +1,12 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fusebox.e2e.cluster.Namespaces;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.GroupWatch;
+import dev.fusebox.harness.cluster.Namespaces;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.GroupWatch;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,15 +25,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is wrong is refused by the API server in words that people understand; what is merely odd says so. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-@Order(TestCluster.DURING_WARM_UP)
-class BadGroupIT {
+@ExtendWith(ClusterExtension.class)
+@Order(ClusterExtension.DURING_WARM_UP)
+class GroupValidationIT {
     private static final String NAMESPACE = "e2e-bad";
 
     private final KubernetesClient client;
     private final SampleWorkload workload;
 
-    BadGroupIT(TestCluster.Ground ground) {
+    GroupValidationIT(ClusterFixture ground) {
         this.client = ground.site().client();
         this.workload = new SampleWorkload(client, ground.root(), NAMESPACE);
         workload.delete();

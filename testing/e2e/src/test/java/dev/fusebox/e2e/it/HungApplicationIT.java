@@ -1,9 +1,9 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.observe.GroupState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,22 +15,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An application hangs inside beside a live agent: its own word is enough to restart its pod, in place, and no other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-@Order(TestCluster.REPAIRS)
+@ExtendWith(ClusterExtension.class)
+@Order(ClusterExtension.REPAIRS)
 @SinceKubernetes(36)
-class RestartIT {
+class HungApplicationIT {
     private static final int MEMBERS = 6;
 
     private final TestGroup group;
-    private final Remedy remedy;
+    private final Remediation remedy;
 
-    RestartIT(TestCluster.Ground ground) {
+    HungApplicationIT(ClusterFixture ground) {
         this.group = new TestGroup(
-                ground, "e2e-restart", MEMBERS, Remedy.saysThatItGetsOn().andThen(Remedy.spec(spec -> {
-                    spec.put("remediation", Remedy.enforce("Restart", "None"));
+                ground, "e2e-restart", MEMBERS, Remediation.saysThatItGetsOn().andThen(Remediation.spec(spec -> {
+                    spec.put("remediation", Remediation.enforce("Restart", "None"));
                     spec.put("detection", Map.of("application", Map.of("progress", Map.of())));
                 })));
-        this.remedy = new Remedy(group);
+        this.remedy = new Remediation(group);
     }
 
     @Test
@@ -43,7 +43,7 @@ class RestartIT {
         long began = System.nanoTime();
         remedy.hang(hung);
 
-        Remedy.await("restarted in place", Duration.ofSeconds(60), () -> assertThat(remedy.restarts())
+        Remediation.await("restarted in place", Duration.ofSeconds(60), () -> assertThat(remedy.restarts())
                 .containsEntry(hung.name(), 1));
         System.out.println("hang: restarted in place after " + (System.nanoTime() - began) / 1_000_000 + " ms");
         GroupState again = group.watch.await(

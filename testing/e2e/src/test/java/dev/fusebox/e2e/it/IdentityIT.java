@@ -1,10 +1,10 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.command.Patience;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.command.Poll;
+import dev.fusebox.harness.observe.GroupState;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -18,14 +18,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** From plain text to certificates while the group runs: its pods are replaced one by one, and old and new ones watch each other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
+@ExtendWith(ClusterExtension.class)
 class IdentityIT {
     private static final int MEMBERS = 3;
     private static final Duration POLL = Duration.ofMillis(500);
 
     private final TestGroup group;
 
-    IdentityIT(TestCluster.Ground ground) {
+    IdentityIT(ClusterFixture ground) {
         this.group = new TestGroup(ground, "e2e-identity", MEMBERS, IdentityIT::inPlainText);
     }
 
@@ -35,7 +35,7 @@ class IdentityIT {
         List<MemberPod> inPlainText = group.workload.pods();
 
         group.workload.apply(MEMBERS, item -> {});
-        Patience.until("all pods replaced", TestGroup.PATIENCE, POLL, () -> {
+        Poll.until("all pods replaced", TestGroup.PATIENCE, POLL, () -> {
             List<MemberPod> now = group.workload.pods();
             return now.size() == MEMBERS && now.stream().noneMatch(inPlainText::contains);
         });

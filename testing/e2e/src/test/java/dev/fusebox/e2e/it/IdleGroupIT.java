@@ -1,12 +1,12 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.observe.ContainerUse;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.Metrics;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.ContainerUsage;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.Metrics;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
@@ -20,8 +20,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A healthy group is quiet: no member is suspected, and nothing is written. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-class QuietIT {
+@ExtendWith(ClusterExtension.class)
+class IdleGroupIT {
     private static final int MEMBERS = 6;
     private static final List<String> WRITES = List.of("PATCH", "PUT", "POST", "APPLY", "UPDATE", "CREATE");
     /** After the group became whole, the status may still say so. */
@@ -30,7 +30,7 @@ class QuietIT {
     private final TestGroup group;
     private final KubernetesClient client;
 
-    QuietIT(TestCluster.Ground ground) {
+    IdleGroupIT(ClusterFixture ground) {
         this.group = new TestGroup(ground, "e2e-quiet", MEMBERS);
         this.client = ground.site().client();
     }
@@ -51,9 +51,9 @@ class QuietIT {
     void tenMinutesOfIdleAndWhatTheAgentsNeed() {
         GroupState whole = group.awaitWhole(MEMBERS);
         List<MemberPod> pods = group.workload.pods();
-        List<ContainerUse> before = ContainerUse.ofAgents(client, group.workload.namespace(), pods);
+        List<ContainerUsage> before = ContainerUsage.ofAgents(client, group.workload.namespace(), pods);
         Pause.sleep(Duration.ofMinutes(10));
-        List<ContainerUse> after = ContainerUse.ofAgents(client, group.workload.namespace(), pods);
+        List<ContainerUsage> after = ContainerUsage.ofAgents(client, group.workload.namespace(), pods);
 
         for (int i = 0; i < before.size(); i++) {
             System.out.printf(

@@ -1,12 +1,12 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.Namespaces;
-import dev.fusebox.e2e.cluster.Neighbours;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.Patience;
-import dev.fusebox.e2e.observe.GroupWatch;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.Namespaces;
+import dev.fusebox.harness.cluster.NoisyNeighbours;
+import dev.fusebox.harness.command.Poll;
+import dev.fusebox.harness.observe.GroupWatch;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Workloads that know nothing of Fusebox, in a namespace with a label. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-@Order(TestCluster.DURING_WARM_UP)
+@ExtendWith(ClusterExtension.class)
+@Order(ClusterExtension.DURING_WARM_UP)
 @SinceKubernetes(36)
 class InjectionIT {
     private static final String NAMESPACE = "e2e-injection";
@@ -79,11 +79,11 @@ class InjectionIT {
               parallelism: 2
             """;
 
-    private final Site site;
+    private final ClusterAccess site;
 
-    InjectionIT(TestCluster.Ground ground) {
+    InjectionIT(ClusterFixture ground) {
         this.site = ground.site();
-        Neighbours.load(ground.root(), ground.cluster());
+        NoisyNeighbours.load(ground.root(), ground.cluster());
         Namespaces.delete(site.client(), NAMESPACE);
         site.client()
                 .resource(new NamespaceBuilder()
@@ -96,7 +96,7 @@ class InjectionIT {
     }
 
     private void apply(String name, String workload, String further) {
-        String yaml = (GROUP + workload + TEMPLATE).formatted(name, Neighbours.IMAGE, further);
+        String yaml = (GROUP + workload + TEMPLATE).formatted(name, NoisyNeighbours.IMAGE, further);
         List<HasMetadata> items = site.client()
                 .load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
                 .items();
@@ -140,7 +140,7 @@ class InjectionIT {
     private void awaitRemoval(String pod, String reason) {
         String script =
                 "busybox grep Removed /var/run/fusebox/*/fuse && busybox wget -qO- http://127.0.0.1:7117/v1/groups";
-        Patience.until(pod + " notified of " + reason, TestGroup.PATIENCE, Duration.ofMillis(200), () -> site.kubectl(
+        Poll.until(pod + " notified of " + reason, TestGroup.PATIENCE, Duration.ofMillis(200), () -> site.kubectl(
                         "-n", NAMESPACE, "exec", pod, "--", "sh", "-c", script)
                 .end(TestGroup.PATIENCE)
                 .output()

@@ -1,14 +1,14 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.Effect;
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.command.Command;
-import dev.fusebox.e2e.trial.Observation;
-import dev.fusebox.e2e.trial.Scene;
-import dev.fusebox.e2e.trial.Trial;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.cluster.FaultTime;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.Command;
+import dev.fusebox.harness.trial.Observation;
+import dev.fusebox.harness.trial.Trial;
+import dev.fusebox.harness.trial.TrialSetup;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,26 +23,26 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The output of {@code kubectl get --watch} during a burn. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
+@ExtendWith(ClusterExtension.class)
 class KubectlWatchIT {
     private static final int MEMBERS = 3;
 
     private final TestGroup group;
 
-    KubectlWatchIT(TestCluster.Ground ground) {
+    KubectlWatchIT(ClusterFixture ground) {
         this.group = new TestGroup(ground, "e2e-kubectl", MEMBERS);
     }
 
     @Test
     void eachTransitionOfTheFuseIsShownOnce() throws IOException {
         Trial trial = group.trial();
-        Scene scene = trial.prepare(FaultKind.KILL, MEMBERS, 0, "");
+        TrialSetup scene = trial.prepare(FaultKind.KILL, MEMBERS, 0, "");
         Process watching = kubectl("get", "fgrp", SampleWorkload.NAME, "--watch", "--no-headers");
         List<String> lines = new ArrayList<>();
         try (BufferedReader output = watching.inputReader(StandardCharsets.UTF_8)) {
             // The first line shows that the watch has begun; the fault follows it.
             lines.add(Objects.requireNonNull(output.readLine(), "kubectl ended at once"));
-            Effect effect = trial.inject(scene);
+            FaultTime effect = trial.inject(scene);
             trial.hold(effect);
             Observation seen = trial.collect(scene, effect, 1);
             trial.restore(scene, effect, seen);

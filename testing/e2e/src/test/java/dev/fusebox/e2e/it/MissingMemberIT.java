@@ -1,10 +1,10 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.observe.GroupState;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -17,14 +17,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A pod that is selected, runs, and never answers is reported after its grace period, and burns nothing. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-class JoinerIT {
+@ExtendWith(ClusterExtension.class)
+class MissingMemberIT {
     private static final int MEMBERS = 3;
     private static final int GRACE_SECONDS = 6;
 
     private final TestGroup group;
 
-    JoinerIT(TestCluster.Ground ground) {
+    MissingMemberIT(ClusterFixture ground) {
         this.group = new TestGroup(ground, "e2e-joiner", 0);
         GenericKubernetesResource impatient = group.workload.failureGroup();
         impatient.setAdditionalProperties(Map.of(

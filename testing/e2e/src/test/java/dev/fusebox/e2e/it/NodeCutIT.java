@@ -1,10 +1,10 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.Target;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.Target;
+import dev.fusebox.harness.observe.GroupState;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -15,21 +15,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A node loses its network: peers are told at once, and hands move only when the node's own Lease agrees. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-@Order(TestCluster.REPAIRS + 1)
+@ExtendWith(ClusterExtension.class)
+@Order(ClusterExtension.REPAIRS + 1)
 class NodeCutIT {
     private static final int MEMBERS = 6;
 
     private final TestGroup group;
-    private final Remedy remedy;
+    private final Remediation remedy;
 
-    NodeCutIT(TestCluster.Ground ground) {
+    NodeCutIT(ClusterFixture ground) {
         this.group = new TestGroup(
                 ground,
                 "e2e-node-cut",
                 MEMBERS,
-                Remedy.spec(spec -> spec.put("remediation", Remedy.enforce("Evict", "Cordon"))));
-        this.remedy = new Remedy(group);
+                Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Evict", "Cordon"))));
+        this.remedy = new Remediation(group);
     }
 
     @Test
@@ -46,14 +46,14 @@ class NodeCutIT {
             System.out.println("node cut: status burnt after " + seconds(began) + " s");
             assertThat(remedy.cordoned(node)).isFalse();
 
-            Remedy.await("cordoned", Duration.ofSeconds(90), () -> assertThat(remedy.cordoned(node))
+            Remediation.await("cordoned", Duration.ofSeconds(90), () -> assertThat(remedy.cordoned(node))
                     .isTrue());
             double cordoned = seconds(began);
             System.out.println("node cut: cordoned after " + cordoned + " s");
             // A kubelet renews every 10 s or so: half a Lease without renewal is seen 10 to 20 s after the cut.
             assertThat(cordoned).isGreaterThan(9);
 
-            Remedy.await(
+            Remediation.await(
                     "evicted", Duration.ofSeconds(180), () -> assertThat(lost).allMatch(remedy::ending));
             double evicted = seconds(began);
             System.out.println("node cut: evicted after " + evicted + " s");
@@ -69,7 +69,7 @@ class NodeCutIT {
             remedy.events().all().forEach(e -> System.out.println("node cut: " + e.reason() + ": " + e.note()));
         }
         long healed = System.nanoTime();
-        Remedy.await("uncordoned", Duration.ofSeconds(120), () -> assertThat(remedy.cordoned(node))
+        Remediation.await("uncordoned", Duration.ofSeconds(120), () -> assertThat(remedy.cordoned(node))
                 .isFalse());
         System.out.println("node cut: uncordoned " + seconds(healed) + " s after it healed");
         assertThat(seconds(healed)).isGreaterThan(14);

@@ -1,13 +1,13 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.Effect;
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.trial.Observation;
-import dev.fusebox.e2e.trial.Outcome;
-import dev.fusebox.e2e.trial.Scene;
-import dev.fusebox.e2e.trial.Trial;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.cluster.FaultTime;
+import dev.fusebox.harness.trial.Observation;
+import dev.fusebox.harness.trial.Outcome;
+import dev.fusebox.harness.trial.Trial;
+import dev.fusebox.harness.trial.TrialSetup;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each fault of the demo, a few times: every survivor is told exactly once, and the group is whole again. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-class NoticesIT {
+@ExtendWith(ClusterExtension.class)
+class NotificationIT {
     private static final int MEMBERS = 6;
     private static final int RUNS = 2;
     /** Far above the goal, which the demo measures on a quiet machine: what a notice may never exceed on a busy one. */
@@ -29,7 +29,7 @@ class NoticesIT {
     private final TestGroup group;
     private int turn;
 
-    NoticesIT(TestCluster.Ground ground) {
+    NotificationIT(ClusterFixture ground) {
         this.group = new TestGroup(ground, "e2e-notices", MEMBERS);
     }
 
@@ -42,8 +42,8 @@ class NoticesIT {
     @MethodSource("faults")
     void everySurvivorIsToldOnce(FaultKind fault, int run) {
         Trial trial = group.trial();
-        Scene scene = trial.prepare(fault, MEMBERS, turn++, group.ground.site().operatorNode());
-        Effect effect = trial.inject(scene);
+        TrialSetup scene = trial.prepare(fault, MEMBERS, turn++, group.ground.site().operatorNode());
+        FaultTime effect = trial.inject(scene);
         try {
             trial.hold(effect);
         } finally {

@@ -1,16 +1,16 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.Effect;
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.GroupWatch;
-import dev.fusebox.e2e.observe.LoggedNotice;
-import dev.fusebox.e2e.observe.SampleLog;
-import dev.fusebox.e2e.trial.Observation;
-import dev.fusebox.e2e.trial.Scene;
-import dev.fusebox.e2e.trial.Trial;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.cluster.FaultTime;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.GroupWatch;
+import dev.fusebox.harness.observe.LoggedNotice;
+import dev.fusebox.harness.observe.SampleLog;
+import dev.fusebox.harness.trial.Observation;
+import dev.fusebox.harness.trial.Trial;
+import dev.fusebox.harness.trial.TrialSetup;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -20,13 +20,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A pod may be in several groups; each has a fuse of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-class OverlapIT {
+@ExtendWith(ClusterExtension.class)
+class OverlappingGroupsIT {
     private static final int MEMBERS = 3;
 
     private final TestGroup group;
 
-    OverlapIT(TestCluster.Ground ground) {
+    OverlappingGroupsIT(ClusterFixture ground) {
         this.group = new TestGroup(ground, "e2e-overlap", MEMBERS);
     }
 
@@ -38,9 +38,9 @@ class OverlapIT {
         try (GroupWatch watch = new GroupWatch(group.ground.site().client(), group.workload.namespace(), "second")) {
             GroupState whole = watch.await("whole", state -> state.isWhole(MEMBERS), TestGroup.PATIENCE);
             Trial trial = group.trial();
-            Scene scene = trial.prepare(FaultKind.KILL, MEMBERS, 0, "");
+            TrialSetup scene = trial.prepare(FaultKind.KILL, MEMBERS, 0, "");
 
-            Effect effect = trial.inject(scene);
+            FaultTime effect = trial.inject(scene);
             trial.hold(effect);
             Observation seen = trial.collect(scene, effect, 1);
 

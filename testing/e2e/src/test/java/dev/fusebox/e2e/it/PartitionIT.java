@@ -1,10 +1,10 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.Target;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.Target;
+import dev.fusebox.harness.observe.GroupState;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(TestCluster.class)
+@ExtendWith(ClusterExtension.class)
 class PartitionIT {
     private static final int MEMBERS = 6;
     private static final int PEER_PORT = 7946;
@@ -30,15 +30,15 @@ class PartitionIT {
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(60);
 
     private final TestGroup group;
-    private final Remedy remedy;
+    private final Remediation remedy;
 
-    PartitionIT(TestCluster.Ground ground) {
+    PartitionIT(ClusterFixture ground) {
         this.group = new TestGroup(
                 ground,
                 "e2e-partition",
                 MEMBERS,
-                Remedy.spec(spec -> spec.put("remediation", Remedy.enforce("Evict", "Cordon"))));
-        this.remedy = new Remedy(group);
+                Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Evict", "Cordon"))));
+        this.remedy = new Remediation(group);
     }
 
     @Test

@@ -1,11 +1,11 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.Chart;
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.Target;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.cluster.Chart;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.Target;
+import dev.fusebox.harness.observe.GroupState;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
+@ExtendWith(ClusterExtension.class)
 class PausedLeaderIT {
     private static final int MEMBERS = 6;
 
@@ -34,15 +34,15 @@ class PausedLeaderIT {
     private static final Duration AFTERWARDS = Duration.ofSeconds(30);
 
     private final TestGroup group;
-    private final Remedy remedy;
+    private final Remediation remedy;
 
-    PausedLeaderIT(TestCluster.Ground ground) {
+    PausedLeaderIT(ClusterFixture ground) {
         this.group = new TestGroup(
                 ground,
                 "e2e-paused-leader",
                 MEMBERS,
-                Remedy.spec(spec -> spec.put("remediation", Remedy.enforce("Evict", "None"))));
-        this.remedy = new Remedy(group);
+                Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Evict", "None"))));
+        this.remedy = new Remediation(group);
     }
 
     @Test
@@ -62,11 +62,11 @@ class PausedLeaderIT {
 
             group.ground.cluster().freeze(new Target.Pod(Chart.NAMESPACE, paused), PAUSE);
             long began = System.nanoTime();
-            Remedy.await("another leads", Duration.ofMinutes(1), () -> assertThat(
+            Remediation.await("another leads", Duration.ofMinutes(1), () -> assertThat(
                             group.ground.site().operatorPod())
                     .isNotEqualTo(paused));
             say("another leads", began);
-            Remedy.await("evicted", EVICTED, () -> assertThat(lost).allMatch(remedy::ending));
+            Remediation.await("evicted", EVICTED, () -> assertThat(lost).allMatch(remedy::ending));
             say("evicted", began);
 
             Awaitility.await("nothing more is done")

@@ -1,11 +1,11 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.LoggedNotice;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.LoggedNotice;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,13 +18,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Deleting a pod, rolling updates and scaling cause no burn and no suspicion. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
+@ExtendWith(ClusterExtension.class)
 class PlannedChangeIT {
     private static final int MEMBERS = 4;
 
     private final TestGroup group;
 
-    PlannedChangeIT(TestCluster.Ground ground) {
+    PlannedChangeIT(ClusterFixture ground) {
         this.group = new TestGroup(ground, "e2e-planned", MEMBERS);
     }
 

@@ -1,7 +1,7 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.fusebox.e2e.cluster.Neighbours;
+import dev.fusebox.harness.cluster.NoisyNeighbours;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -54,7 +54,7 @@ record PodTemplate(String name, JsonNode entry) {
         pod.getSpec().setTerminationGracePeriodSeconds(1L);
         Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
                 .forEach(container -> {
-                    container.setImage(Neighbours.IMAGE);
+                    container.setImage(NoisyNeighbours.IMAGE);
                     container.setImagePullPolicy("Never");
                     if (container.getCommand().isEmpty()) {
                         container.setCommand(List.of("sleep", "3600"));

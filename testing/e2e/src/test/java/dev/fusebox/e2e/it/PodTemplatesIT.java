@@ -1,11 +1,11 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.Chart;
-import dev.fusebox.e2e.cluster.Namespaces;
-import dev.fusebox.e2e.cluster.Neighbours;
-import dev.fusebox.e2e.command.Patience;
+import dev.fusebox.harness.cluster.Chart;
+import dev.fusebox.harness.cluster.Namespaces;
+import dev.fusebox.harness.cluster.NoisyNeighbours;
+import dev.fusebox.harness.command.Poll;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The label fusebox.dev/inject makes no pod invalid, unschedulable or worse off. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-@Order(TestCluster.DURING_WARM_UP)
+@ExtendWith(ClusterExtension.class)
+@Order(ClusterExtension.DURING_WARM_UP)
 @SinceKubernetes(36)
 class PodTemplatesIT {
     private static final String NAMESPACE = "e2e-templates";
@@ -41,9 +41,9 @@ class PodTemplatesIT {
     private final KubernetesClient client;
     private final List<HasMetadata> policies;
 
-    PodTemplatesIT(TestCluster.Ground ground) {
+    PodTemplatesIT(ClusterFixture ground) {
         client = ground.site().client();
-        Neighbours.load(ground.root(), ground.cluster());
+        NoisyNeighbours.load(ground.root(), ground.cluster());
         Namespaces.delete(client, NAMESPACE);
         policies =
                 client.load(getClass().getResourceAsStream("pod-policies.yaml")).items();
@@ -52,7 +52,7 @@ class PodTemplatesIT {
         wrongUser.getSpec().getContainers().getFirst().getSecurityContext().setRunAsUser(65_532L);
         Pod unlimited = PodTemplate.named("cpu-quota").pod(false);
         unlimited.getSpec().getContainers().getFirst().setResources(null);
-        Patience.until(
+        Poll.until(
                 "policies in force",
                 TestGroup.PATIENCE,
                 POLL,
@@ -84,7 +84,7 @@ class PodTemplatesIT {
     }
 
     @ParameterizedTest
-    @MethodSource("dev.fusebox.e2e.whole.PodTemplate#all")
+    @MethodSource("dev.fusebox.e2e.it.PodTemplate#all")
     void isAcceptedAndNoWorseOff(PodTemplate template) {
         Pod plain = admit(template.pod(false));
         Pod labelled = admit(template.pod(true));
@@ -112,7 +112,7 @@ class PodTemplatesIT {
                 .containsEntry(SAFE_TO_EVICT, "cache,fusebox-state,fusebox-files");
         assertThat(injected("private-registry").getSpec().getImagePullSecrets())
                 .extracting(LocalObjectReference::getName)
-                .containsExactly("own", TestCluster.PULL_SECRET);
+                .containsExactly("own", ClusterExtension.PULL_SECRET);
     }
 
     @Test
@@ -166,7 +166,7 @@ class PodTemplatesIT {
                 workload -> client.resource(workload).inNamespace(NAMESPACE).create());
         for (HasMetadata workload : workloads) {
             String name = workload.getMetadata().getName();
-            Patience.until(name + " ready", TestGroup.PATIENCE, POLL, () -> {
+            Poll.until(name + " ready", TestGroup.PATIENCE, POLL, () -> {
                 List<Pod> pods = client.pods()
                         .inNamespace(NAMESPACE)
                         .withLabel("app", name)

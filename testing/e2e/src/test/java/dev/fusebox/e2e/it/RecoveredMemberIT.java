@@ -1,10 +1,10 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.Target;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.Target;
+import dev.fusebox.harness.observe.GroupState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,21 +17,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A pod that comes back while its eviction waits for its last rule is left alone; one that does not come back is evicted. */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-class RecoveredIT {
+@ExtendWith(ClusterExtension.class)
+class RecoveredMemberIT {
     private static final int MEMBERS = 4;
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(60);
 
     private final TestGroup group;
-    private final Remedy remedy;
+    private final Remediation remedy;
 
-    RecoveredIT(TestCluster.Ground ground) {
-        this.group = new TestGroup(ground, "e2e-recovered", MEMBERS, Remedy.spec(spec -> {
-            Map<String, Object> remediation = Remedy.enforce("Evict", "None");
+    RecoveredMemberIT(ClusterFixture ground) {
+        this.group = new TestGroup(ground, "e2e-recovered", MEMBERS, Remediation.spec(spec -> {
+            Map<String, Object> remediation = Remediation.enforce("Evict", "None");
             remediation.put("actOnPeersOnly", true);
             spec.put("remediation", remediation);
         }));
-        this.remedy = new Remedy(group);
+        this.remedy = new Remediation(group);
     }
 
     @Test
@@ -53,7 +53,7 @@ class RecoveredIT {
             assertThat(group.workload.pods()).containsExactlyInAnyOrderElementsOf(pods);
 
             cut(gone);
-            Remedy.await("evicted", TestGroup.PATIENCE, () -> assertThat(remedy.ending(gone))
+            Remediation.await("evicted", TestGroup.PATIENCE, () -> assertThat(remedy.ending(gone))
                     .isTrue());
             assertThat(again.epoch()).isEqualTo(whole.epoch() + 1);
             assertThat(remedy.ending(back)).isFalse();

@@ -1,12 +1,12 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.cluster.Target;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.observe.GroupEvents;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.cluster.Target;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.GroupEvents;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /** What tests of remediation say and ask: settings of a group, and what has become of its pods and nodes. */
-final class Remedy {
+final class Remediation {
     /** An operator that has just begun to lead does nothing for a minute. */
     private static final Duration LEADING = Duration.ofSeconds(75);
 
@@ -38,7 +38,7 @@ final class Remedy {
 
     private final TestGroup group;
 
-    Remedy(TestGroup group) {
+    Remediation(TestGroup group) {
         this.group = group;
     }
 

@@ -1,10 +1,10 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.GroupState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,26 +16,26 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Fate RestartContainers: every survivor is restarted in place by its own agent, with no API server in the way. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-@Order(TestCluster.OUTAGES)
+@ExtendWith(ClusterExtension.class)
+@Order(ClusterExtension.OUTAGES)
 @SinceKubernetes(36)
-class FateIT {
+class RestartContainersIT {
     private static final int MEMBERS = 6;
 
     /** Restarts that need the API server would come after it; a slow machine has time for the others. */
     private static final Duration OUTAGE = Duration.ofSeconds(20);
 
     private final TestGroup group;
-    private final Remedy remedy;
+    private final Remediation remedy;
 
-    FateIT(TestCluster.Ground ground) {
-        this.group = new TestGroup(ground, "e2e-fate", MEMBERS, Remedy.spec(spec -> {
+    RestartContainersIT(ClusterFixture ground) {
+        this.group = new TestGroup(ground, "e2e-fate", MEMBERS, Remediation.spec(spec -> {
             spec.put("fate", "RestartContainers");
-            Map<String, Object> remediation = Remedy.enforce("None", "None");
+            Map<String, Object> remediation = Remediation.enforce("None", "None");
             remediation.put("maxActions", 2);
             spec.put("remediation", remediation);
         }));
-        this.remedy = new Remedy(group);
+        this.remedy = new Remediation(group);
     }
 
     @Test
@@ -76,7 +76,7 @@ class FateIT {
     }
 
     private void allRestarted(int times) {
-        Remedy.await(
+        Remediation.await(
                 "all restarted",
                 Duration.ofSeconds(90),
                 () -> assertThat(remedy.restarts().values()).hasSize(MEMBERS).allMatch(n -> n >= times));

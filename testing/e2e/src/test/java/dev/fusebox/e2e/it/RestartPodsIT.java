@@ -1,9 +1,9 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.observe.GroupState;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -21,21 +21,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
-class PodFateIT {
+@ExtendWith(ClusterExtension.class)
+class RestartPodsIT {
     private static final int MEMBERS = 4;
 
     private final TestGroup group;
-    private final Remedy remedy;
+    private final Remediation remedy;
 
-    PodFateIT(TestCluster.Ground ground) {
-        this.group = new TestGroup(ground, "e2e-pod-fate", MEMBERS, Remedy.spec(spec -> {
+    RestartPodsIT(ClusterFixture ground) {
+        this.group = new TestGroup(ground, "e2e-pod-fate", MEMBERS, Remediation.spec(spec -> {
             spec.put("fate", "RestartPods");
-            Map<String, Object> remediation = Remedy.enforce("None", "None");
+            Map<String, Object> remediation = Remediation.enforce("None", "None");
             remediation.put("maxActions", 1);
             spec.put("remediation", remediation);
         }));
-        this.remedy = new Remedy(group);
+        this.remedy = new Remediation(group);
     }
 
     @Test

@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
-import dev.fusebox.e2e.cluster.Site;
+import dev.fusebox.harness.cluster.ClusterAccess;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
             int needed = context.getRequiredTestClass()
                     .getAnnotation(SinceKubernetes.class)
                     .value();
-            int found = Site.minorVersion(TestCluster.ground(context).site().client());
+            int found = ClusterAccess.minorVersion(ClusterExtension.ground(context).site().client());
             String reason = "Kubernetes 1." + found + ", needed 1." + needed;
             return found >= needed
                     ? ConditionEvaluationResult.enabled(reason)

@@ -1,11 +1,11 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.cluster.Target;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.cluster.Target;
+import dev.fusebox.harness.observe.GroupState;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -20,17 +20,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(TestCluster.class)
+@ExtendWith(ClusterExtension.class)
 class StatefulSetIT {
     private static final int MEMBERS = 3;
     private static final Duration LEASE_AND_MORE = Duration.ofSeconds(180);
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(60);
 
-    private final TestCluster.Ground ground;
+    private final ClusterFixture ground;
     private final TestGroup marked;
     private final TestGroup replaced;
 
-    StatefulSetIT(TestCluster.Ground ground) {
+    StatefulSetIT(ClusterFixture ground) {
         this.ground = ground;
         this.marked = group("e2e-stateful");
         this.replaced = group("e2e-recreated");
@@ -42,14 +42,14 @@ class StatefulSetIT {
                 namespace,
                 MEMBERS,
                 SampleWorkload.Owner.STATEFUL_SET,
-                Remedy.spec(spec -> spec.put("remediation", Remedy.enforce("Evict", "None"))));
+                Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Evict", "None"))));
     }
 
     @Test
     void saysWhyNoReplacementStartsAndLeavesAnotherPodOfTheSameNameAlone() {
         GroupState whole = marked.awaitWhole(MEMBERS);
         replaced.awaitWhole(MEMBERS);
-        Remedy remedy = new Remedy(marked);
+        Remediation remedy = new Remediation(marked);
         remedy.awaitWarm();
         String node = remedy.nodeToLose();
         MemberPod lost = on(node, marked);
@@ -57,11 +57,11 @@ class StatefulSetIT {
         try {
             ground.cluster().cut(new Target.Node(node));
             // It is decided what would be done, and nothing stands against it any more but the rest of the Lease.
-            new Remedy(replaced).awaitHeldBackBy("LeaseNotExpired");
+            new Remediation(replaced).awaitHeldBackBy("LeaseNotExpired");
             schedulable(node, false);
             replaced.workload.forget(removed.name());
 
-            Remedy.await("marked", LEASE_AND_MORE, () -> assertThat(remedy.ending(lost))
+            Remediation.await("marked", LEASE_AND_MORE, () -> assertThat(remedy.ending(lost))
                     .isTrue());
             GroupState stalled = marked.watch.await(
                     "said to be stalled",
@@ -76,11 +76,11 @@ class StatefulSetIT {
                     .findFirst()
                     .orElseThrow();
             assertThat(other.uid()).isNotEqualTo(removed.uid());
-            new Remedy(replaced).assertNothingIsDoneFor(LONG_ENOUGH);
+            new Remediation(replaced).assertNothingIsDoneFor(LONG_ENOUGH);
         } finally {
             ground.cluster().heal();
             schedulable(node, true);
-            Stream.of(marked, replaced).forEach(group -> new Remedy(group)
+            Stream.of(marked, replaced).forEach(group -> new Remediation(group)
                     .events()
                     .all()
                     .forEach(

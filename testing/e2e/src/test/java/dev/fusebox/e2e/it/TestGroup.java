@@ -1,20 +1,20 @@
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.Namespaces;
-import dev.fusebox.e2e.cluster.NodeFaults;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.GroupWatch;
-import dev.fusebox.e2e.observe.LoggedNotice;
-import dev.fusebox.e2e.observe.MemberView;
-import dev.fusebox.e2e.observe.PodReport;
-import dev.fusebox.e2e.observe.ProcessorWaits;
-import dev.fusebox.e2e.observe.SampleLog;
-import dev.fusebox.e2e.trial.Trial;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.Namespaces;
+import dev.fusebox.harness.cluster.NodeFaultInjector;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.observe.CpuWaits;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.GroupWatch;
+import dev.fusebox.harness.observe.LoggedNotice;
+import dev.fusebox.harness.observe.MemberView;
+import dev.fusebox.harness.observe.PodReport;
+import dev.fusebox.harness.observe.SampleLog;
+import dev.fusebox.harness.trial.Trial;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,23 +37,23 @@ final class TestGroup implements AutoCloseable {
 
     private static final Duration LATE_LOOK = Duration.ofMillis(500);
 
-    final TestCluster.Ground ground;
+    final ClusterFixture ground;
     final SampleWorkload workload;
     final GroupWatch watch;
     final MemberView view;
 
-    TestGroup(TestCluster.Ground ground, String namespace, int members) {
+    TestGroup(ClusterFixture ground, String namespace, int members) {
         this(ground, namespace, members, item -> {});
     }
 
     /** The same, each of its objects changed first. */
-    TestGroup(TestCluster.Ground ground, String namespace, int members, Consumer<HasMetadata> change) {
+    TestGroup(ClusterFixture ground, String namespace, int members, Consumer<HasMetadata> change) {
         this(ground, namespace, members, SampleWorkload.Owner.DEPLOYMENT, change);
     }
 
     /** The same, and another owner makes the pods. */
     TestGroup(
-            TestCluster.Ground ground,
+            ClusterFixture ground,
             String namespace,
             int members,
             SampleWorkload.Owner owner,
@@ -68,7 +68,7 @@ final class TestGroup implements AutoCloseable {
     }
 
     Trial trial() {
-        return new Trial(new NodeFaults(ground.cluster()), workload, view, watch);
+        return new Trial(new NodeFaultInjector(ground.cluster()), workload, view, watch);
     }
 
     /** Waits until the group is whole and every member's application has heard of this epoch. */
@@ -103,7 +103,7 @@ final class TestGroup implements AutoCloseable {
         List<LoggedNotice> ofTheMachine = new ArrayList<>();
         List<LoggedNotice> ofTheGroup = new ArrayList<>();
         for (LoggedNotice told : badNews(workload.pods(), since.epoch())) {
-            Optional<ProcessorWaits.Starved> starved =
+            Optional<CpuWaits.Starved> starved =
                     told.event().equals(LoggedNotice.SUSPECTED) ? starved(told) : Optional.empty();
             starved.ifPresent(agent -> System.out.println(workload.namespace() + ": told of a suspicion where "
                     + Duration.ofNanos(agent.nanos()).toMillis() + " ms passed before the agent of " + agent.pod()
@@ -123,7 +123,7 @@ final class TestGroup implements AutoCloseable {
     }
 
     /** Searches a window around the notification: a busy machine also delays the application and the sampler. */
-    private Optional<ProcessorWaits.Starved> starved(LoggedNotice told) {
+    private Optional<CpuWaits.Starved> starved(LoggedNotice told) {
         return ground.waits()
                 .worst(workload.namespace(), told.atNanos() - SUSPICION.toNanos(), told.atNanos() + LATE_LOOK.toNanos())
                 .filter(agent -> agent.nanos() >= DELAY.toNanos());

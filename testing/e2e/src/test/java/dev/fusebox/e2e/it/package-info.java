@@ -4,6 +4,6 @@
  * {@code mvn -Pe2e -pl testing/e2e verify -Dit.test=PlannedChangeIT} on a cluster that is up with the images loaded.
  */
 @NullMarked
-package dev.fusebox.e2e.whole;
+package dev.fusebox.e2e.it;
 
 import org.jspecify.annotations.NullMarked;

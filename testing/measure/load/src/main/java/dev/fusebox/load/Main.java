@@ -1,8 +1,8 @@
-package dev.fusebox.swarm;
+package dev.fusebox.load;
 
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.swarm.cluster.Layout;
-import dev.fusebox.swarm.measure.Bound;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.load.cluster.Layout;
+import dev.fusebox.load.measure.Bound;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
-package dev.fusebox.e2e.demo;
+package dev.fusebox.measure.demo;
 
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.CommandLines;
-import dev.fusebox.e2e.command.Progress;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.CommandLines;
+import dev.fusebox.harness.command.Progress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
-package dev.fusebox.e2e.demo;
+package dev.fusebox.measure.demo;
 
-import static dev.fusebox.e2e.command.CommandLines.within;
+import static dev.fusebox.harness.command.CommandLines.within;
 
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.command.CommandFailure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
-package dev.fusebox.e2e.demo;
+package dev.fusebox.measure.demo;
 
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.trial.Outcome;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.trial.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

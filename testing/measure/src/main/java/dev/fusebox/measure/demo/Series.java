@@ -1,26 +1,26 @@
-package dev.fusebox.e2e.demo;
+package dev.fusebox.measure.demo;
 
-import dev.fusebox.e2e.cluster.Effect;
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.cluster.Faults;
-import dev.fusebox.e2e.cluster.HostClock;
-import dev.fusebox.e2e.cluster.Neighbours;
-import dev.fusebox.e2e.cluster.NodeFaults;
-import dev.fusebox.e2e.cluster.PodFaults;
-import dev.fusebox.e2e.cluster.Reservation;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.command.Progress;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.GroupWatch;
-import dev.fusebox.e2e.observe.MemberView;
-import dev.fusebox.e2e.trial.Observation;
-import dev.fusebox.e2e.trial.Outcome;
-import dev.fusebox.e2e.trial.Scene;
-import dev.fusebox.e2e.trial.Timeline;
-import dev.fusebox.e2e.trial.Trial;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.ClusterLock;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.cluster.FaultInjector;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.cluster.FaultTime;
+import dev.fusebox.harness.cluster.HostClock;
+import dev.fusebox.harness.cluster.NodeFaultInjector;
+import dev.fusebox.harness.cluster.NoisyNeighbours;
+import dev.fusebox.harness.cluster.PodFaultInjector;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.command.Progress;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.GroupWatch;
+import dev.fusebox.harness.observe.MemberView;
+import dev.fusebox.harness.trial.Observation;
+import dev.fusebox.harness.trial.Outcome;
+import dev.fusebox.harness.trial.Timeline;
+import dev.fusebox.harness.trial.Trial;
+import dev.fusebox.harness.trial.TrialSetup;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,12 +51,12 @@ final class Series {
     /** Returns whether every survivor of every run was notified exactly once. */
     boolean run(PrintStream out) {
         if (plan.context().isPresent()) {
-            try (Site site = Site.foreign(plan.root(), plan.context().get())) {
+            try (ClusterAccess site = ClusterAccess.foreign(plan.root(), plan.context().get())) {
                 return runOn(site, out);
             }
         }
-        try (Reservation reservation = Reservation.take();
-                Site site = Site.prepared(plan.root(), cluster, plan.nodes(), progress)) {
+        try (ClusterLock reservation = ClusterLock.take();
+                ClusterAccess site = ClusterAccess.prepared(plan.root(), cluster, plan.nodes(), progress)) {
             // Pods left by an earlier demo run old images under the same tag.
             progress.step("removing what an earlier demo kept");
             new SampleWorkload(site.client(), plan.root(), SampleWorkload.NAMESPACE).delete();
@@ -65,7 +65,7 @@ final class Series {
         }
     }
 
-    private boolean runOn(Site site, PrintStream out) {
+    private boolean runOn(ClusterAccess site, PrintStream out) {
         SampleWorkload workload = new SampleWorkload(site.client(), plan.root(), SampleWorkload.NAMESPACE);
         try {
             if (plan.context().isPresent() && site.hasOperator()) {
@@ -75,7 +75,7 @@ final class Series {
                 site.chart().install();
             }
             progress.step("applying the sample with " + plan.members() + " members and its FailureGroup");
-            workload.apply(plan.members(), plan.context().isPresent() ? PodFaults::allow : item -> {});
+            workload.apply(plan.members(), plan.context().isPresent() ? PodFaultInjector::allow : item -> {});
             try (GroupWatch watch = new GroupWatch(site.client(), SampleWorkload.NAMESPACE, SampleWorkload.NAME)) {
                 GroupState whole = watch.await("whole", state -> state.isWhole(plan.members()), WHOLE);
                 progress.step("FuseIntact: epoch " + whole.epoch() + ", " + whole.healthy() + " members healthy");
@@ -85,9 +85,9 @@ final class Series {
                 if (plan.neighbours() == 0) {
                     return breakAll(site, workload, watch, out);
                 }
-                Neighbours.load(plan.root(), cluster);
+                NoisyNeighbours.load(plan.root(), cluster);
                 progress.step("starting " + plan.neighbours() + " busy neighbours");
-                try (Neighbours busy = Neighbours.start(site.client(), plan.neighbours(), MOST_BUSY)) {
+                try (NoisyNeighbours busy = NoisyNeighbours.start(site.client(), plan.neighbours(), MOST_BUSY)) {
                     return breakAll(site, workload, watch, out);
                 }
             }
@@ -107,9 +107,9 @@ final class Series {
         return true;
     }
 
-    private boolean breakAll(Site site, SampleWorkload workload, GroupWatch watch, PrintStream out) {
+    private boolean breakAll(ClusterAccess site, SampleWorkload workload, GroupWatch watch, PrintStream out) {
         Optional<HostClock> clock = plan.context().map(foreign -> HostClock.now());
-        Faults faults = clock.<Faults>map(hosts -> new PodFaults(site, hosts)).orElseGet(() -> new NodeFaults(cluster));
+        FaultInjector faults = clock.<FaultInjector>map(hosts -> new PodFaultInjector(site, hosts)).orElseGet(() -> new NodeFaultInjector(cluster));
         Trial trial = new Trial(faults, workload, new MemberView(site.client(), workload.namespace(), clock), watch);
         List<Outcome> outcomes = new ArrayList<>();
         try {
@@ -134,9 +134,9 @@ final class Series {
 
     private Outcome one(
             Trial trial, FaultKind fault, int run, int turn, String sparedNode, GroupWatch watch, PrintStream out) {
-        Scene scene = trial.prepare(fault, plan.members(), turn, sparedNode);
+        TrialSetup scene = trial.prepare(fault, plan.members(), turn, sparedNode);
         Pause.sleep(Duration.ofMillis(phases.nextInt(PHASE_MILLIS)));
-        Effect effect = trial.inject(scene);
+        FaultTime effect = trial.inject(scene);
         try {
             trial.hold(effect);
         } finally {
@@ -152,7 +152,7 @@ final class Series {
         return complete.outcome();
     }
 
-    private void show(Trial trial, Scene scene, Effect effect, Observation seen, GroupWatch watch, PrintStream out) {
+    private void show(Trial trial, TrialSetup scene, FaultTime effect, Observation seen, GroupWatch watch, PrintStream out) {
         Outcome outcome = seen.outcome();
         if (plan.isSeries()) {
             progress.step("run " + outcome.run() + " of " + plan.runs() + ", "
@@ -163,7 +163,7 @@ final class Series {
         }
     }
 
-    private static String timeline(Trial trial, Scene scene, Effect effect, Observation complete, GroupWatch watch) {
+    private static String timeline(Trial trial, TrialSetup scene, FaultTime effect, Observation complete, GroupWatch watch) {
         Timeline timeline = new Timeline(effect.atNanos());
         timeline.add(
                 effect.atNanos(),

@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.demo;
+package dev.fusebox.measure.demo;
 
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.observe.Percentiles;
-import dev.fusebox.e2e.trial.Outcome;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.observe.Percentiles;
+import dev.fusebox.harness.trial.Outcome;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;

@@ -1,14 +1,16 @@
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.falsealarms;
 
-import static dev.fusebox.e2e.command.CommandLines.within;
+import static dev.fusebox.harness.command.CommandLines.within;
 
-import dev.fusebox.e2e.cluster.Neighbours;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.observe.AgentLoad;
-import dev.fusebox.e2e.observe.MachineUse;
-import dev.fusebox.e2e.observe.Trouble;
+import dev.fusebox.harness.cluster.NoisyNeighbours;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.AgentLoad;
+import dev.fusebox.harness.observe.Alarm;
+import dev.fusebox.harness.observe.MachineUsage;
+import dev.fusebox.measure.setup.ClusterOptions;
+import dev.fusebox.measure.setup.ReservedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +33,7 @@ final class BusyCommand implements Callable<Integer> {
     private static final Duration SPARE = Duration.ofMinutes(3);
 
     @Mixin
-    private Setting setting = new Setting();
+    private ClusterOptions setting = new ClusterOptions();
 
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "5", description = "how long, for each row (5)")
     private int minutes;
@@ -54,9 +56,9 @@ final class BusyCommand implements Callable<Integer> {
     public Integer call() {
         within("--minutes", minutes, 1, 600);
         within("--neighbours", neighbours, 0, 32);
-        agentCpu.stream().filter(cpu -> !cpu.isEmpty()).forEach(cpu -> Setting.cpu("--agent-cpu", cpu));
+        agentCpu.stream().filter(cpu -> !cpu.isEmpty()).forEach(cpu -> ClusterOptions.cpu("--agent-cpu", cpu));
         List<BusyRow> rows = new ArrayList<>();
-        try (Ground ground = setting.ground()) {
+        try (ReservedCluster ground = setting.ground()) {
             for (String cpu : agentCpu) {
                 rows.add(row(ground, cpu));
             }
@@ -68,7 +70,7 @@ final class BusyCommand implements Callable<Integer> {
         return rows.stream().allMatch(BusyRow::isCalm) ? 0 : 1;
     }
 
-    private BusyRow row(Ground ground, String cpu) {
+    private BusyRow row(ReservedCluster ground, String cpu) {
         String shown = cpu.isEmpty() ? "sample's" : cpu;
         try (SampleGroup group = new SampleGroup(ground, SampleWorkload.Owner.DEPLOYMENT)) {
             group.start(
@@ -83,18 +85,18 @@ final class BusyCommand implements Callable<Integer> {
             long fromNanos = System.nanoTime();
             BusyRow watched = beside(ground, group, shown);
             Pause.sleep(SETTLING);
-            List<Trouble> troubles = group.troubles(fromNanos, System.nanoTime());
+            List<Alarm> troubles = group.troubles(fromNanos, System.nanoTime());
             setting.logs().ifPresent(folder -> group.keepLogs(folder.resolve("busy-" + shown)));
             troubles.forEach(trouble -> System.out.println(shown + " " + trouble.line(fromNanos)));
             return watched.with(troubles);
         }
     }
 
-    private BusyRow beside(Ground ground, SampleGroup group, String shown) {
+    private BusyRow beside(ReservedCluster ground, SampleGroup group, String shown) {
         Duration most = Duration.ofMinutes(minutes).plus(SPARE);
-        try (Neighbours busy = Neighbours.start(ground.client(), neighbours, most);
+        try (NoisyNeighbours busy = NoisyNeighbours.start(ground.client(), neighbours, most);
                 AgentLoad load = AgentLoad.of(SampleGroup.NAMESPACE)) {
-            MachineUse before = MachineUse.now();
+            MachineUsage before = MachineUsage.now();
             for (int minute = 1; minute <= minutes; minute++) {
                 Pause.until(before.atNanos() + Duration.ofMinutes(minute).toNanos());
                 ground.progress().step(shown + ": minute " + minute + ", epoch " + group.epoch());
@@ -106,7 +108,7 @@ final class BusyCommand implements Callable<Integer> {
                     load.loopMillis(),
                     load.worstMillis(),
                     load.cores(),
-                    MachineUse.now().othersSince(before));
+                    MachineUsage.now().othersSince(before));
         }
     }
 }

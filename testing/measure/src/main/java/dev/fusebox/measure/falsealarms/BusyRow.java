@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.falsealarms;
 
-import dev.fusebox.e2e.observe.LoggedNotice;
-import dev.fusebox.e2e.observe.Percentiles;
-import dev.fusebox.e2e.observe.Trouble;
+import dev.fusebox.harness.observe.Alarm;
+import dev.fusebox.harness.observe.LoggedNotice;
+import dev.fusebox.harness.observe.Percentiles;
 import java.util.List;
 import java.util.Locale;
 
@@ -17,7 +17,7 @@ import java.util.Locale;
 record BusyRow(
         String agentCpu,
         int minutes,
-        List<Trouble> troubles,
+        List<Alarm> troubles,
         Percentiles loopMillis,
         Percentiles worstMillis,
         double cores,
@@ -70,7 +70,7 @@ record BusyRow(
                 others);
     }
 
-    BusyRow with(List<Trouble> all) {
+    BusyRow with(List<Alarm> all) {
         return new BusyRow(agentCpu, minutes, all, loopMillis, worstMillis, cores, others);
     }
 

@@ -1,17 +1,19 @@
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.falsealarms;
 
-import static dev.fusebox.e2e.command.CommandLines.within;
+import static dev.fusebox.harness.command.CommandLines.within;
 
-import dev.fusebox.e2e.cluster.Neighbours;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.command.Command;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.command.Progress;
-import dev.fusebox.e2e.loopback.LoopbackAgent;
-import dev.fusebox.e2e.loopback.LoopbackGroup;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.Trouble;
+import dev.fusebox.harness.cluster.NoisyNeighbours;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.Command;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.command.Progress;
+import dev.fusebox.harness.loopback.LoopbackAgent;
+import dev.fusebox.harness.loopback.LoopbackGroup;
+import dev.fusebox.harness.observe.Alarm;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.measure.setup.ClusterOptions;
+import dev.fusebox.measure.setup.ReservedCluster;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -43,7 +45,7 @@ final class LateCommand implements Callable<Integer> {
     private static final List<String> BAD_NEWS = List.of(" BURN ", " DOWN ", " SUSPECT ");
 
     @Mixin
-    private Setting setting = new Setting();
+    private ClusterOptions setting = new ClusterOptions();
 
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "5", description = "from the first to the last (5)")
     private int minutes;
@@ -59,13 +61,13 @@ final class LateCommand implements Callable<Integer> {
     }
 
     private boolean inTheCluster(Duration step) {
-        try (Ground ground = setting.ground();
+        try (ReservedCluster ground = setting.ground();
                 SampleGroup group = new SampleGroup(ground, SampleWorkload.Owner.STATEFUL_SET)) {
             long fromNanos = System.nanoTime();
             group.start(setting.members(), item -> delay(item, step));
             Optional<GroupState> whole =
                     group.whole(setting.members(), Duration.ofMinutes(minutes).plus(LAST));
-            List<Trouble> troubles = group.troubles(fromNanos, System.nanoTime());
+            List<Alarm> troubles = group.troubles(fromNanos, System.nanoTime());
             Set<String> burns = group.incidents();
             setting.logs().ifPresent(folder -> group.keepLogs(folder.resolve("late")));
             burns.forEach(cause -> System.out.println("burnt: " + cause));
@@ -83,7 +85,7 @@ final class LateCommand implements Callable<Integer> {
                     deployment.getSpec().getTemplate().getSpec().getInitContainers();
             Container late = new ContainerBuilder()
                     .withName("late")
-                    .withImage(Neighbours.IMAGE)
+                    .withImage(NoisyNeighbours.IMAGE)
                     .withImagePullPolicy("Never")
                     .withCommand("/bin/sh", "-c", "sleep $((${HOSTNAME##*-} * " + step.toSeconds() + "))")
                     .withSecurityContext(containers.getFirst().getSecurityContext())

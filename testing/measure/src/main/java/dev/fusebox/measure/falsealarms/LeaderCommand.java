@@ -1,15 +1,17 @@
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.falsealarms;
 
-import static dev.fusebox.e2e.command.CommandLines.within;
+import static dev.fusebox.harness.command.CommandLines.within;
 
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.cluster.Target;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Patience;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.OperatorView;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.cluster.Target;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Poll;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.OperatorView;
+import dev.fusebox.measure.setup.ClusterOptions;
+import dev.fusebox.measure.setup.ReservedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +34,7 @@ final class LeaderCommand implements Callable<Integer> {
     private static final Duration POLL = Duration.ofMillis(100);
 
     @Mixin
-    private Setting setting = new Setting();
+    private ClusterOptions setting = new ClusterOptions();
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "10", description = "cuts (10)")
     private int runs;
@@ -41,7 +43,7 @@ final class LeaderCommand implements Callable<Integer> {
     public Integer call() {
         within("--runs", runs, 1, 1_000);
         List<LeaderCut> cuts = new ArrayList<>();
-        try (Ground ground = setting.ground();
+        try (ReservedCluster ground = setting.ground();
                 SampleGroup group = new SampleGroup(ground, SampleWorkload.Owner.DEPLOYMENT)) {
             group.start(setting.members(), item -> {});
             for (int run = 1; run <= runs; run++) {
@@ -53,7 +55,7 @@ final class LeaderCommand implements Callable<Integer> {
         return LeaderCut.isGood(cuts) ? 0 : 1;
     }
 
-    private LeaderCut cut(Ground ground, SampleGroup group, int run) {
+    private LeaderCut cut(ReservedCluster ground, SampleGroup group, int run) {
         EmbeddedCluster cluster = new EmbeddedCluster(ground.root());
         OperatorView operators = new OperatorView(ground.client());
         int members = setting.members();
@@ -99,6 +101,6 @@ final class LeaderCommand implements Callable<Integer> {
     }
 
     private static void await(String what, BooleanSupplier so) {
-        Patience.until(what, WHOLE, POLL, so);
+        Poll.until(what, WHOLE, POLL, so);
     }
 }

@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.falsealarms;
 
-import dev.fusebox.e2e.observe.Percentiles;
+import dev.fusebox.harness.observe.Percentiles;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;

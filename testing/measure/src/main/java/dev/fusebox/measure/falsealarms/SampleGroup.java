@@ -1,13 +1,14 @@
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.falsealarms;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.command.Cleanup;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.GroupWatch;
-import dev.fusebox.e2e.observe.MemberView;
-import dev.fusebox.e2e.observe.Trouble;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.Cleanup;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.observe.Alarm;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.GroupWatch;
+import dev.fusebox.harness.observe.MemberView;
+import dev.fusebox.measure.setup.ReservedCluster;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LimitRange;
@@ -43,7 +44,7 @@ final class SampleGroup implements AutoCloseable {
     private final Cleanup cleanup;
 
     /** None yet; a namespace of that name is removed first. */
-    SampleGroup(Ground ground, SampleWorkload.Owner owner) {
+    SampleGroup(ReservedCluster ground, SampleWorkload.Owner owner) {
         this.client = ground.client();
         this.workload = new SampleWorkload(client, ground.root(), NAMESPACE, owner);
         workload.delete();
@@ -127,8 +128,8 @@ final class SampleGroup implements AutoCloseable {
     }
 
     /** Bad news that its applications heard between two times of the monotonic clock. */
-    List<Trouble> troubles(long fromNanos, long toNanos) {
-        return Trouble.between(fromNanos, toNanos, view.logs(workload.pods(), WHOLE_LOG_SECONDS));
+    List<Alarm> troubles(long fromNanos, long toNanos) {
+        return Alarm.between(fromNanos, toNanos, view.logs(workload.pods(), WHOLE_LOG_SECONDS));
     }
 
     /** The causes of all burns that the status has told of, also of those that no application lived to hear. */

@@ -1,11 +1,13 @@
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.falsealarms;
 
-import static dev.fusebox.e2e.command.CommandLines.within;
+import static dev.fusebox.harness.command.CommandLines.within;
 
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.Trouble;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.Alarm;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.measure.setup.ClusterOptions;
+import dev.fusebox.measure.setup.ReservedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +29,7 @@ final class StartsCommand implements Callable<Integer> {
     private static final Duration WHOLE = Duration.ofMinutes(5);
 
     @Mixin
-    private Setting setting = new Setting();
+    private ClusterOptions setting = new ClusterOptions();
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "10", description = "starts (10)")
     private int runs;
@@ -46,10 +48,10 @@ final class StartsCommand implements Callable<Integer> {
     public Integer call() {
         within("--runs", runs, 1, 1_000);
         within("--settle", settleSeconds, 0, 3_600);
-        Setting.cpu("--cpu", cpu);
+        ClusterOptions.cpu("--cpu", cpu);
         int burns = 0;
         int whole = 0;
-        try (Ground ground = setting.ground()) {
+        try (ReservedCluster ground = setting.ground()) {
             for (int run = 1; run <= runs; run++) {
                 try (SampleGroup group = new SampleGroup(ground, SampleWorkload.Owner.DEPLOYMENT)) {
                     group.limit(cpu);
@@ -57,7 +59,7 @@ final class StartsCommand implements Callable<Integer> {
                     group.start(setting.members(), item -> {});
                     Optional<GroupState> first = group.whole(setting.members(), WHOLE);
                     Pause.sleep(Duration.ofSeconds(settleSeconds));
-                    List<Trouble> troubles = group.troubles(fromNanos, System.nanoTime());
+                    List<Alarm> troubles = group.troubles(fromNanos, System.nanoTime());
                     Set<String> burnt = group.incidents();
                     int of = run;
                     setting.logs().ifPresent(folder -> group.keepLogs(folder.resolve("start-" + of)));

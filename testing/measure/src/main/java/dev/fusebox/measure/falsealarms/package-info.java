@@ -1,5 +1,5 @@
 /** {@code ./fusebox measure calm}: what healthy groups go through unharmed, measured on the real thing. */
 @NullMarked
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.falsealarms;
 
 import org.jspecify.annotations.NullMarked;

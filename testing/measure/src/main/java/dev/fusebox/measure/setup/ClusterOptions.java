@@ -1,20 +1,20 @@
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.setup;
 
-import static dev.fusebox.e2e.command.CommandLines.within;
+import static dev.fusebox.harness.command.CommandLines.within;
 
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.cluster.Neighbours;
-import dev.fusebox.e2e.cluster.Reservation;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Progress;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.ClusterLock;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.cluster.NoisyNeighbours;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Progress;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
 /** What all measurements on the cluster are told. */
-final class Setting {
+public final class ClusterOptions {
     private static final Pattern CPU = Pattern.compile("[1-9][0-9]{0,4}m?");
 
     @Option(names = "--members", paramLabel = "N", defaultValue = "6", description = "members of the group (6)")
@@ -38,35 +38,35 @@ final class Setting {
      *
      * @param values of the chart, each {@code key=value}
      */
-    Ground ground(String... values) {
+    public ReservedCluster ground(String... values) {
         within("--members", members, 2, 16);
         within("--nodes", nodes, 1, 16);
         Progress progress = new Progress(System.nanoTime(), System.err);
-        Reservation reservation = Reservation.take();
+        ClusterLock reservation = ClusterLock.take();
         EmbeddedCluster cluster = new EmbeddedCluster(root());
-        Site site = Site.prepared(root(), cluster, nodes, progress);
-        Neighbours.load(root(), cluster);
+        ClusterAccess site = ClusterAccess.prepared(root(), cluster, nodes, progress);
+        NoisyNeighbours.load(root(), cluster);
         // What an earlier run left runs the images of then, under the same tag.
         site.stopOperators();
         progress.step("installing the chart");
         site.chart().install(values);
-        return new Ground(reservation, root(), site, progress);
+        return new ReservedCluster(reservation, root(), site, progress);
     }
 
     /** The checkout. */
-    Path root() {
+    public Path root() {
         return Path.of(root);
     }
 
-    int members() {
+    public int members() {
         return members;
     }
 
-    Optional<Path> logs() {
+    public Optional<Path> logs() {
         return logs.isEmpty() ? Optional.empty() : Optional.of(Path.of(logs));
     }
 
-    static void cpu(String option, String value) {
+    public static void cpu(String option, String value) {
         if (!CPU.matcher(value).matches()) {
             throw new CommandFailure(option + ": \"" + value + "\" is no CPU quantity such as 100m");
         }

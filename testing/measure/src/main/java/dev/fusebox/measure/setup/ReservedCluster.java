@@ -1,15 +1,15 @@
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.setup;
 
-import dev.fusebox.e2e.cluster.Reservation;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.Progress;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.ClusterLock;
+import dev.fusebox.harness.command.Progress;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 
 /** What each measurement stands on: the embedded cluster with this checkout's images and chart. */
-record Ground(Reservation reservation, Path root, Site site, Progress progress) implements AutoCloseable {
+public record ReservedCluster(ClusterLock reservation, Path root, ClusterAccess site, Progress progress) implements AutoCloseable {
 
-    KubernetesClient client() {
+    public KubernetesClient client() {
         return site.client();
     }
 

@@ -1,24 +1,24 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.Pause;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.Pause;
 import java.time.Duration;
 import java.util.List;
 
 /** Applications that hang, which their kubelets do not notice. */
-record ApplicationLife(Site site, Diary diary) {
+record ApplicationDisruptions(ClusterAccess site, EventLog diary) {
     static final String NAMESPACE = "life-service";
 
-    List<Happening> all() {
+    List<Disruption> all() {
         return List.of(
-                new Happening("hang during a pause", this::hangDuringPause),
-                new Happening("database outage", this::outage));
+                new Disruption("hang during a pause", this::hangDuringPause),
+                new Disruption("database outage", this::outage));
     }
 
     private String hangDuringPause() {
-        try (LivingGroup group = start()) {
+        try (SoakGroup group = start()) {
             long epoch = group.newest().epoch();
             MemberPod victim = group.pods().getFirst();
             setPauses(group, "[\"an upgrade\"]");
@@ -29,25 +29,25 @@ record ApplicationLife(Site site, Diary diary) {
             diary.nodeLost(victim.uid());
             long fromNanos = System.nanoTime();
             setPauses(group, "[]");
-            return said + ", then " + PodLife.whole(group.awaitWhole(epoch + 1), fromNanos);
+            return said + ", then " + PodDisruptions.whole(group.awaitWhole(epoch + 1), fromNanos);
         }
     }
 
     /** All applications stop making progress, for longer than patience and storm together. */
     private String outage() {
-        try (LivingGroup group = start()) {
+        try (SoakGroup group = start()) {
             group.pods().forEach(group.workload()::hang);
             Pause.sleep(Duration.ofSeconds(110));
             return said(group);
         }
     }
 
-    private static String said(LivingGroup group) {
+    private static String said(SoakGroup group) {
         return "RemediationAllowed says \""
                 + group.newest().condition("RemediationAllowed").message() + "\"";
     }
 
-    private static void setPauses(LivingGroup group, String list) {
+    private static void setPauses(SoakGroup group, String list) {
         group.kubectl(
                 "patch",
                 "failuregroup",
@@ -56,9 +56,9 @@ record ApplicationLife(Site site, Diary diary) {
                 "--patch={\"spec\":{\"remediation\":{\"pauseRequests\":" + list + "}}}");
     }
 
-    private LivingGroup start() {
-        LivingGroup group =
-                new LivingGroup(site, diary, NAMESPACE, SampleWorkload.Owner.DEPLOYMENT, 3, SampleWorkload::allowHang);
+    private SoakGroup start() {
+        SoakGroup group =
+                new SoakGroup(site, diary, NAMESPACE, SampleWorkload.Owner.DEPLOYMENT, 3, SampleWorkload::allowHang);
         group.awaitWhole(1);
         // A check counts only after the application's first progress.
         Pause.sleep(Duration.ofSeconds(15));

@@ -1,9 +1,9 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
-import dev.fusebox.e2e.cluster.Chart;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.Command;
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.cluster.Chart;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.command.Command;
+import dev.fusebox.harness.command.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param folder empty to save nothing
  */
-public record Evidence(Site site, Optional<Path> folder) {
+public record Diagnostics(ClusterAccess site, Optional<Path> folder) {
     private static final Duration KUBECTL = Duration.ofSeconds(60);
 
     /** Saves the current state to files with the given name prefix. */

@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
 import java.util.function.Supplier;
 
@@ -8,4 +8,4 @@ import java.util.function.Supplier;
  * @param name for people
  * @param course lets it happen, returns when all is well again, and tells in a few words what came of it
  */
-record Happening(String name, Supplier<String> course) {}
+record Disruption(String name, Supplier<String> course) {}

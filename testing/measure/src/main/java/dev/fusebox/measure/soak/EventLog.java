@@ -1,12 +1,13 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
-import dev.fusebox.e2e.life.History.Span;
+import dev.fusebox.harness.audit.History;
+import dev.fusebox.harness.audit.History.Span;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Keeps what people and machines do. Not thread-safe. */
-final class Diary {
+final class EventLog {
     private final List<Span> lost = new ArrayList<>();
     private final List<Span> taken = new ArrayList<>();
     private final List<Span> without = new ArrayList<>();

@@ -1,7 +1,8 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
-import dev.fusebox.e2e.command.Patience;
-import dev.fusebox.e2e.observe.GroupWatch;
+import dev.fusebox.harness.audit.OperatorMarks;
+import dev.fusebox.harness.command.Poll;
+import dev.fusebox.harness.observe.GroupWatch;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -15,7 +16,7 @@ record Leftovers(KubernetesClient client) {
 
     /** Polls until nothing is left or the timeout expires, and returns the leftovers. */
     List<String> after(Duration patience) {
-        return Patience.within(patience, POLL, () -> now().isEmpty()) ? List.of() : now();
+        return Poll.within(patience, POLL, () -> now().isEmpty()) ? List.of() : now();
     }
 
     private List<String> now() {
@@ -39,7 +40,7 @@ record Leftovers(KubernetesClient client) {
     }
 
     private static void marks(List<String> left, String kind, HasMetadata object) {
-        Marks.on(Serialization.jsonMapper().valueToTree(object))
+        OperatorMarks.on(Serialization.jsonMapper().valueToTree(object))
                 .forEach(mark -> left.add(kind + " " + object.getMetadata().getName() + " has " + mark));
     }
 }

@@ -1,12 +1,13 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.cluster.Target;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.audit.OperatorMarks;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.Target;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.GroupState;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
@@ -16,23 +17,23 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What happens to nodes: people work on them, and they lose their power. */
-record NodeLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup trainer, LivingGroup store) {
+record NodeDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog diary, SoakGroup trainer, SoakGroup store) {
     private static final Duration KUBECTL = Duration.ofMinutes(4);
     /** Half of a Lease, and a minute more where the leader has just changed. */
     private static final Duration CORDONED = Duration.ofSeconds(120);
     /** Longer than a node must be well before the operator undoes its own cordon. */
     private static final Duration WORK = Duration.ofSeconds(45);
 
-    Happening drain() {
-        return new Happening("node drained", this::drained);
+    Disruption drain() {
+        return new Disruption("node drained", this::drained);
     }
 
-    List<Happening> losses() {
+    List<Disruption> losses() {
         return List.of(
-                new Happening("node lost and replaced, group deleted", () -> replaced(this::withoutGroup)),
-                new Happening("node lost, then drained by a person", this::takenOver),
-                new Happening("node lost, then a descheduler evicts a pod", this::descheduled),
-                new Happening("node lost and replaced, namespace deleted", () -> replaced(this::withoutNamespace)));
+                new Disruption("node lost and replaced, group deleted", () -> replaced(this::withoutGroup)),
+                new Disruption("node lost, then drained by a person", this::takenOver),
+                new Disruption("node lost, then a descheduler evicts a pod", this::descheduled),
+                new Disruption("node lost and replaced, namespace deleted", () -> replaced(this::withoutNamespace)));
     }
 
     private String drained() {
@@ -46,12 +47,12 @@ record NodeLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup tra
         diary.nodeTaken(node);
         GroupState after = trainer.change(() -> store.change(
                 () -> kubectl("drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=200s")));
-        String whole = PodLife.whole(after, fromNanos);
+        String whole = PodDisruptions.whole(after, fromNanos);
         Pause.sleep(WORK);
         diary.nodeGiven(node);
         kubectl("uncordon", node);
         // Or nothing would run there until the next rolling update.
-        PodLife.roll(trainer, "deployment");
+        PodDisruptions.roll(trainer, "deployment");
         return whole;
     }
 
@@ -63,7 +64,7 @@ record NodeLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup tra
         String cordoned = lose(node);
         Runnable afterwards = meanwhile.get();
         site.client().nodes().withName(node).delete();
-        String whole = PodLife.whole(trainer.awaitWhole(epoch + 1), fromNanos);
+        String whole = PodDisruptions.whole(trainer.awaitWhole(epoch + 1), fromNanos);
         cluster.heal();
         diary.nodeBack(node);
         afterwards.run();
@@ -81,9 +82,9 @@ record NodeLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup tra
         site.client().namespaces().withName(name).delete();
         diary.groupGone(name);
         return () -> {
-            LivingGroup.await(
+            SoakGroup.await(
                     "deleted: namespace " + name,
-                    LivingGroup.PATIENCE,
+                    SoakGroup.PATIENCE,
                     () -> site.client().namespaces().withName(name).get() == null);
             store.renew();
         };
@@ -109,7 +110,7 @@ record NodeLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup tra
                 .inNamespace(trainer.namespace())
                 .withName(pod.name())
                 .evict());
-        LivingGroup.await(
+        SoakGroup.await(
                 "given back: " + node,
                 Duration.ofMinutes(10),
                 () -> !Boolean.TRUE.equals(node(node).orElseThrow().getSpec().getUnschedulable()));
@@ -123,8 +124,8 @@ record NodeLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup tra
         long fromNanos = System.nanoTime();
         cluster.kill(new Target.Node(node));
         try {
-            LivingGroup.await("cordoned", CORDONED, () -> !marks(node).isEmpty());
-            return String.format(Locale.ROOT, "cordoned after %.1f s", PodLife.seconds(fromNanos));
+            SoakGroup.await("cordoned", CORDONED, () -> !marks(node).isEmpty());
+            return String.format(Locale.ROOT, "cordoned after %.1f s", PodDisruptions.seconds(fromNanos));
         } catch (CommandFailure late) {
             throw new CommandFailure(
                     node + " is not cordoned: "
@@ -137,7 +138,7 @@ record NodeLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup tra
     private String nodeToLose() {
         // A quorum needs members on all three nodes, and an earlier loss may have left one empty.
         if (trainer.pods().stream().map(MemberPod::node).distinct().count() < 3) {
-            PodLife.roll(trainer, "deployment");
+            PodDisruptions.roll(trainer, "deployment");
         }
         String leader = site.operatorNode();
         List<String> stores = store.pods().stream().map(MemberPod::node).toList();
@@ -155,7 +156,7 @@ record NodeLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup tra
 
     private List<String> marks(String node) {
         return node(node)
-                .map(n -> Marks.on(Serialization.jsonMapper().valueToTree(n)))
+                .map(n -> OperatorMarks.on(Serialization.jsonMapper().valueToTree(n)))
                 .orElse(List.of());
     }
 

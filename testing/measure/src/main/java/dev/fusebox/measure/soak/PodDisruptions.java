@@ -1,11 +1,11 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.cluster.Target;
-import dev.fusebox.e2e.observe.GroupState;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.cluster.Target;
+import dev.fusebox.harness.observe.GroupState;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -16,23 +16,23 @@ import java.util.function.Consumer;
  * @param trainer of a Deployment
  * @param store of a StatefulSet
  */
-record PodLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup trainer, LivingGroup store) {
+record PodDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog diary, SoakGroup trainer, SoakGroup store) {
     private static final int WORKERS = 3;
 
     /** In an order in which nothing hides what might still be done about the one before: they take turns with the groups. */
-    List<Happening> all() {
+    List<Disruption> all() {
         return List.of(
-                new Happening("crash with status 1", () -> crash(trainer, pod -> trainer.end(pod, 1))),
-                new Happening("rolling update of a StatefulSet", () -> roll(store, "statefulset")),
-                new Happening("Job whose workers finish", () -> job(false)),
-                new Happening("rolling update of a Deployment", () -> roll(trainer, "deployment")),
-                new Happening("crash by SIGKILL", () -> crash(store, pod -> kill(store, pod))),
-                new Happening("scaled to 0 and back", () -> scale(trainer)),
-                new Happening("Job with a worker that fails", () -> job(true)),
-                new Happening("group deleted after a crash", () -> deleteAfterCrash(store)));
+                new Disruption("crash with status 1", () -> crash(trainer, pod -> trainer.end(pod, 1))),
+                new Disruption("rolling update of a StatefulSet", () -> roll(store, "statefulset")),
+                new Disruption("Job whose workers finish", () -> job(false)),
+                new Disruption("rolling update of a Deployment", () -> roll(trainer, "deployment")),
+                new Disruption("crash by SIGKILL", () -> crash(store, pod -> kill(store, pod))),
+                new Disruption("scaled to 0 and back", () -> scale(trainer)),
+                new Disruption("Job with a worker that fails", () -> job(true)),
+                new Disruption("group deleted after a crash", () -> deleteAfterCrash(store)));
     }
 
-    private static String crash(LivingGroup group, Consumer<MemberPod> end) {
+    private static String crash(SoakGroup group, Consumer<MemberPod> end) {
         long epoch = group.newest().epoch();
         MemberPod victim = group.pods().getFirst();
         long fromNanos = System.nanoTime();
@@ -41,11 +41,11 @@ record PodLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup trai
         return victim.name() + ", " + whole(group.awaitWhole(epoch + 1), fromNanos);
     }
 
-    private void kill(LivingGroup group, MemberPod pod) {
+    private void kill(SoakGroup group, MemberPod pod) {
         cluster.kill(new Target.Container(group.namespace(), pod.name(), SampleWorkload.APPLICATION));
     }
 
-    static String roll(LivingGroup group, String kind) {
+    static String roll(SoakGroup group, String kind) {
         long fromNanos = System.nanoTime();
         String object = kind + "/" + SampleWorkload.NAME;
         GroupState after = group.change(() -> {
@@ -55,20 +55,20 @@ record PodLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup trai
         return whole(after, fromNanos);
     }
 
-    private static String scale(LivingGroup group) {
+    private static String scale(SoakGroup group) {
         int members = group.pods().size();
         long fromNanos = System.nanoTime();
         GroupState after = group.change(() -> {
             group.kubectl("scale", "deployment/" + SampleWorkload.NAME, "--replicas=0");
-            LivingGroup.await(
-                    "scaled to 0", LivingGroup.PATIENCE, () -> group.pods().isEmpty());
+            SoakGroup.await(
+                    "scaled to 0", SoakGroup.PATIENCE, () -> group.pods().isEmpty());
             group.kubectl("scale", "deployment/" + SampleWorkload.NAME, "--replicas=" + members);
         });
         return whole(after, fromNanos);
     }
 
     private String job(boolean oneFails) {
-        try (LivingGroup job = new LivingGroup(site, diary, "life-job", SampleWorkload.Owner.JOB, WORKERS)) {
+        try (SoakGroup job = new SoakGroup(site, diary, "life-job", SampleWorkload.Owner.JOB, WORKERS)) {
             long epoch = job.awaitWhole(1).epoch();
             String failed = "";
             if (oneFails) {
@@ -84,7 +84,7 @@ record PodLife(Site site, EmbeddedCluster cluster, Diary diary, LivingGroup trai
         }
     }
 
-    private String deleteAfterCrash(LivingGroup group) {
+    private String deleteAfterCrash(SoakGroup group) {
         long epoch = group.newest().epoch();
         MemberPod victim = group.pods().getLast();
         kill(group, victim);

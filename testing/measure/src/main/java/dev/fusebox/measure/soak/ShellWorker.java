@@ -1,7 +1,7 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
-import dev.fusebox.e2e.cluster.Neighbours;
-import dev.fusebox.e2e.cluster.SampleWorkload;
+import dev.fusebox.harness.cluster.NoisyNeighbours;
+import dev.fusebox.harness.cluster.SampleWorkload;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The application of these groups: a shell that holds its lifeline, and ends with the status that it is told. */
-final class Worker {
+final class ShellWorker {
     private static final String FOLDER = "/tmp";
     private static final long USER = 65_532;
 
@@ -26,13 +26,13 @@ final class Worker {
             exit "$status"
             """;
 
-    private Worker() {}
+    private ShellWorker() {}
 
     /** Puts it into the place of the sample's application. */
     static void into(PodSpec pod) {
         pod.getContainers().stream()
                 .filter(container -> container.getName().equals(SampleWorkload.APPLICATION))
-                .forEach(Worker::into);
+                .forEach(ShellWorker::into);
         List<Volume> volumes = new ArrayList<>(pod.getVolumes());
         volumes.add(new VolumeBuilder()
                 .withName("scratch")
@@ -42,7 +42,7 @@ final class Worker {
     }
 
     private static void into(Container container) {
-        container.setImage(Neighbours.IMAGE);
+        container.setImage(NoisyNeighbours.IMAGE);
         container.setImagePullPolicy("Never");
         // The sample leaves the user to its image, and this image names none.
         container.getSecurityContext().setRunAsUser(USER);

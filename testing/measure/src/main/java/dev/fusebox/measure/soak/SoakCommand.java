@@ -1,10 +1,11 @@
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.soak;
 
-import static dev.fusebox.e2e.command.CommandLines.within;
+import dev.fusebox.harness.command.CommandLines;
+import static dev.fusebox.harness.command.CommandLines.within;
 
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.life.Evidence;
-import dev.fusebox.e2e.life.Life;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.measure.setup.ClusterOptions;
+import dev.fusebox.measure.setup.ReservedCluster;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -19,20 +20,24 @@ import picocli.CommandLine.Option;
                 "Lets applications crash, be rolled out, scaled, drained and deleted, and nodes lose their power, beside"
                         + " an operator in mode Enforce. The exit code is 0 if it did nothing that a careful person would not"
                         + " have done, and left nothing behind.")
-final class LifeCommand implements Callable<Integer> {
+public final class SoakCommand implements Callable<Integer> {
     @Mixin
-    private Setting setting = new Setting();
+    private ClusterOptions setting = new ClusterOptions();
 
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "30", description = "how long (30)")
     private int minutes;
 
+    public static void main(String[] arguments) {
+        System.exit(CommandLines.run(new SoakCommand(), arguments));
+    }
+
     @Override
     public Integer call() {
         within("--minutes", minutes, 1, 600);
-        try (Ground ground = setting.ground("podActions.enabled=true", "nodeActions.enabled=true")) {
-            Evidence evidence = new Evidence(ground.site(), setting.logs());
+        try (ReservedCluster ground = setting.ground("podActions.enabled=true", "nodeActions.enabled=true")) {
+            Diagnostics evidence = new Diagnostics(ground.site(), setting.logs());
             EmbeddedCluster cluster = new EmbeddedCluster(ground.root());
-            try (Life life = new Life(ground.site(), cluster, setting.members(), evidence, System.out)) {
+            try (SoakRun life = new SoakRun(ground.site(), cluster, setting.members(), evidence, System.out)) {
                 return life.live(Duration.ofMinutes(minutes)) ? 0 : 1;
             }
         }

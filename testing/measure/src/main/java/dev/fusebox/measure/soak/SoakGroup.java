@@ -1,12 +1,12 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Patience;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.GroupWatch;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Poll;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.GroupWatch;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A workload in its own namespace, with a FailureGroup that allows repairs. */
-final class LivingGroup implements AutoCloseable {
+final class SoakGroup implements AutoCloseable {
     /** The timeout of waits. Pods need most of a minute to start when the CPUs are busy. */
     static final Duration PATIENCE = Duration.ofMinutes(4);
 
@@ -26,21 +26,21 @@ final class LivingGroup implements AutoCloseable {
     private static final Duration KUBECTL = Duration.ofMinutes(4);
     private static final Duration POLL = Duration.ofMillis(500);
 
-    private final Site site;
-    private final Diary diary;
+    private final ClusterAccess site;
+    private final EventLog diary;
     private final SampleWorkload workload;
     private final int members;
     private final Consumer<HasMetadata> application;
     private GroupWatch watch;
 
     /** Starts the group without waiting for it to form. */
-    LivingGroup(Site site, Diary diary, String namespace, SampleWorkload.Owner owner, int members) {
-        this(site, diary, namespace, owner, members, LivingGroup::runShell);
+    SoakGroup(ClusterAccess site, EventLog diary, String namespace, SampleWorkload.Owner owner, int members) {
+        this(site, diary, namespace, owner, members, SoakGroup::runShell);
     }
 
-    LivingGroup(
-            Site site,
-            Diary diary,
+    SoakGroup(
+            ClusterAccess site,
+            EventLog diary,
             String namespace,
             SampleWorkload.Owner owner,
             int members,
@@ -58,7 +58,7 @@ final class LivingGroup implements AutoCloseable {
     /** Creates the missing objects. */
     private void apply() {
         diary.groupComes(namespace());
-        workload.apply(members, application.andThen(LivingGroup::change));
+        workload.apply(members, application.andThen(SoakGroup::change));
     }
 
     /** Enables repairs and installs the worker application; all other settings keep their defaults. */
@@ -69,7 +69,7 @@ final class LivingGroup implements AutoCloseable {
 
     private static void runShell(HasMetadata item) {
         if (item instanceof Deployment deployment) {
-            Worker.into(deployment.getSpec().getTemplate().getSpec());
+            ShellWorker.into(deployment.getSpec().getTemplate().getSpec());
         }
     }
 
@@ -121,7 +121,7 @@ final class LivingGroup implements AutoCloseable {
         kubectl("wait", "--for=condition=Ready", "pod/" + pod.name(), "--timeout=120s");
         List<String> words =
                 new ArrayList<>(List.of("exec", pod.name(), "--container", SampleWorkload.APPLICATION, "--"));
-        words.addAll(Worker.end(status));
+        words.addAll(ShellWorker.end(status));
         kubectl(words.toArray(String[]::new));
     }
 
@@ -151,7 +151,7 @@ final class LivingGroup implements AutoCloseable {
 
     /** Waits for something that no status of the group shows. */
     static void await(String what, Duration deadline, BooleanSupplier so) {
-        Patience.until(what, deadline, POLL, so);
+        Poll.until(what, deadline, POLL, so);
     }
 
     /** Deletes it with its namespace. */

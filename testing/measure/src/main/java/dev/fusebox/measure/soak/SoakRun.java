@@ -1,11 +1,15 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.cluster.Site;
-import dev.fusebox.e2e.command.Cleanup;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
+import dev.fusebox.harness.audit.ActionChecker;
+import dev.fusebox.harness.audit.OperatorAction;
+import dev.fusebox.harness.audit.OperatorActions;
+import dev.fusebox.harness.audit.Violation;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.Cleanup;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -17,7 +21,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Runs two groups on a cluster through a series of everyday events, with repairs enabled. */
-public final class Life implements AutoCloseable {
+public final class SoakRun implements AutoCloseable {
     /** The operator does nothing in its first minute. */
     private static final Duration FIRST_LOSS = Duration.ofSeconds(100);
 
@@ -29,19 +33,19 @@ public final class Life implements AutoCloseable {
     /** Time for cordons to be removed. Each repeated loss extends how long a node must be healthy first. */
     private static final Duration TIDYING = Duration.ofMinutes(5);
 
-    private final Site site;
+    private final ClusterAccess site;
     private final EmbeddedCluster cluster;
-    private final Evidence evidence;
+    private final Diagnostics evidence;
     private final PrintStream out;
     private final long startedNanos = System.nanoTime();
-    private final Diary diary = new Diary();
-    private final Judge judge = new Judge();
-    private final LifeTable table = new LifeTable();
-    private final List<Fault> faults = new ArrayList<>();
+    private final EventLog diary = new EventLog();
+    private final ActionChecker judge = new ActionChecker();
+    private final SoakTable table = new SoakTable();
+    private final List<Violation> faults = new ArrayList<>();
     private final OperatorActions operator;
     private final Cleanup cleanup;
-    private final LivingGroup trainer;
-    private final LivingGroup store;
+    private final SoakGroup trainer;
+    private final SoakGroup store;
 
     /**
      * Starts the groups.
@@ -49,15 +53,15 @@ public final class Life implements AutoCloseable {
      * @param site a cluster with the chart installed and repairs enabled
      * @param members the size of the larger group
      */
-    public Life(Site site, EmbeddedCluster cluster, int members, Evidence evidence, PrintStream out) {
+    public SoakRun(ClusterAccess site, EmbeddedCluster cluster, int members, Diagnostics evidence, PrintStream out) {
         this.site = site;
         this.cluster = cluster;
         this.evidence = evidence;
         this.out = out;
         this.operator = new OperatorActions(site.client(), cluster);
         this.cleanup = new Cleanup(this::leave);
-        this.trainer = new LivingGroup(site, diary, "life-trainer", SampleWorkload.Owner.DEPLOYMENT, members);
-        this.store = new LivingGroup(site, diary, "life-store", SampleWorkload.Owner.STATEFUL_SET, 3);
+        this.trainer = new SoakGroup(site, diary, "life-trainer", SampleWorkload.Owner.DEPLOYMENT, members);
+        this.store = new SoakGroup(site, diary, "life-store", SampleWorkload.Owner.STATEFUL_SET, 3);
     }
 
     /**
@@ -68,10 +72,10 @@ public final class Life implements AutoCloseable {
     public boolean live(Duration duration) {
         try {
             goOn(duration);
-            let(new Happening("afterwards", this::afterwards));
+            let(new Disruption("afterwards", this::afterwards));
         } catch (CommandFailure | KubernetesClientException trouble) {
             // The groups failed to start, initially or after a fault.
-            faults.add(new Fault("life", "cannot go on: " + trouble.getMessage()));
+            faults.add(new Violation("life", "cannot go on: " + trouble.getMessage()));
             evidence.keep("end");
         }
         out.print(table.text());
@@ -88,17 +92,17 @@ public final class Life implements AutoCloseable {
     private void goOn(Duration duration) {
         trainer.awaitWhole(1);
         store.awaitWhole(1);
-        NodeLife nodes = new NodeLife(site, cluster, diary, trainer, store);
-        Deque<Happening> losses = new ArrayDeque<>(nodes.losses());
-        Deque<Happening> others = new ArrayDeque<>(new PodLife(site, cluster, diary, trainer, store).all());
+        NodeDisruptions nodes = new NodeDisruptions(site, cluster, diary, trainer, store);
+        Deque<Disruption> losses = new ArrayDeque<>(nodes.losses());
+        Deque<Disruption> others = new ArrayDeque<>(new PodDisruptions(site, cluster, diary, trainer, store).all());
         others.add(nodes.drain());
-        others.addAll(new ApplicationLife(site, diary).all());
+        others.addAll(new ApplicationDisruptions(site, diary).all());
         long beganNanos = System.nanoTime();
         long nextLossNanos = beganNanos + FIRST_LOSS.toNanos();
         while (System.nanoTime() - beganNanos < duration.toNanos()) {
             boolean loss = System.nanoTime() - nextLossNanos >= 0;
-            Deque<Happening> from = loss ? losses : others;
-            Happening next = from.removeFirst();
+            Deque<Disruption> from = loss ? losses : others;
+            Disruption next = from.removeFirst();
             from.addLast(next);
             if (loss) {
                 nextLossNanos = System.nanoTime() + BETWEEN_LOSSES.toNanos();
@@ -110,7 +114,7 @@ public final class Life implements AutoCloseable {
     }
 
     /** Runs one event and returns whether the groups recovered. */
-    private boolean let(Happening happening) {
+    private boolean let(Disruption happening) {
         int before = faults.size();
         long fromNanos = System.nanoTime();
         boolean well = true;
@@ -120,13 +124,13 @@ public final class Life implements AutoCloseable {
         } catch (CommandFailure | KubernetesClientException trouble) {
             well = false;
             came = "not well again";
-            faults.add(new Fault(happening.name(), String.valueOf(trouble.getMessage())));
+            faults.add(new Violation(happening.name(), String.valueOf(trouble.getMessage())));
         }
         List<OperatorAction> deeds = operator.next();
         faults.addAll(judge.judge(deeds, diary.history(), happening.name()));
         out.printf(Locale.ROOT, "[%6.1f s] %s: %s%n", (System.nanoTime() - startedNanos) / 1e9, happening.name(), came);
         deeds.forEach(deed -> out.println("             the operator " + deed.text()));
-        List<Fault> fresh = faults.subList(before, faults.size());
+        List<Violation> fresh = faults.subList(before, faults.size());
         fresh.forEach(fault -> out.println("             FAULT: " + fault.text()));
         table.add(happening.name(), (System.nanoTime() - fromNanos) / 1_000_000, deeds.size(), fresh.size());
         if (!fresh.isEmpty()) {
@@ -141,7 +145,7 @@ public final class Life implements AutoCloseable {
         trainer.close();
         store.close();
         List<String> left = new Leftovers(site.client()).after(TIDYING);
-        left.forEach(thing -> faults.add(new Fault("afterwards", "left behind: " + thing)));
+        left.forEach(thing -> faults.add(new Violation("afterwards", "left behind: " + thing)));
         return left.isEmpty() ? "nothing is left behind" : left.size() + " things are left behind";
     }
 
@@ -166,7 +170,7 @@ public final class Life implements AutoCloseable {
 
     private void leave() {
         powerAndPeople();
-        Stream.of("life-trainer", "life-store", "life-job", ApplicationLife.NAMESPACE)
+        Stream.of("life-trainer", "life-store", "life-job", ApplicationDisruptions.NAMESPACE)
                 .forEach(name -> site.client().namespaces().withName(name).delete());
     }
 

@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
-import dev.fusebox.e2e.observe.Percentiles;
+import dev.fusebox.harness.observe.Percentiles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** What was done and what was wrong, a row for each kind of happening, in the order in which they first came. Not thread-safe. */
-final class LifeTable {
+final class SoakTable {
     private static final String HEADER = "%-42s %5s %8s %8s %8s %7s%n";
     private static final String ROW = "%-42s %5d %8d %8d %8d %7d%n";
 

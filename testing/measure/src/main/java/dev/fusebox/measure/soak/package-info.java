@@ -3,6 +3,6 @@
  * of the operator that changes something is measured by rules that a careful person would keep.
  */
 @NullMarked
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,10 @@
-package dev.fusebox.e2e.demo;
+package dev.fusebox.measure.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.command.CommandFailure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

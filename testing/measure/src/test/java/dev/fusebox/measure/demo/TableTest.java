@@ -1,9 +1,9 @@
-package dev.fusebox.e2e.demo;
+package dev.fusebox.measure.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.trial.Outcome;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.trial.Outcome;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;

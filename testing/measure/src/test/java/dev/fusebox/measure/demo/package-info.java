@@ -1,5 +1,5 @@
 /** Plan, table and raw samples. */
 @NullMarked
-package dev.fusebox.e2e.demo;
+package dev.fusebox.measure.demo;
 
 import org.jspecify.annotations.NullMarked;

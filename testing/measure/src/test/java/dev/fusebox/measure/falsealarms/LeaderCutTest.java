@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.falsealarms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

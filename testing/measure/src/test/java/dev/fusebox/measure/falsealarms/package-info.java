@@ -1,5 +1,5 @@
 /** Tests of what is pure here. */
 @NullMarked
-package dev.fusebox.e2e.calm;
+package dev.fusebox.measure.falsealarms;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,13 +1,13 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class LifeTableTest {
+class SoakTableTest {
     @Test
     void eachKindOfHappeningHasARowInTheOrderInWhichTheyFirstCame() {
-        LifeTable table = new LifeTable();
+        SoakTable table = new SoakTable();
         table.add("node drained", 61_900, 0, 0);
         table.add("crash", 9_000, 1, 1);
         table.add("node drained", 30_000, 2, 0);

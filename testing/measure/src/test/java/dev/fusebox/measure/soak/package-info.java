@@ -1,4 +1,4 @@
 @NullMarked
-package dev.fusebox.e2e.life;
+package dev.fusebox.measure.soak;
 
 import org.jspecify.annotations.NullMarked;

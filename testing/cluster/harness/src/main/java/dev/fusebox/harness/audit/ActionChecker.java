@@ -1,11 +1,11 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /** Measures each deed by every rule. Not thread-safe. */
-public final class Judge {
+public final class ActionChecker {
     private final List<OperatorAction> earlier = new ArrayList<>();
 
     /**
@@ -14,12 +14,12 @@ public final class Judge {
      * @param deeds oldest first
      * @param happening during which they were seen
      */
-    public List<Fault> judge(List<OperatorAction> deeds, History history, String happening) {
-        List<Fault> faults = new ArrayList<>();
+    public List<Violation> judge(List<OperatorAction> deeds, History history, String happening) {
+        List<Violation> faults = new ArrayList<>();
         for (OperatorAction deed : deeds) {
-            Arrays.stream(Rule.values())
+            Arrays.stream(ActionRule.values())
                     .filter(rule -> rule.isBrokenBy(deed, earlier, history))
-                    .map(rule -> new Fault(happening, deed.at() + " " + deed.text() + ": " + rule.breach()))
+                    .map(rule -> new Violation(happening, deed.at() + " " + deed.text() + ": " + rule.breach()))
                     .forEach(faults::add);
             earlier.add(deed);
         }

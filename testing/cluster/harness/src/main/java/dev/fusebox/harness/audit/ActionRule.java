@@ -1,9 +1,9 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
 import java.util.List;
 
 /** The rules that the operator must follow. Only a lost node or pod justifies a repair. The simulator uses them too. */
-enum Rule {
+enum ActionRule {
     /** A container that ended is started again by its kubelet; a pod that is rolled out, drained or scaled away ends by itself. */
     PODS_OF_LOST_NODES_ONLY("touches a pod whose node is well") {
         @Override
@@ -74,7 +74,7 @@ enum Rule {
 
     private final String breach;
 
-    Rule(String breach) {
+    ActionRule(String breach) {
         this.breach = breach;
     }
 

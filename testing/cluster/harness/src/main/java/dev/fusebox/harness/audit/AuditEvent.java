@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  *
  * @param event the audit event, with request and response bodies
  */
-record Request(JsonNode event) {
+record AuditEvent(JsonNode event) {
     private static final int FIRST_REFUSAL = 300;
 
     /**
@@ -67,7 +67,7 @@ record Request(JsonNode event) {
         JsonNode node = event.path("responseObject");
         return new OperatorAction.ToNode(
                 at(),
-                !Marks.on(node).isEmpty(),
+                !OperatorMarks.on(node).isEmpty(),
                 !node.at("/spec/unschedulable").asBoolean(),
                 text("/objectRef/name"),
                 node.at("/metadata/uid").asText());

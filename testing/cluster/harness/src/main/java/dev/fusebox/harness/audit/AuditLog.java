@@ -1,7 +1,7 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.command.CommandFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -24,17 +24,17 @@ final class AuditLog {
     }
 
     /** What was added since the last call. */
-    List<Request> next() {
+    List<AuditEvent> next() {
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(position);
             byte[] bytes = in.readAllBytes();
             // The last line may still be being written.
             int whole = wholeLines(bytes);
             position += whole;
-            List<Request> requests = new ArrayList<>();
+            List<AuditEvent> requests = new ArrayList<>();
             for (String line : new String(bytes, 0, whole, StandardCharsets.UTF_8).split("\n")) {
                 if (!line.isBlank()) {
-                    requests.add(new Request(JSON.readTree(line)));
+                    requests.add(new AuditEvent(JSON.readTree(line)));
                 }
             }
             return requests;

@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
-import dev.fusebox.e2e.cluster.EmbeddedCluster;
+import dev.fusebox.harness.cluster.EmbeddedCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Comparator;
 import java.util.List;
@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 /** What the operator does from now on. Not thread-safe. */
 public final class OperatorActions implements AutoCloseable {
     private final AuditLog log;
-    private final PodBook pods;
+    private final PodTracker pods;
 
     public OperatorActions(KubernetesClient client, EmbeddedCluster cluster) {
         this.log = new AuditLog(cluster.audit());
-        this.pods = new PodBook(client);
+        this.pods = new PodTracker(client);
     }
 
     /** What it did since the last call, oldest first. */

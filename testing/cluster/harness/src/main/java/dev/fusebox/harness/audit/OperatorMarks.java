@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Set;
 
 /** What the operator leaves on objects while it has something in hand there. Pure. */
-final class Marks {
+public final class OperatorMarks {
     private static final String OURS = "fusebox.dev/";
     /** Set by people. */
     private static final Set<String> THEIRS = Set.of(OURS + "resume", OURS + "exclude-from-remediation");
 
-    private Marks() {}
+    private OperatorMarks() {}
 
     /** The annotations, finalizers and taints of ours on an object, for people. */
-    static List<String> on(JsonNode object) {
+    public static List<String> on(JsonNode object) {
         List<String> marks = new ArrayList<>();
         object.at("/metadata/annotations").fieldNames().forEachRemaining(key -> {
             if (key.startsWith(OURS) && !THEIRS.contains(key)) {

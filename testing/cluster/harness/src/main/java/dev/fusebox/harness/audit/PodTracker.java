@@ -1,7 +1,7 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.observe.Informers;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.observe.Informers;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Where each member's pod ran, also of those that are gone, and which were restarted in place by an order: that goes from the operator to
  * the agent and past the API server, but the agent ends with a status that nothing else gives. Thread-safe.
  */
-final class PodBook implements AutoCloseable {
+final class PodTracker implements AutoCloseable {
     private static final String AGENT = "fusebox-agent";
     /** As the sidecar's restartPolicyRules have it. */
     private static final int RESTART_ALL = 88;
@@ -34,7 +34,7 @@ final class PodBook implements AutoCloseable {
     private final ConcurrentLinkedQueue<OperatorAction> restarts = new ConcurrentLinkedQueue<>();
     private final SharedIndexInformer<Pod> informer;
 
-    PodBook(KubernetesClient client) {
+    PodTracker(KubernetesClient client) {
         this.informer = Informers.start(
                 client.pods().inAnyNamespace().withLabel("app", SampleWorkload.NAME),
                 new Informers.Handler<>(this::arrive, this::arrive));
@@ -56,7 +56,7 @@ final class PodBook implements AutoCloseable {
         nodes.put(uid, node);
         pod.getStatus().getInitContainerStatuses().stream()
                 .filter(container -> container.getName().equals(AGENT))
-                .flatMap(PodBook::ends)
+                .flatMap(PodTracker::ends)
                 .filter(end -> end.getExitCode() == RESTART_ALL && seen.add(uid + end.getFinishedAt()))
                 .map(end -> new OperatorAction.ToPod(
                         Instant.parse(end.getFinishedAt()).plus(REST_OF_THE_SECOND),

@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
 /**
  * Something that a careful person would not have done, or would not have left behind.
  *
  * @param happening during which it was seen
  */
-public record Fault(String happening, String text) {}
+public record Violation(String happening, String text) {}

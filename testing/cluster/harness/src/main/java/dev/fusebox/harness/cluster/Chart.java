@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
-import dev.fusebox.e2e.command.Command;
+import dev.fusebox.harness.command.Command;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
-import dev.fusebox.e2e.command.Command;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Progress;
+import dev.fusebox.harness.command.Command;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Progress;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param environment with which kubectl and helm reach it
  * @param context of the kubeconfig, empty for its current one
  */
-public record Site(Path root, KubernetesClient client, Map<String, String> environment, String context)
+public record ClusterAccess(Path root, KubernetesClient client, Map<String, String> environment, String context)
         implements AutoCloseable {
     private static final List<String> IMAGES = List.of(
             "agent/target/agent-image.tar",
@@ -38,12 +38,12 @@ public record Site(Path root, KubernetesClient client, Map<String, String> envir
 
     private static final String OPERATOR_LABEL = "app.kubernetes.io/name";
 
-    public Site {
+    public ClusterAccess {
         environment = Map.copyOf(environment);
     }
 
     /** The embedded cluster, started or repaired, with the images of this checkout, built if they are not. */
-    public static Site prepared(Path root, EmbeddedCluster cluster, int nodes, Progress progress) {
+    public static ClusterAccess prepared(Path root, EmbeddedCluster cluster, int nodes, Progress progress) {
         new Command(List.of(root.resolve("tools/launch/build-images").toString()), Map.of()).runShown(BUILD);
         cluster.up(nodes);
         for (Path image : images(root)) {
@@ -54,16 +54,16 @@ public record Site(Path root, KubernetesClient client, Map<String, String> envir
     }
 
     /** The embedded cluster, which must be up. */
-    public static Site embedded(Path root, EmbeddedCluster cluster) {
+    public static ClusterAccess embedded(Path root, EmbeddedCluster cluster) {
         Map<String, String> environment = cluster.environment();
         Path kubeconfig = Path.of(environment.getOrDefault("KUBECONFIG", ""));
         Config config = Config.fromKubeconfig(kubeconfig.toFile());
-        return new Site(root, client(config), environment, "");
+        return new ClusterAccess(root, client(config), environment, "");
     }
 
     /** The cluster behind a context of the user's kubeconfig. */
-    public static Site foreign(Path root, String context) {
-        return new Site(root, client(Config.autoConfigure(context)), Map.of(), context);
+    public static ClusterAccess foreign(Path root, String context) {
+        return new ClusterAccess(root, client(Config.autoConfigure(context)), Map.of(), context);
     }
 
     /** The image archives that were built, in the checkout. */
@@ -104,7 +104,7 @@ public record Site(Path root, KubernetesClient client, Map<String, String> envir
 
     /** The node on which the leading operator runs, empty if none leads. */
     public String operatorNode() {
-        return leader().map(Site::node).orElse("");
+        return leader().map(ClusterAccess::node).orElse("");
     }
 
     /** When the youngest of the operators was started. */
@@ -112,17 +112,17 @@ public record Site(Path root, KubernetesClient client, Map<String, String> envir
         return operators()
                 .map(pod -> Instant.parse(pod.getStatus().getStartTime()))
                 .max(Instant::compareTo)
-                .orElseThrow(Site::noOperator);
+                .orElseThrow(ClusterAccess::noOperator);
     }
 
     /** The nodes on which operators run. */
     public List<String> operatorNodes() {
-        return operators().map(Site::node).toList();
+        return operators().map(ClusterAccess::node).toList();
     }
 
     /** The leading operator's pod. */
     public String operatorPod() {
-        return leader().map(pod -> pod.getMetadata().getName()).orElseThrow(Site::noOperator);
+        return leader().map(pod -> pod.getMetadata().getName()).orElseThrow(ClusterAccess::noOperator);
     }
 
     /** Ends all operators that run; their Deployment, if there is one, starts others with the image that is loaded now. */

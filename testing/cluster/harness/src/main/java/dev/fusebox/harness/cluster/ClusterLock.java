@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.command.CommandFailure;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -11,12 +11,12 @@ import java.nio.file.StandardOpenOption;
  * One program at a time works on the embedded cluster: another would load its images under the same tags, end the operators, and remove
  * the groups. Ends with the program at the latest.
  */
-public final class Reservation implements AutoCloseable {
+public final class ClusterLock implements AutoCloseable {
     private static final Path FILE = Path.of("/run/lock/fusebox-cluster.lock");
 
     private final FileChannel file;
 
-    private Reservation(FileChannel file) {
+    private ClusterLock(FileChannel file) {
         this.file = file;
     }
 
@@ -25,11 +25,11 @@ public final class Reservation implements AutoCloseable {
      *
      * @throws CommandFailure if another program has it
      */
-    public static Reservation take() {
+    public static ClusterLock take() {
         return take(FILE);
     }
 
-    static Reservation take(Path path) {
+    static ClusterLock take(Path path) {
         try {
             FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             FileLock lock = file.tryLock();
@@ -39,7 +39,7 @@ public final class Reservation implements AutoCloseable {
                         "another demo or measurement uses the embedded cluster: wait for its end (fuser -v " + path
                                 + " names it)");
             }
-            return new Reservation(file);
+            return new ClusterLock(file);
         } catch (IOException unusable) {
             throw new CommandFailure(path + ": " + unusable.getMessage(), unusable);
         }

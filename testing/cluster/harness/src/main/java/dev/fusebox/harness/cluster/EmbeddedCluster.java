@@ -1,10 +1,10 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.fusebox.e2e.command.Command;
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.command.Command;
+import dev.fusebox.harness.command.CommandFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,27 +55,27 @@ public final class EmbeddedCluster {
     }
 
     /** Drops the frames of a pod's or a node's cable. */
-    public Effect cut(Target target) {
+    public FaultTime cut(Target target) {
         return fault("cut", target);
     }
 
     /** Drops the frames of TCP connections with that port at either end, on a pod's or a node's cable. */
-    public Effect cut(Target target, int tcpPort) {
+    public FaultTime cut(Target target, int tcpPort) {
         return fault("cut", target, "--tcp-port", Integer.toString(tcpPort));
     }
 
     /** Pauses all processes of a pod or a node. */
-    public Effect freeze(Target target) {
+    public FaultTime freeze(Target target) {
         return fault("freeze", target);
     }
 
     /** The same, until it goes on by itself after so long. */
-    public Effect freeze(Target target, Duration duration) {
+    public FaultTime freeze(Target target, Duration duration) {
         return fault("freeze", target, "--for", duration.toSeconds() + "s");
     }
 
     /** SIGKILL to all processes of the target. */
-    public Effect kill(Target target) {
+    public FaultTime kill(Target target) {
         return fault("kill", target);
     }
 
@@ -85,12 +85,12 @@ public final class EmbeddedCluster {
     }
 
     /** Breaks all connections of the API server at once; etcd, controllers and nodes run on. */
-    public Effect stopApi() {
+    public FaultTime stopApi() {
         return effect(command("api", "stop", "--json"));
     }
 
     /** Returns when it is ready. */
-    public Effect startApi() {
+    public FaultTime startApi() {
         return effect(command("api", "start", "--json"));
     }
 
@@ -107,7 +107,7 @@ public final class EmbeddedCluster {
         return file;
     }
 
-    private Effect fault(String kind, Target target, String... options) {
+    private FaultTime fault(String kind, Target target, String... options) {
         List<String> words = new ArrayList<>(List.of("fault", kind));
         words.addAll(target.words());
         words.addAll(List.of(options));
@@ -115,9 +115,9 @@ public final class EmbeddedCluster {
         return effect(command(words.toArray(String[]::new)));
     }
 
-    private static Effect effect(Command command) {
+    private static FaultTime effect(Command command) {
         JsonNode facts = json(command.run(FAULT));
-        return new Effect(
+        return new FaultTime(
                 facts.path("atNanos").asLong(), facts.path("doneNanos").asLong());
     }
 

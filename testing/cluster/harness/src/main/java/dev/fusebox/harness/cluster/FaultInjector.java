@@ -1,9 +1,9 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
 /** Ways to break members of a group. */
-public interface Faults {
+public interface FaultInjector {
     /** Breaks it, and says when, on this program's monotonic clock. */
-    Effect inject(FaultKind fault, String namespace, MemberPod victim);
+    FaultTime inject(FaultKind fault, String namespace, MemberPod victim);
 
     /** Undoes it where that can be: killed containers are started anew by their kubelet. */
     void heal(FaultKind fault, String namespace, MemberPod victim);

@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.command.CommandFailure;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

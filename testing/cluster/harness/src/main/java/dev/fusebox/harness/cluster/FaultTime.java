@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
 /**
  * When something was done to the cluster, on the monotonic clock.
@@ -6,4 +6,4 @@ package dev.fusebox.e2e.cluster;
  * @param atNanos just before it took effect
  * @param doneNanos just after
  */
-public record Effect(long atNanos, long doneNanos) {}
+public record FaultTime(long atNanos, long doneNanos) {}

@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
-import dev.fusebox.e2e.command.Patience;
+import dev.fusebox.harness.command.Poll;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +31,7 @@ public final class Namespaces {
                 .delete();
         var pods = client.pods().inNamespace(name);
         pods.withGracePeriod(1).delete();
-        Patience.until("no pods in " + name, TIMEOUT, POLL, () -> pods.list()
+        Poll.until("no pods in " + name, TIMEOUT, POLL, () -> pods.list()
                 .getItems()
                 .isEmpty());
     }

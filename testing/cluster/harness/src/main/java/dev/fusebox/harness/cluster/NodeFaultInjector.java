@@ -1,9 +1,9 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
 /** Injects faults from outside the pods, through the nodes of the embedded cluster. */
-public record NodeFaults(EmbeddedCluster cluster) implements Faults {
+public record NodeFaultInjector(EmbeddedCluster cluster) implements FaultInjector {
     @Override
-    public Effect inject(FaultKind fault, String namespace, MemberPod victim) {
+    public FaultTime inject(FaultKind fault, String namespace, MemberPod victim) {
         Target pod = new Target.Pod(namespace, victim.name());
         return switch (fault) {
             case APP -> cluster.kill(new Target.Container(namespace, victim.name(), SampleWorkload.APPLICATION));
@@ -11,7 +11,7 @@ public record NodeFaults(EmbeddedCluster cluster) implements Faults {
             case HANG -> cluster.freeze(pod);
             case CUT -> cluster.cut(pod);
             case NODE -> cluster.cut(new Target.Node(victim.node()));
-            case NONE -> new Effect(System.nanoTime(), System.nanoTime());
+            case NONE -> new FaultTime(System.nanoTime(), System.nanoTime());
         };
     }
 

@@ -1,9 +1,9 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
-import dev.fusebox.e2e.command.Cleanup;
-import dev.fusebox.e2e.command.Command;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Patience;
+import dev.fusebox.harness.command.Cleanup;
+import dev.fusebox.harness.command.Command;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Poll;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** Ordinary pods that use up the processors of their nodes with busy loops, in a namespace of their own. */
-public final class Neighbours implements AutoCloseable {
+public final class NoisyNeighbours implements AutoCloseable {
     public static final String NAMESPACE = "fusebox-neighbours";
     /** With a shell, for what tests need beside the project's own images. */
     public static final String IMAGE = "busybox.test/busybox:1";
@@ -32,7 +32,7 @@ public final class Neighbours implements AutoCloseable {
     private final KubernetesClient client;
     private final Cleanup cleanup;
 
-    private Neighbours(KubernetesClient client) {
+    private NoisyNeighbours(KubernetesClient client) {
         this.client = client;
         this.cleanup = new Cleanup(() -> client.namespaces().withName(NAMESPACE).delete());
     }
@@ -50,11 +50,11 @@ public final class Neighbours implements AutoCloseable {
      *
      * @param most how long they go on at the most, whatever becomes of this program
      */
-    public static Neighbours start(KubernetesClient client, int count, Duration most) {
+    public static NoisyNeighbours start(KubernetesClient client, int count, Duration most) {
         client.namespaces()
                 .withName(NAMESPACE)
                 .waitUntilCondition(Objects::isNull, GONE.toMillis(), TimeUnit.MILLISECONDS);
-        Neighbours neighbours = new Neighbours(client);
+        NoisyNeighbours neighbours = new NoisyNeighbours(client);
         try {
             neighbours.apply(count, most);
             neighbours.awaitBusy(count);
@@ -77,7 +77,7 @@ public final class Neighbours implements AutoCloseable {
     }
 
     private void awaitBusy(int count) {
-        if (!Patience.within(STARTED, POLL, () -> running() >= count)) {
+        if (!Poll.within(STARTED, POLL, () -> running() >= count)) {
             throw new CommandFailure(running() + " of " + count + " neighbours run after " + STARTED.toSeconds()
                     + " s: kubectl -n " + NAMESPACE + " describe pods");
         }
@@ -91,7 +91,7 @@ public final class Neighbours implements AutoCloseable {
     }
 
     private List<HasMetadata> items() {
-        try (InputStream yaml = Objects.requireNonNull(Neighbours.class.getResourceAsStream("neighbours.yaml"))) {
+        try (InputStream yaml = Objects.requireNonNull(NoisyNeighbours.class.getResourceAsStream("neighbours.yaml"))) {
             return client.load(yaml).items();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

@@ -1,13 +1,13 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
-import dev.fusebox.e2e.command.Command;
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.command.Command;
+import dev.fusebox.harness.command.CommandFailure;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Duration;
 
-/** Faults that a pod of the sample causes itself, on any cluster: by a program in its image. */
-public record PodFaults(Site site, HostClock clock) implements Faults {
+/** FaultInjector that a pod of the sample causes itself, on any cluster: by a program in its image. */
+public record PodFaultInjector(ClusterAccess site, HostClock clock) implements FaultInjector {
     private static final Duration EXEC = Duration.ofSeconds(20);
 
     /** Makes that possible in a Deployment of the sample, before it is created. */
@@ -18,11 +18,11 @@ public record PodFaults(Site site, HostClock clock) implements Faults {
     }
 
     @Override
-    public Effect inject(FaultKind fault, String namespace, MemberPod victim) {
+    public FaultTime inject(FaultKind fault, String namespace, MemberPod victim) {
         String began = exec(fault.word(), namespace, victim);
         try {
             long atNanos = clock.monotonic(Long.parseLong(began.strip()));
-            return new Effect(atNanos, atNanos);
+            return new FaultTime(atNanos, atNanos);
         } catch (NumberFormatException unknown) {
             throw new CommandFailure("pod " + victim.name() + " did not say when it broke: " + began.strip(), unknown);
         }

@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.command.CommandFailure;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerRestartRule;
 import io.fabric8.kubernetes.api.model.ContainerRestartRuleOnExitCodes;
@@ -95,7 +95,7 @@ public final class SampleWorkload {
             }
             if (item instanceof Deployment deployment) {
                 deployment.getSpec().setReplicas(members);
-                setRestartInPlace(deployment, Site.minorVersion(client) >= RESTART_RULES_SINCE);
+                setRestartInPlace(deployment, ClusterAccess.minorVersion(client) >= RESTART_RULES_SINCE);
             }
             change.accept(item);
             HasMetadata owned = item instanceof Deployment deployment ? owned(deployment) : item;

@@ -3,6 +3,6 @@
  * a foreign cluster of the kubeconfig, the chart installed there, and the sample application on it.
  */
 @NullMarked
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.command;
+package dev.fusebox.harness.command;
 
 /** Undoes something once: when this is closed, or when the program is ended by a signal before. */
 public final class Cleanup implements AutoCloseable {

@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.command;
+package dev.fusebox.harness.command;
 
 /** Something that the demo or a test needs did not work. The message is one line that says what to do. */
 public final class CommandFailure extends RuntimeException {

@@ -1,11 +1,11 @@
-package dev.fusebox.e2e.command;
+package dev.fusebox.harness.command;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** Waiting for what only looking again and again can tell. */
-public final class Patience {
-    private Patience() {}
+public final class Poll {
+    private Poll() {}
 
     /**
      * Returns as soon as it is so.

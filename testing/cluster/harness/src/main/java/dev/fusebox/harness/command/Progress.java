@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.command;
+package dev.fusebox.harness.command;
 
 import java.io.PrintStream;
 import java.util.Locale;

@@ -1,7 +1,7 @@
-package dev.fusebox.e2e.loopback;
+package dev.fusebox.harness.loopback;
 
-import dev.fusebox.e2e.command.Command;
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.command.Command;
+import dev.fusebox.harness.command.CommandFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

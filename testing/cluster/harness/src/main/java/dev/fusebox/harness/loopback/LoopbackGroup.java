@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.loopback;
+package dev.fusebox.harness.loopback;
 
-import dev.fusebox.e2e.command.Cleanup;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Patience;
+import dev.fusebox.harness.command.Cleanup;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ public final class LoopbackGroup implements AutoCloseable {
 
     /** Whether that came true in time. */
     public static boolean within(Duration patience, BooleanSupplier wanted) {
-        return Patience.within(patience, LOOK, wanted);
+        return Poll.within(patience, LOOK, wanted);
     }
 
     private void writeRoster() {

@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.loopback;
+package dev.fusebox.harness.loopback;
 
 /**
  * A member of the roster file.

@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,19 +19,19 @@ import java.util.stream.Collectors;
  * @param about the member, or the cause of a burn
  * @param heardBy the names of the notified pods
  */
-public record Trouble(String event, long atNanos, long epoch, String about, Set<String> heardBy) {
+public record Alarm(String event, long atNanos, long epoch, String about, Set<String> heardBy) {
     private static final Set<String> EVENTS = Set.of(LoggedNotice.BURNT, LoggedNotice.FAILED, LoggedNotice.SUSPECTED);
     /** Suspicion notices further apart than this count as separate suspicions. */
     private static final long ONE_SUSPICION_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private record Heard(String pod, LoggedNotice told) {}
 
-    public Trouble {
+    public Alarm {
         heardBy = Set.copyOf(heardBy);
     }
 
     /** Returns the events that the applications logged between two monotonic times, oldest first. */
-    public static List<Trouble> between(long fromNanos, long toNanos, List<SampleLog> logs) {
+    public static List<Alarm> between(long fromNanos, long toNanos, List<SampleLog> logs) {
         List<Heard> heard = logs.stream()
                 .flatMap(log -> log.told().stream().map(told -> new Heard(log.pod(), told)))
                 .filter(one -> EVENTS.contains(one.told.event()))
@@ -50,16 +50,16 @@ public record Trouble(String event, long atNanos, long epoch, String about, Set<
             }
             known.add(one);
         }
-        return troubles.stream().map(Trouble::of).toList();
+        return troubles.stream().map(Alarm::of).toList();
     }
 
     private static boolean isAnother(LoggedNotice known, LoggedNotice told) {
         return told.event().equals(LoggedNotice.SUSPECTED) && told.atNanos() - known.atNanos() > ONE_SUSPICION_NANOS;
     }
 
-    private static Trouble of(List<Heard> heard) {
+    private static Alarm of(List<Heard> heard) {
         LoggedNotice first = heard.getFirst().told;
-        return new Trouble(
+        return new Alarm(
                 first.event(),
                 first.atNanos(),
                 first.epoch(),

@@ -1,10 +1,10 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.command.CommandFailure;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 
@@ -16,21 +16,21 @@ import java.util.List;
  * @param residentBytes in memory now
  * @param atNanos monotonic time of this reading
  */
-public record ContainerUse(String pod, long cpuNanos, long residentBytes, long atNanos) {
+public record ContainerUsage(String pod, long cpuNanos, long residentBytes, long atNanos) {
     private static final String AGENT = "fusebox-agent";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Readings for these pods, in their order. */
-    public static List<ContainerUse> ofAgents(KubernetesClient client, String namespace, List<MemberPod> pods) {
+    public static List<ContainerUsage> ofAgents(KubernetesClient client, String namespace, List<MemberPod> pods) {
         return pods.stream().map(pod -> ofAgent(client, namespace, pod)).toList();
     }
 
     /** The share of one core that was used since an earlier reading. */
-    public double coresSince(ContainerUse earlier) {
+    public double coresSince(ContainerUsage earlier) {
         return (double) (cpuNanos - earlier.cpuNanos) / (atNanos - earlier.atNanos);
     }
 
-    private static ContainerUse ofAgent(KubernetesClient client, String namespace, MemberPod pod) {
+    private static ContainerUsage ofAgent(KubernetesClient client, String namespace, MemberPod pod) {
         String path = "/api/v1/nodes/" + pod.node() + "/proxy/stats/summary";
         JsonNode summary = read(client.raw(path));
         for (JsonNode one : summary.path("pods")) {
@@ -38,7 +38,7 @@ public record ContainerUse(String pod, long cpuNanos, long residentBytes, long a
                     && one.path("podRef").path("namespace").asText().equals(namespace)) {
                 for (JsonNode container : one.path("containers")) {
                     if (container.path("name").asText().equals(AGENT)) {
-                        return new ContainerUse(
+                        return new ContainerUsage(
                                 pod.name(),
                                 container
                                         .path("cpu")

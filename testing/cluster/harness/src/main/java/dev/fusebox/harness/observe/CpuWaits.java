@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * starved member looks like from outside, whatever it says of itself. Looks at the threads without which an agent says nothing.
  * Thread-safe.
  */
-public final class ProcessorWaits implements AutoCloseable {
+public final class CpuWaits implements AutoCloseable {
     private static final long LOOK_MILLISECONDS = 50;
     /** So many looks at known agents to one search for new ones. */
     private static final int LOOKS_PER_SEARCH = 5;
@@ -44,13 +44,13 @@ public final class ProcessorWaits implements AutoCloseable {
     public record Starved(String pod, long nanos) {}
 
     /** Looks at that folder of processes from now on. */
-    ProcessorWaits(Path processes) {
+    CpuWaits(Path processes) {
         this.processes = processes;
     }
 
     /** Watches the agents of this machine from now on. */
-    public static ProcessorWaits ofThisMachine() {
-        ProcessorWaits waits = new ProcessorWaits(Path.of("/proc"));
+    public static CpuWaits ofThisMachine() {
+        CpuWaits waits = new CpuWaits(Path.of("/proc"));
         waits.looks.scheduleWithFixedDelay(
                 () -> waits.look(System.nanoTime()), 0, LOOK_MILLISECONDS, TimeUnit.MILLISECONDS);
         return waits;

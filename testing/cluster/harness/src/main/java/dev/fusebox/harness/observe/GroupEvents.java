@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;

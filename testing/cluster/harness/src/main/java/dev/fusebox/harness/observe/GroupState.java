@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;

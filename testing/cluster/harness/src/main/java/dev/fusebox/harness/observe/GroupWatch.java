@@ -1,7 +1,7 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.command.CommandFailure;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;

@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * @param nodesNanos in the embedded cluster's nodes and their pods
  * @param atNanos monotonic time of this reading
  */
-public record MachineUse(long busyNanos, long nodesNanos, long atNanos) {
+public record MachineUsage(long busyNanos, long nodesNanos, long atNanos) {
     private static final Path STAT = Path.of("/proc/stat");
     private static final Path OF_NODES_V1 = Path.of("/sys/fs/cgroup/cpuacct/fusebox/cpuacct.usage");
     private static final Path OF_NODES_V2 = Path.of("/sys/fs/cgroup/fusebox/cpu.stat");
@@ -24,21 +24,21 @@ public record MachineUse(long busyNanos, long nodesNanos, long atNanos) {
     /** In the line {@code cpu}: user, nice, system, interrupts. What guests used stands in user time too. */
     private static final int[] BUSY_COLUMNS = {1, 2, 3, 6, 7};
 
-    public static MachineUse now() {
+    public static MachineUsage now() {
         try {
             String[] ticks =
                     Files.readString(STAT).lines().findFirst().orElseThrow().split(" +");
             long busy = Arrays.stream(BUSY_COLUMNS)
                     .mapToLong(column -> Long.parseLong(ticks[column]))
                     .sum();
-            return new MachineUse(busy * TICK_NANOS, nodes(), System.nanoTime());
+            return new MachineUsage(busy * TICK_NANOS, nodes(), System.nanoTime());
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
     }
 
     /** How many processors did something else since then, on average: the control plane, and whatever else runs here. */
-    public double othersSince(MachineUse earlier) {
+    public double othersSince(MachineUsage earlier) {
         return (double) (busyNanos - earlier.busyNanos - (nodesNanos - earlier.nodesNanos))
                 / (atNanos - earlier.atNanos);
     }

@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
-import dev.fusebox.e2e.cluster.HostClock;
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
+import dev.fusebox.harness.cluster.HostClock;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ContainerResource;

@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
-import dev.fusebox.e2e.cluster.Chart;
+import dev.fusebox.harness.cluster.Chart;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
-import dev.fusebox.e2e.cluster.HostClock;
+import dev.fusebox.harness.cluster.HostClock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -4,6 +4,6 @@
  * reads the same monotonic clock, so that they compare directly.
  */
 @NullMarked
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import org.jspecify.annotations.NullMarked;

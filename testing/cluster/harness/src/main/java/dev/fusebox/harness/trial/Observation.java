@@ -1,6 +1,6 @@
-package dev.fusebox.e2e.trial;
+package dev.fusebox.harness.trial;
 
-import dev.fusebox.e2e.observe.SampleLog;
+import dev.fusebox.harness.observe.SampleLog;
 import java.util.List;
 
 /**

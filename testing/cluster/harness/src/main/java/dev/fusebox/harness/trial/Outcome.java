@@ -1,7 +1,7 @@
-package dev.fusebox.e2e.trial;
+package dev.fusebox.harness.trial;
 
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.observe.Percentiles;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.observe.Percentiles;
 import java.util.List;
 import java.util.OptionalLong;
 

@@ -1,7 +1,7 @@
-package dev.fusebox.e2e.trial;
+package dev.fusebox.harness.trial;
 
-import dev.fusebox.e2e.observe.LoggedNotice;
-import dev.fusebox.e2e.observe.SampleLog;
+import dev.fusebox.harness.observe.LoggedNotice;
+import dev.fusebox.harness.observe.SampleLog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

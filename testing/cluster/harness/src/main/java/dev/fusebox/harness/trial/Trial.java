@@ -1,17 +1,17 @@
-package dev.fusebox.e2e.trial;
+package dev.fusebox.harness.trial;
 
-import dev.fusebox.e2e.cluster.Effect;
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.cluster.Faults;
-import dev.fusebox.e2e.cluster.MemberPod;
-import dev.fusebox.e2e.cluster.SampleWorkload;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.observe.GroupState;
-import dev.fusebox.e2e.observe.GroupWatch;
-import dev.fusebox.e2e.observe.LoggedNotice;
-import dev.fusebox.e2e.observe.MemberView;
-import dev.fusebox.e2e.observe.SampleLog;
+import dev.fusebox.harness.cluster.FaultInjector;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.cluster.FaultTime;
+import dev.fusebox.harness.cluster.MemberPod;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.GroupWatch;
+import dev.fusebox.harness.observe.LoggedNotice;
+import dev.fusebox.harness.observe.MemberView;
+import dev.fusebox.harness.observe.SampleLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,13 +41,13 @@ public final class Trial {
     /** Long enough to include the logs from the start of the epoch; notices are counted by epoch, not by time. */
     private static final int LOG_SECONDS = 600;
 
-    private final Faults faults;
+    private final FaultInjector faults;
     private final SampleWorkload workload;
     private final MemberView view;
     private final GroupWatch watch;
     private Duration hold = HOLD;
 
-    public Trial(Faults faults, SampleWorkload workload, MemberView view, GroupWatch watch) {
+    public Trial(FaultInjector faults, SampleWorkload workload, MemberView view, GroupWatch watch) {
         this.faults = faults;
         this.workload = workload;
         this.view = view;
@@ -60,7 +60,7 @@ public final class Trial {
      * @param turn victims take turns by it
      * @param sparedNode a fault of a node never hits this one
      */
-    public Scene prepare(FaultKind fault, int members, int turn, String sparedNode) {
+    public TrialSetup prepare(FaultKind fault, int members, int turn, String sparedNode) {
         GroupState whole = awaitWhole(members);
         List<MemberPod> pods = workload.pods();
         // The last victim's group may be whole again before its replacement is there.
@@ -79,26 +79,26 @@ public final class Trial {
                     "no member runs on another node than " + sparedNode + "; use more nodes or members");
         }
         MemberPod victim = candidates.get(Math.floorMod(turn, candidates.size()));
-        Scene scene = new Scene(fault, victim, pods, whole.epoch(), 0);
-        return new Scene(fault, victim, pods, whole.epoch(), view.ownStalls(scene.survivors()));
+        TrialSetup scene = new TrialSetup(fault, victim, pods, whole.epoch(), 0);
+        return new TrialSetup(fault, victim, pods, whole.epoch(), view.ownStalls(scene.survivors()));
     }
 
-    public Effect inject(Scene scene) {
+    public FaultTime inject(TrialSetup scene) {
         hold = scene.fault() == FaultKind.HANG ? HOLD_FROZEN : HOLD;
         return faults.inject(scene.fault(), workload.namespace(), scene.victim());
     }
 
     /** Lets the fault stand until everyone should have been told. Nothing else runs meanwhile that could disturb. */
-    public void hold(Effect effect) {
+    public void hold(FaultTime effect) {
         Pause.until(effect.atNanos() + hold.toNanos());
     }
 
-    public void heal(Scene scene) {
+    public void heal(TrialSetup scene) {
         faults.heal(scene.fault(), workload.namespace(), scene.victim());
     }
 
     /** What the survivors were told. Waits for those that were not told yet, and for logs that come after healing. */
-    public Observation collect(Scene scene, Effect effect, int run) {
+    public Observation collect(TrialSetup scene, FaultTime effect, int run) {
         List<MemberPod> survivors = scene.survivors();
         List<SampleLog> logs = awaitSaid(LoggedNotice.BURNT, survivors, scene.epoch(), COLLECT);
         OptionalLong status = statusMillis(scene, effect);
@@ -111,7 +111,7 @@ public final class Trial {
      *
      * @return the outcome with all notices that came until then
      */
-    public Observation restore(Scene scene, Effect effect, Observation seen) {
+    public Observation restore(TrialSetup scene, FaultTime effect, Observation seen) {
         if (scene.fault().killsContainers()) {
             workload.deletePod(scene.victim().name());
         }
@@ -129,7 +129,7 @@ public final class Trial {
     }
 
     /** When the first state of a later epoch with a whole fuse arrived. */
-    public Optional<GroupState> reformed(Scene scene) {
+    public Optional<GroupState> reformed(TrialSetup scene) {
         return watch.states().stream()
                 .filter(state -> state.epoch() > scene.epoch() && state.fuse().equals(GroupState.INTACT))
                 .findFirst();
@@ -164,7 +164,7 @@ public final class Trial {
         }
     }
 
-    private OptionalLong statusMillis(Scene scene, Effect effect) {
+    private OptionalLong statusMillis(TrialSetup scene, FaultTime effect) {
         return watch.states().stream()
                 .filter(state -> state.showsBurnOf(scene.epoch()))
                 .mapToLong(state -> millis(effect, state.arrivedNanos()))
@@ -172,8 +172,8 @@ public final class Trial {
     }
 
     private Outcome outcome(
-            Scene scene,
-            Effect effect,
+            TrialSetup scene,
+            FaultTime effect,
             int run,
             List<SampleLog> logs,
             OptionalLong status,
@@ -212,7 +212,7 @@ public final class Trial {
                 .toList();
     }
 
-    private static long millis(Effect effect, long atNanos) {
+    private static long millis(FaultTime effect, long atNanos) {
         return Math.round((atNanos - effect.atNanos()) / 1e6);
     }
 }

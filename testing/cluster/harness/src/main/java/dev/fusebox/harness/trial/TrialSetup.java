@@ -1,7 +1,7 @@
-package dev.fusebox.e2e.trial;
+package dev.fusebox.harness.trial;
 
-import dev.fusebox.e2e.cluster.FaultKind;
-import dev.fusebox.e2e.cluster.MemberPod;
+import dev.fusebox.harness.cluster.FaultKind;
+import dev.fusebox.harness.cluster.MemberPod;
 import java.util.List;
 
 /**
@@ -12,8 +12,8 @@ import java.util.List;
  * @param epoch the current, intact epoch
  * @param ownStalls the number of stalls of the survivors' agents so far
  */
-public record Scene(FaultKind fault, MemberPod victim, List<MemberPod> members, long epoch, double ownStalls) {
-    public Scene {
+public record TrialSetup(FaultKind fault, MemberPod victim, List<MemberPod> members, long epoch, double ownStalls) {
+    public TrialSetup {
         members = List.copyOf(members);
     }
 

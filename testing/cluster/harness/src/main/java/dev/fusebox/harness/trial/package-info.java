@@ -3,6 +3,6 @@
  * Demo and tests share it, so that they measure alike.
  */
 @NullMarked
-package dev.fusebox.e2e.trial;
+package dev.fusebox.harness.trial;
 
 import org.jspecify.annotations.NullMarked;

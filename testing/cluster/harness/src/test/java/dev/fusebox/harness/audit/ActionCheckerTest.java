@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.life.History.Span;
+import dev.fusebox.harness.audit.History.Span;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,40 +12,40 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** node1 is lost from 100 to 200, node2 is a person's from 100 to 200, and namespace b has no group in that time. */
-class JudgeTest {
+class ActionCheckerTest {
     private static final History HISTORY = new History(span("node1"), span("node2"), span("b"));
 
     static Stream<Arguments> deeds() {
         return Stream.of(
                 Arguments.of("a pod of a lost node", pod(150, "a", "node1"), List.of()),
                 Arguments.of("the same, on its way as power came back", pod(201, "a", "node1"), List.of()),
-                Arguments.of("later", pod(203, "a", "node1"), List.of(Rule.PODS_OF_LOST_NODES_ONLY)),
-                Arguments.of("before", pod(99, "a", "node1"), List.of(Rule.PODS_OF_LOST_NODES_ONLY)),
+                Arguments.of("later", pod(203, "a", "node1"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
+                Arguments.of("before", pod(99, "a", "node1"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
                 Arguments.of(
-                        "of a node that is drained", pod(150, "a", "node2"), List.of(Rule.PODS_OF_LOST_NODES_ONLY)),
+                        "of a node that is drained", pod(150, "a", "node2"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
                 Arguments.of(
-                        "of a group that is gone", pod(150, "b", "node1"), List.of(Rule.NOT_FOR_A_GROUP_THAT_IS_GONE)),
+                        "of a group that is gone", pod(150, "b", "node1"), List.of(ActionRule.NOT_FOR_A_GROUP_THAT_IS_GONE)),
                 Arguments.of("of a group that has just gone", pod(101, "b", "node1"), List.of()),
                 Arguments.of("a lost node is cordoned", node(150, "node1", true, false), List.of()),
-                Arguments.of("one that is well", node(150, "node3", true, false), List.of(Rule.LOST_NODES_ONLY)),
+                Arguments.of("one that is well", node(150, "node3", true, false), List.of(ActionRule.LOST_NODES_ONLY)),
                 Arguments.of("released when it is back", node(250, "node1", false, true), List.of()),
-                Arguments.of("released before", node(150, "node1", false, true), List.of(Rule.NOT_BEFORE_IT_IS_BACK)),
+                Arguments.of("released before", node(150, "node1", false, true), List.of(ActionRule.NOT_BEFORE_IT_IS_BACK)),
                 Arguments.of(
                         "made schedulable under a person's hands",
                         node(150, "node2", false, true),
-                        List.of(Rule.NOT_FROM_A_PERSON)),
+                        List.of(ActionRule.NOT_FROM_A_PERSON)),
                 Arguments.of("our taint alone taken off there", node(150, "node2", false, false), List.of()),
                 Arguments.of(
                         "a Secret",
                         new OperatorAction.Other(at(150), "create secrets x"),
-                        List.of(Rule.PODS_AND_NODES_ONLY)));
+                        List.of(ActionRule.PODS_AND_NODES_ONLY)));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("deeds")
-    void findsTheRulesThatADeedBreaks(String name, OperatorAction deed, List<Rule> broken) {
-        assertThat(new Judge().judge(List.of(deed), HISTORY, name))
-                .extracting(Fault::text)
+    void findsTheRulesThatADeedBreaks(String name, OperatorAction deed, List<ActionRule> broken) {
+        assertThat(new ActionChecker().judge(List.of(deed), HISTORY, name))
+                .extracting(Violation::text)
                 .containsExactlyElementsOf(broken.stream()
                         .map(rule -> deed.at() + " " + deed.text() + ": " + rule.breach())
                         .toList());
@@ -53,7 +53,7 @@ class JudgeTest {
 
     @Test
     void nothingIsDoneTwiceToTheSameObject() {
-        Judge judge = new Judge();
+        ActionChecker judge = new ActionChecker();
         List<OperatorAction> once = List.of(node(110, "node1", true, false), pod(120, "a", "node1"));
 
         assertThat(judge.judge(once, HISTORY, "")).isEmpty();
@@ -72,13 +72,13 @@ class JudgeTest {
                 List.of(),
                 List.of());
 
-        assertThat(new Judge().judge(List.of(restart(20), pod(150, "a", "node1")), twice, ""))
+        assertThat(new ActionChecker().judge(List.of(restart(20), pod(150, "a", "node1")), twice, ""))
                 .isEmpty();
-        assertThat(new Judge().judge(List.of(restart(20), restart(30)), twice, ""))
+        assertThat(new ActionChecker().judge(List.of(restart(20), restart(30)), twice, ""))
                 .hasSize(1);
-        assertThat(new Judge().judge(List.of(restart(110), pod(150, "a", "node1")), twice, ""))
+        assertThat(new ActionChecker().judge(List.of(restart(110), pod(150, "a", "node1")), twice, ""))
                 .hasSize(1);
-        assertThat(new Judge().judge(List.of(pod(20, "a", "node1"), pod(150, "a", "node1")), twice, ""))
+        assertThat(new ActionChecker().judge(List.of(pod(20, "a", "node1"), pod(150, "a", "node1")), twice, ""))
                 .hasSize(1);
     }
 

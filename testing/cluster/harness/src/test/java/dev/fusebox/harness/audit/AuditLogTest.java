@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

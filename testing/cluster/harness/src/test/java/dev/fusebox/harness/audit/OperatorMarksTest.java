@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.life;
+package dev.fusebox.harness.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,10 +6,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Test;
 
-class MarksTest {
+class OperatorMarksTest {
     @Test
     void onlyWhatTheOperatorPutsThereCounts() throws JsonProcessingException {
-        assertThat(Marks.on(new ObjectMapper().readTree("""
+        assertThat(OperatorMarks.on(new ObjectMapper().readTree("""
                         {"metadata": {
                           "annotations": {"fusebox.dev/cordoned-by": "a/b/1", "fusebox.dev/resume": "1", "example.org/note": "x"},
                           "finalizers": ["fusebox.dev/undo-cordons", "foregroundDeletion"]},
@@ -22,6 +22,6 @@ class MarksTest {
 
     @Test
     void anObjectWithoutAnyHasNone() throws JsonProcessingException {
-        assertThat(Marks.on(new ObjectMapper().readTree("{\"metadata\": {}}"))).isEmpty();
+        assertThat(OperatorMarks.on(new ObjectMapper().readTree("{\"metadata\": {}}"))).isEmpty();
     }
 }

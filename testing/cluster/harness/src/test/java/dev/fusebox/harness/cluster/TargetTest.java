@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

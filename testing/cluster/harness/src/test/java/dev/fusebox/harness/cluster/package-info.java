@@ -1,5 +1,5 @@
 /** Words of commands. */
 @NullMarked
-package dev.fusebox.e2e.cluster;
+package dev.fusebox.harness.cluster;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.command;
+package dev.fusebox.harness.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

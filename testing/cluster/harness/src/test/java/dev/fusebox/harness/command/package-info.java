@@ -1,5 +1,5 @@
 /** Programs and their ends. */
 @NullMarked
-package dev.fusebox.e2e.command;
+package dev.fusebox.harness.command;
 
 import org.jspecify.annotations.NullMarked;

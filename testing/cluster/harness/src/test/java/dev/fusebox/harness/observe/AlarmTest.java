@@ -1,15 +1,15 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class TroubleTest {
+class AlarmTest {
     private static final long SECOND = 1_000_000_000;
 
     private static List<String> lines(List<SampleLog> logs) {
-        return Trouble.between(SECOND, 100 * SECOND, logs).stream()
+        return Alarm.between(SECOND, 100 * SECOND, logs).stream()
                 .map(trouble -> trouble.line(0).strip())
                 .toList();
     }

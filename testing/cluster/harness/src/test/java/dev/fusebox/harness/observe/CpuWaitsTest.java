@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,16 +11,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ProcessorWaitsTest {
+class CpuWaitsTest {
     private static final long FIRST = Duration.ofMillis(100).toNanos();
     private static final long SECOND = Duration.ofMillis(150).toNanos();
 
     private final Path processes;
-    private final ProcessorWaits waits;
+    private final CpuWaits waits;
 
-    ProcessorWaitsTest(@TempDir Path processes) {
+    CpuWaitsTest(@TempDir Path processes) {
         this.processes = processes;
-        this.waits = new ProcessorWaits(processes);
+        this.waits = new CpuWaits(processes);
     }
 
     @AfterEach
@@ -37,7 +37,7 @@ class ProcessorWaitsTest {
         waits.look(SECOND);
 
         assertThat(waits.worst("trainers", 0, SECOND))
-                .contains(new ProcessorWaits.Starved("a", Duration.ofMillis(30).toNanos()));
+                .contains(new CpuWaits.Starved("a", Duration.ofMillis(30).toNanos()));
         assertThat(waits.worst("trainers", 0, FIRST)).isEmpty();
         assertThat(waits.worst("others", 0, SECOND)).isEmpty();
     }
@@ -53,7 +53,7 @@ class ProcessorWaitsTest {
             waits.look(SECOND);
         }
 
-        assertThat(waits.worst("trainers", 0, SECOND).map(ProcessorWaits.Starved::pod))
+        assertThat(waits.worst("trainers", 0, SECOND).map(CpuWaits.Starved::pod))
                 .isEqualTo(Optional.of("b"));
     }
 

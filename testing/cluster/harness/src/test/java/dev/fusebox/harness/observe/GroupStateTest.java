@@ -1,4 +1,4 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.HostClock;
+import dev.fusebox.harness.cluster.HostClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -1,5 +1,5 @@
 /** What is read from lines, statuses and metrics. */
 @NullMarked
-package dev.fusebox.e2e.observe;
+package dev.fusebox.harness.observe;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.trial;
+package dev.fusebox.harness.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.cluster.FaultKind;
+import dev.fusebox.harness.cluster.FaultKind;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;

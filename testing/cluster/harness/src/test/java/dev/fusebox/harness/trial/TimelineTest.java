@@ -1,8 +1,8 @@
-package dev.fusebox.e2e.trial;
+package dev.fusebox.harness.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.e2e.observe.SampleLog;
+import dev.fusebox.harness.observe.SampleLog;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,5 @@
 /** What a trial says of itself. */
 @NullMarked
-package dev.fusebox.e2e.trial;
+package dev.fusebox.harness.trial;
 
 import org.jspecify.annotations.NullMarked;

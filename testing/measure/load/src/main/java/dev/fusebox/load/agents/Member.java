@@ -1,4 +1,4 @@
-package dev.fusebox.swarm.agents;
+package dev.fusebox.load.agents;
 
 /**
  * A pod that an agent stands in.

@@ -1,4 +1,4 @@
-package dev.fusebox.swarm.agents;
+package dev.fusebox.load.agents;
 
 import dev.fusebox.core.roster.GroupEpoch;
 import io.grpc.ChannelCredentials;

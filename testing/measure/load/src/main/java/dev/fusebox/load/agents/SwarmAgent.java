@@ -1,4 +1,4 @@
-package dev.fusebox.swarm.agents;
+package dev.fusebox.load.agents;
 
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.loop.DelayScheduler;

@@ -1,4 +1,4 @@
-package dev.fusebox.swarm.agents;
+package dev.fusebox.load.agents;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;

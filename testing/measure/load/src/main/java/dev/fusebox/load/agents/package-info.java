@@ -3,6 +3,6 @@
  * when told to.
  */
 @NullMarked
-package dev.fusebox.swarm.agents;
+package dev.fusebox.load.agents;
 
 import org.jspecify.annotations.NullMarked;

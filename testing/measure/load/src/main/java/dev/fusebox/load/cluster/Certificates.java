@@ -1,10 +1,10 @@
-package dev.fusebox.swarm.cluster;
+package dev.fusebox.load.cluster;
 
 import dev.fusebox.identity.CertificateCheck;
 import dev.fusebox.identity.Credential;
 import dev.fusebox.identity.SpiffeId;
 import dev.fusebox.identity.authority.CertificateAuthorities;
-import dev.fusebox.swarm.agents.Member;
+import dev.fusebox.load.agents.Member;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.grpc.ChannelCredentials;

@@ -1,4 +1,4 @@
-package dev.fusebox.swarm.cluster;
+package dev.fusebox.load.cluster;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
-package dev.fusebox.swarm.cluster;
+package dev.fusebox.load.cluster;
 
-import dev.fusebox.e2e.command.CommandFailure;
+import dev.fusebox.harness.command.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
-package dev.fusebox.swarm.cluster;
+package dev.fusebox.load.cluster;
 
-import dev.fusebox.e2e.observe.Metrics;
+import dev.fusebox.harness.observe.Metrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

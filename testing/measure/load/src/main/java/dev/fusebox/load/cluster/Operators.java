@@ -1,7 +1,7 @@
-package dev.fusebox.swarm.cluster;
+package dev.fusebox.load.cluster;
 
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;

@@ -1,8 +1,8 @@
-package dev.fusebox.swarm.cluster;
+package dev.fusebox.load.cluster;
 
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.observe.GroupWatch;
-import dev.fusebox.swarm.agents.Member;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.observe.GroupWatch;
+import dev.fusebox.load.agents.Member;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Node;

@@ -1,4 +1,4 @@
-package dev.fusebox.swarm.cluster;
+package dev.fusebox.load.cluster;
 
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;

@@ -1,11 +1,11 @@
-package dev.fusebox.swarm.measure;
+package dev.fusebox.load.measure;
 
 import dev.fusebox.core.roster.GroupEpoch;
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.observe.Percentiles;
-import dev.fusebox.swarm.agents.Swarm;
-import dev.fusebox.swarm.cluster.Layout;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.Percentiles;
+import dev.fusebox.load.agents.Swarm;
+import dev.fusebox.load.cluster.Layout;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.fusebox.swarm.measure;
+package dev.fusebox.load.measure;
 
 /** Receives progress messages. */
 @FunctionalInterface

@@ -1,12 +1,12 @@
-package dev.fusebox.swarm.measure;
+package dev.fusebox.load.measure;
 
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.observe.Percentiles;
-import dev.fusebox.swarm.agents.Member;
-import dev.fusebox.swarm.agents.Swarm;
-import dev.fusebox.swarm.cluster.Kubelets;
-import dev.fusebox.swarm.cluster.OperatorReplica;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.Percentiles;
+import dev.fusebox.load.agents.Member;
+import dev.fusebox.load.agents.Swarm;
+import dev.fusebox.load.cluster.Kubelets;
+import dev.fusebox.load.cluster.OperatorReplica;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.fusebox.swarm.measure;
+package dev.fusebox.load.measure;
 
 import java.io.IOException;
 import java.nio.file.Files;

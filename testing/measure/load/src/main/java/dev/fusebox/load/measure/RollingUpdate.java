@@ -1,12 +1,12 @@
-package dev.fusebox.swarm.measure;
+package dev.fusebox.load.measure;
 
-import dev.fusebox.e2e.command.CommandFailure;
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.swarm.agents.Member;
-import dev.fusebox.swarm.agents.Swarm;
-import dev.fusebox.swarm.agents.SwarmGroup;
-import dev.fusebox.swarm.cluster.Layout;
-import dev.fusebox.swarm.cluster.Population;
+import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.load.agents.Member;
+import dev.fusebox.load.agents.Swarm;
+import dev.fusebox.load.agents.SwarmGroup;
+import dev.fusebox.load.cluster.Layout;
+import dev.fusebox.load.cluster.Population;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,10 +1,10 @@
-package dev.fusebox.swarm.measure;
+package dev.fusebox.load.measure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.fusebox.core.roster.GroupEpoch;
-import dev.fusebox.e2e.observe.GroupWatch;
-import dev.fusebox.e2e.observe.Informers;
+import dev.fusebox.harness.observe.GroupWatch;
+import dev.fusebox.harness.observe.Informers;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;

@@ -1,6 +1,6 @@
-package dev.fusebox.swarm.measure;
+package dev.fusebox.load.measure;
 
-import dev.fusebox.e2e.observe.Metrics;
+import dev.fusebox.harness.observe.Metrics;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Map;

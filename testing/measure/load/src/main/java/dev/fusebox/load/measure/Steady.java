@@ -1,9 +1,9 @@
-package dev.fusebox.swarm.measure;
+package dev.fusebox.load.measure;
 
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.e2e.observe.Metrics;
-import dev.fusebox.swarm.cluster.ControlPlane;
-import dev.fusebox.swarm.cluster.OperatorReplica;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.harness.observe.Metrics;
+import dev.fusebox.load.cluster.ControlPlane;
+import dev.fusebox.load.cluster.OperatorReplica;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;

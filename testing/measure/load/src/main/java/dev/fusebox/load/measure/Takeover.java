@@ -1,8 +1,8 @@
-package dev.fusebox.swarm.measure;
+package dev.fusebox.load.measure;
 
-import dev.fusebox.e2e.command.Pause;
-import dev.fusebox.swarm.cluster.OperatorReplica;
-import dev.fusebox.swarm.cluster.Operators;
+import dev.fusebox.harness.command.Pause;
+import dev.fusebox.load.cluster.OperatorReplica;
+import dev.fusebox.load.cluster.Operators;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Locale;

@@ -1,5 +1,5 @@
 /** What is measured, and how it is judged. */
 @NullMarked
-package dev.fusebox.swarm.measure;
+package dev.fusebox.load.measure;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.fusebox.swarm.agents;
+package dev.fusebox.load.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.fusebox.swarm.agents;
+package dev.fusebox.load.agents;
 
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;

@@ -1,5 +1,5 @@
 /** Tests of the swarm's agents. */
 @NullMarked
-package dev.fusebox.swarm.agents;
+package dev.fusebox.load.agents;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.fusebox.swarm.cluster;
+package dev.fusebox.load.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

@@ -1,5 +1,5 @@
 /** Tests of what stands around the swarm. */
 @NullMarked
-package dev.fusebox.swarm.cluster;
+package dev.fusebox.load.cluster;
 
 import org.jspecify.annotations.NullMarked;
