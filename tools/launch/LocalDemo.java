@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  */
 public final class LocalDemo {
     private static final int MEMBERS = 6;
-    private static final long PATIENCE_SECONDS = 60;
-    private static final long TOLD_SECONDS = 15;
+    private static final long START_SECONDS = 60;
+    private static final long NOTICE_SECONDS = 15;
     private static final String GROUP = "trainer";
 
     private final Path agentHome;
@@ -33,12 +33,13 @@ public final class LocalDemo {
     private final List<Pair> pairs = new ArrayList<>();
     private final BlockingQueue<Notice> notices = new LinkedBlockingQueue<>();
 
-    /** What one application was told: {@code told EVENT NANOSECONDS GROUP EPOCH DETAIL...}. */
+    /** A notification in an application's log: {@code told EVENT NANOSECONDS GROUP EPOCH DETAIL...}. */
     private record Notice(String member, String event, long atNanos, String detail) {
         static Optional<Notice> of(String member, String line) {
             String[] words = line.split(" ", 6);
             return words.length >= 5 && words[0].equals("told")
-                    ? Optional.of(new Notice(member, words[1], Long.parseLong(words[2]), words.length > 5 ? words[5] : ""))
+                    ? Optional.of(
+                            new Notice(member, words[1], Long.parseLong(words[2]), words.length > 5 ? words[5] : ""))
                     : Optional.empty();
         }
 
@@ -93,9 +94,10 @@ public final class LocalDemo {
         List<String> waiting = new ArrayList<>(names);
         long beganNanos = System.nanoTime();
         while (!waiting.isEmpty()) {
-            Notice next = notices.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            Notice next = notices.poll(START_SECONDS, TimeUnit.SECONDS);
             if (next == null) {
-                System.err.println("./fusebox demo: no fuse in " + PATIENCE_SECONDS + " s: " + waiting + " heard nothing");
+                System.err.println(
+                        "./fusebox demo: no fuse in " + START_SECONDS + " s: " + waiting + " heard nothing");
                 return false;
             }
             if (next.isIntact()) {
@@ -108,17 +110,17 @@ public final class LocalDemo {
                 MEMBERS,
                 (System.nanoTime() - beganNanos) / 1e9);
         TimeUnit.SECONDS.sleep(2);
-        return breakOne();
+        return killOne();
     }
 
-    private boolean breakOne() throws InterruptedException {
+    private boolean killOne() throws InterruptedException {
         Pair victim = pairs.getLast();
         long killedNanos = System.nanoTime();
         victim.kill();
         System.out.println("      0.0 ms  " + victim.name() + " is killed, its agent too");
         List<Notice> told = new ArrayList<>();
         List<Notice> others = new ArrayList<>();
-        long endNanos = killedNanos + TimeUnit.SECONDS.toNanos(TOLD_SECONDS);
+        long endNanos = killedNanos + TimeUnit.SECONDS.toNanos(NOTICE_SECONDS);
         while (told.size() < MEMBERS - 1 && System.nanoTime() < endNanos) {
             Notice next = notices.poll(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (next != null) {
@@ -180,8 +182,10 @@ public final class LocalDemo {
     private static String roster(List<String> names, List<Integer> ports) {
         return IntStream.range(0, names.size())
                 .mapToObj(i -> String.format(
-                        "{\"id\": \"%s\", \"address\": \"127.0.0.1:%d\", \"node\": \"node%d\"}", names.get(i), ports.get(i), i))
-                .collect(Collectors.joining(",\n", "{\"group\": \"" + GROUP + "\", \"epoch\": 1, \"members\": [\n", "]}\n"));
+                        "{\"id\": \"%s\", \"address\": \"127.0.0.1:%d\", \"node\": \"node%d\"}",
+                        names.get(i), ports.get(i), i))
+                .collect(Collectors.joining(
+                        ",\n", "{\"group\": \"" + GROUP + "\", \"epoch\": 1, \"members\": [\n", "]}\n"));
     }
 
     private static List<Integer> freePorts(int count) throws IOException {

@@ -30,7 +30,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** An earlier release at work: one group has lost a node, another has spent its budget, and a step of the leader is not settled. */
+/**
+ * Runs an earlier release into the state that the upgrade must take over: one group has lost a node, another has spent
+ * its budget, and one action of the leader is not settled.
+ */
 final class EarlierRelease implements AutoCloseable {
     static final String MARKER = "fusebox.dev/cordoned-by";
     static final int HOLDERS = 6;
@@ -41,12 +44,12 @@ final class EarlierRelease implements AutoCloseable {
 
     private static final String DEFINITION = "failuregroups.fusebox.dev";
     private static final Duration KUBECTL = Duration.ofMinutes(2);
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration POLL = Duration.ofMillis(500);
-    /** An operator that has just begun to lead does nothing for a minute. */
-    private static final Duration LEADING = Duration.ofSeconds(75);
+    /** A new leader takes no action for a minute. */
+    private static final Duration LEADER_WARM_UP = Duration.ofSeconds(75);
 
-    private final ClusterAccess site;
+    private final ClusterAccess access;
     private final ClusterAccess old;
     private final String tag;
     private final EmbeddedCluster cluster;
@@ -55,16 +58,16 @@ final class EarlierRelease implements AutoCloseable {
     private final Group holder;
     private final Group spender;
 
-    /** A group with what is seen of it. */
+    /** A group's workload and status. */
     record Group(SampleWorkload workload, GroupWatch watch) {
         GroupState newest() {
             return watch.newest().orElseThrow(() -> new CommandFailure(watch.name() + " has no status"));
         }
     }
 
-    /** It is installed, and has no groups yet. */
-    private EarlierRelease(ClusterAccess site, ClusterAccess old, String tag, EmbeddedCluster cluster, Progress progress) {
-        this.site = site;
+    /** The release is installed, and has no groups yet. */
+    private EarlierRelease(ClusterAccess access, ClusterAccess old, String tag, EmbeddedCluster cluster, Progress progress) {
+        this.access = access;
         this.old = old;
         this.tag = tag;
         this.cluster = cluster;
@@ -75,25 +78,25 @@ final class EarlierRelease implements AutoCloseable {
     }
 
     /**
-     * Installs it, as on a cluster that never had another.
+     * Removes any installation of Fusebox, and installs the earlier release.
      *
-     * @param before its checkout, with the images built
-     * @param tag of the images
+     * @param before the release's checkout, with its images built
+     * @param tag the tag of those images
      */
-    static EarlierRelease installed(ClusterAccess site, Path before, String tag, EmbeddedCluster cluster, Progress progress) {
+    static EarlierRelease installed(ClusterAccess access, Path before, String tag, EmbeddedCluster cluster, Progress progress) {
         progress.step("installing release " + tag);
-        // While an operator is there that lets groups go.
+        // The groups go first, while an operator can still remove their finalizers.
         Stream.of(HOLDER_NAMESPACE, SPENDER_NAMESPACE)
-                .forEach(name -> new SampleWorkload(site.client(), before, name).delete());
-        site.chart().uninstall();
-        site.kubectl("delete", "customresourcedefinition", DEFINITION, "--ignore-not-found", "--timeout=60s")
+                .forEach(name -> new SampleWorkload(access.client(), before, name).delete());
+        access.chart().uninstall();
+        access.kubectl("delete", "customresourcedefinition", DEFINITION, "--ignore-not-found", "--timeout=60s")
                 .run(KUBECTL);
-        site.kubectl("--namespace", Chart.NAMESPACE, "delete", "configmap", "fusebox-ledger", "--ignore-not-found")
+        access.kubectl("--namespace", Chart.NAMESPACE, "delete", "configmap", "fusebox-ledger", "--ignore-not-found")
                 .run(KUBECTL);
         ClusterAccess.images(before).forEach(cluster::load);
-        ClusterAccess old = new ClusterAccess(before, site.client(), site.environment(), site.context());
-        old.chart().install("nodeActions.enabled=true", "image.tag=" + tag, "agentImage.tag=" + tag);
-        return new EarlierRelease(site, old, tag, cluster, progress);
+        ClusterAccess old = new ClusterAccess(before, access.client(), access.environment(), access.context());
+        access.chartOf(before).install("nodeActions.enabled=true", "image.tag=" + tag, "agentImage.tag=" + tag);
+        return new EarlierRelease(access, old, tag, cluster, progress);
     }
 
     private Group group(String namespace) {
@@ -110,7 +113,7 @@ final class EarlierRelease implements AutoCloseable {
         return spender;
     }
 
-    /** Gives it two groups. Returns a node that can be lost: no operator runs there. */
+    /** Starts two groups. Returns a node that can be lost, because no operator runs there. */
     String begin() {
         progress.step("starting two groups");
         List<String> operators = old.operatorNodes();
@@ -127,10 +130,10 @@ final class EarlierRelease implements AutoCloseable {
             change(item, Map.of("mode", "Enforce", "maxActions", 1, "minIntervalSeconds", 0));
             avoid(item, node);
         });
-        whole(holder, HOLDERS, 1);
-        whole(spender, SPENDERS, 1);
+        intact(holder, HOLDERS, 1);
+        intact(spender, SPENDERS, 1);
         Duration leads = Duration.between(old.operatorsSince(), Instant.now());
-        Pause.sleep(LEADING.minus(leads).isPositive() ? LEADING.minus(leads) : Duration.ZERO);
+        Pause.sleep(LEADER_WARM_UP.minus(leads).isPositive() ? LEADER_WARM_UP.minus(leads) : Duration.ZERO);
         return node;
     }
 
@@ -156,15 +159,15 @@ final class EarlierRelease implements AutoCloseable {
         }
     }
 
-    /** A hanging application is restarted; the next time it hangs there is no budget for it. */
+    /** Makes an application hang twice: the first restart spends the budget, and the second hang stalls the group. */
     void spendBudget() {
         progress.step("an application hangs, twice");
         long epoch = spender.newest().epoch();
         spender.workload().hang(spender.workload().pods().getFirst());
-        whole(spender, SPENDERS, epoch + 1);
-        // The earlier release calls the group whole when the agent is back, before the application listens.
+        intact(spender, SPENDERS, epoch + 1);
+        // The earlier release reports the group as intact when the agent is back, before the application listens.
         await("the restarted application listening", this::hangIfListening);
-        spender.watch().await("stalled", state -> stalled(state).equals("BudgetExhausted"), PATIENCE);
+        spender.watch().await("stalled", state -> stalled(state).equals("BudgetExhausted"), TIMEOUT);
     }
 
     private boolean hangIfListening() {
@@ -181,18 +184,18 @@ final class EarlierRelease implements AutoCloseable {
         return condition.status().equals("True") ? condition.reason() : "";
     }
 
-    /** Cuts it off, and returns when it is cordoned. */
+    /** Cuts off the node, and returns when it is cordoned. */
     void loseNode(String node) {
         progress.step("cutting " + node);
         cluster.cut(new Target.Node(node));
         await(node + " cordoned", () -> !marker(node).isEmpty());
     }
 
-    /** The leader ends after it has cordoned the node and before it has noted that: what it wrote first stands. */
-    void leaveInTheMiddle(String node) {
+    /** Simulates a leader that stopped after cordoning the node, but before clearing its recorded intent. */
+    void stopDuringAction(String node) {
         progress.step("ending the earlier release in the middle of an action");
         // Returns when its pods are gone; the upgrade makes another.
-        site.kubectl("--namespace", Chart.NAMESPACE, "delete", "deployment", Chart.OPERATOR, "--cascade=foreground")
+        access.kubectl("--namespace", Chart.NAMESPACE, "delete", "deployment", Chart.OPERATOR, "--cascade=foreground")
                 .run(KUBECTL);
         MemberPod pod = holder.workload().pods().stream()
                 .filter(member -> member.node().equals(node))
@@ -234,7 +237,7 @@ final class EarlierRelease implements AutoCloseable {
                 .withName(SampleWorkload.NAME);
     }
 
-    /** The object as it is now. */
+    /** Reads the FailureGroup that lost the node. */
     GenericKubernetesResource holdersObject() {
         return resource(holder).require();
     }
@@ -244,7 +247,7 @@ final class EarlierRelease implements AutoCloseable {
         return epoch == null ? 0 : epoch;
     }
 
-    /** What the operator's cordon of that node carries, empty if there is none. */
+    /** Returns the operator's cordon annotation on the node; empty if there is none. */
     String marker(String node) {
         return Optional.ofNullable(old.client().nodes().withName(node).get())
                 .map(now -> now.getMetadata().getAnnotations())
@@ -263,18 +266,18 @@ final class EarlierRelease implements AutoCloseable {
         }
     }
 
-    private static void whole(Group group, int members, long epoch) {
-        group.watch().await("whole", state -> state.epoch() >= epoch && state.isWhole(members), PATIENCE);
+    private static void intact(Group group, int members, long epoch) {
+        group.watch().await("whole", state -> state.epoch() >= epoch && state.isIntact(members), TIMEOUT);
     }
 
-    static void await(String what, BooleanSupplier so) {
-        Poll.until(what, PATIENCE, POLL, so);
+    static void await(String what, BooleanSupplier condition) {
+        Poll.until(what, TIMEOUT, POLL, condition);
     }
 
     private void leave() {
         cluster.heal();
         Stream.of(HOLDER_NAMESPACE, SPENDER_NAMESPACE)
-                .forEach(name -> site.client().namespaces().withName(name).delete());
+                .forEach(name -> access.client().namespaces().withName(name).delete());
     }
 
     @Override

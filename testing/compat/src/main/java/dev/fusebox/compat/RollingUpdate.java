@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Old agents give way to new ones, member by member; half way, one is killed.
+ * Replaces old agents with new ones, member by member, and kills one member half way.
  *
- * @param before home of the old agent
- * @param after home of the new one
+ * @param before the home of the old agent
+ * @param after the home of the new agent
  */
 record RollingUpdate(LoopbackGroup group, int members, Path before, Path after, Progress progress) {
     private static final Duration FORMED = Duration.ofSeconds(90);
     /** An epoch that did not form is followed by the next, as the operator does it. */
-    private static final int MOST_EPOCHS = 5;
+    private static final int MAX_EPOCHS = 5;
 
     private static final Duration JOINED = Duration.ofSeconds(60);
     /** Longer than any verdict takes. */
@@ -35,7 +35,7 @@ record RollingUpdate(LoopbackGroup group, int members, Path before, Path after, 
         int half = members / 2;
         int burns = update(0, half, out);
         boolean told = killOne(members - 1, out);
-        // It is back, with the new agent, in the next epoch.
+        // The killed member returns in the next epoch, with the new agent.
         group.start(members - 1, after);
         group.nextEpoch();
         form();
@@ -50,12 +50,12 @@ record RollingUpdate(LoopbackGroup group, int members, Path before, Path after, 
     }
 
     private void form() {
-        for (int tries = 1; tries <= MOST_EPOCHS; tries++) {
+        for (int tries = 1; tries <= MAX_EPOCHS; tries++) {
             String epoch = group.groupEpoch();
-            if (!LoopbackGroup.within(FORMED, () -> everybodyLogged(epoch + " fuse "))) {
+            if (!LoopbackGroup.within(FORMED, () -> allLogged(epoch + " fuse "))) {
                 break;
             }
-            if (everybodyLogged(epoch + " fuse intact")) {
+            if (allLogged(epoch + " fuse intact")) {
                 progress.step(epoch + " is intact");
                 return;
             }
@@ -65,7 +65,7 @@ record RollingUpdate(LoopbackGroup group, int members, Path before, Path after, 
         throw new CommandFailure("no epoch became intact; see --logs");
     }
 
-    /** Replaces these members one after the other; the number of epochs that burnt of it. */
+    /** Replaces these members one by one, and returns the number of epochs that burnt. */
     private int update(int from, int to, PrintStream out) {
         int burns = 0;
         for (int i = from; i < to; i++) {
@@ -82,13 +82,13 @@ record RollingUpdate(LoopbackGroup group, int members, Path before, Path after, 
         return burns;
     }
 
-    /** The old agent takes its leave, and a new member takes its place and its state, as in a rolling update of pods. */
+    /** The old agent leaves, and a new member takes over its address and state, as in a rolling update of pods. */
     private void replace(int index) {
         group.agent(index).leave();
         group.replaceMember(index);
         LoopbackAgent fresh = group.start(index, after);
         String joined = group.groupEpoch() + " " + fresh.member().id() + " heard for the first time";
-        // An epoch that has burnt takes no member in.
+        // A burnt epoch accepts no new member.
         if (!LoopbackGroup.within(JOINED, () -> othersLogged(fresh, joined) || !burns().isEmpty())) {
             throw new CommandFailure(fresh.member().id() + " did not become a member; see --logs");
         }
@@ -104,7 +104,7 @@ record RollingUpdate(LoopbackGroup group, int members, Path before, Path after, 
         boolean once = true;
         long lastMillis = 0;
         for (LoopbackAgent survivor : group.running()) {
-            List<String> burns = survivor.told(" BURN ").stream()
+            List<String> burns = survivor.eventsWith(" BURN ").stream()
                     .filter(line -> line.contains(epoch))
                     .toList();
             once &= burns.size() == 1;
@@ -120,7 +120,7 @@ record RollingUpdate(LoopbackGroup group, int members, Path before, Path after, 
         return once;
     }
 
-    private boolean everybodyLogged(String text) {
+    private boolean allLogged(String text) {
         return group.running().size() == members
                 && group.running().stream()
                         .noneMatch(agent -> agent.logged(text).isEmpty());
@@ -131,11 +131,11 @@ record RollingUpdate(LoopbackGroup group, int members, Path before, Path after, 
                 .isEmpty());
     }
 
-    /** What members were told of the burn of this epoch. */
+    /** Returns the members' notices of this epoch's burn. */
     private List<String> burns() {
         String epoch = " epoch=" + group.epoch() + " ";
         return group.running().stream()
-                .flatMap(agent -> agent.told(" BURN ").stream()
+                .flatMap(agent -> agent.eventsWith(" BURN ").stream()
                         .filter(line -> line.contains(epoch))
                         .map(line -> agent.member().id() + ": " + line))
                 .toList();

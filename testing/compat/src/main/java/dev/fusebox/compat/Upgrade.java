@@ -14,13 +14,14 @@ import picocli.CommandLine.Option;
 /** The command line of {@code testing/compat/upgrade}. */
 @Command(
         name = "testing/compat/upgrade",
-        customSynopsis = "testing/compat/upgrade [COMMIT]",
+        customSynopsis = "testing/compat/upgrade [RELEASE]",
         sortOptions = false,
         description =
-                "Installs the operator of an earlier release, the first or that of a commit, on the embedded cluster,"
-                        + " gives it work, and upgrades it with helm in the middle of that: a node is cordoned, an action"
-                        + " is written down and not settled, and a group has spent its budget. The exit code is 0 if the"
-                        + " new one takes all that over and does nothing twice.")
+                "Installs the operator of an earlier release on the embedded cluster, gives it work,"
+                        + " and upgrades it with helm in the middle of that: a node is cordoned, an action is"
+                        + " written down and not settled, and a group has spent its budget. The exit code is 0"
+                        + " if the new one takes all that over and does nothing twice. RELEASE is a name from"
+                        + " testing/compat/releases.tsv, by default the first, or a commit.")
 public final class Upgrade implements Callable<Integer> {
     private static final int NODES = 3;
 
@@ -41,19 +42,19 @@ public final class Upgrade implements Callable<Integer> {
     public Integer call() {
         Progress progress = new Progress(System.nanoTime(), System.err);
         EmbeddedCluster cluster = new EmbeddedCluster(Path.of(root));
-        try (ClusterLock reservation = ClusterLock.take();
-                ClusterAccess site = ClusterAccess.prepared(Path.of(root), cluster, NODES, progress);
-                OperatorActions deeds = new OperatorActions(site.client(), cluster);
-                EarlierRelease earlier = EarlierRelease.installed(site, Path.of(before), tag, cluster, progress)) {
+        try (ClusterLock lock = ClusterLock.take();
+                ClusterAccess access = ClusterAccess.prepared(Path.of(root), cluster, NODES, progress);
+                OperatorActions actions = new OperatorActions(access.client(), cluster);
+                EarlierRelease earlier = EarlierRelease.installed(access, Path.of(before), tag, cluster, progress)) {
             String node = earlier.begin();
             earlier.spendBudget();
             earlier.loseNode(node);
-            earlier.leaveInTheMiddle(node);
-            deeds.next().forEach(deed -> progress.step("the earlier release " + deed.text()));
-            UpgradeChecks takeover = new UpgradeChecks(site, cluster, earlier, deeds, System.out);
+            earlier.stopDuringAction(node);
+            actions.next().forEach(action -> progress.step("the earlier release " + action.text()));
+            UpgradeChecks checks = new UpgradeChecks(access, cluster, earlier, actions, System.out);
             progress.step("upgrading");
-            site.chart().install("podActions.enabled=true", "nodeActions.enabled=true");
-            return takeover.check(node) ? 0 : 1;
+            access.chart().install("podActions.enabled=true", "nodeActions.enabled=true");
+            return checks.check(node) ? 0 : 1;
         }
     }
 }

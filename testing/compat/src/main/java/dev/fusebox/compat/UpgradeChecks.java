@@ -16,26 +16,26 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** What the operator of this checkout makes of what the earlier release left. */
+/** Checks that the operator of this checkout takes over what the earlier release left. */
 final class UpgradeChecks {
-    /** The first minute of a leader, the patience with a kubelet, and a look. */
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(110);
+    /** A new leader's first minute, plus the wait for the kubelet and one check. */
+    private static final Duration OBSERVATION = Duration.ofSeconds(110);
 
-    private final ClusterAccess site;
+    private final ClusterAccess access;
     private final EmbeddedCluster cluster;
     private final EarlierRelease earlier;
-    private final OperatorActions deeds;
+    private final OperatorActions actions;
     private final PrintStream out;
     private final List<Long> epochs;
     private final List<String> done = new ArrayList<>();
     private int failed;
 
-    /** To be made before the upgrade. */
-    UpgradeChecks(ClusterAccess site, EmbeddedCluster cluster, EarlierRelease earlier, OperatorActions deeds, PrintStream out) {
-        this.site = site;
+    /** Records the epochs, so call it before the upgrade. */
+    UpgradeChecks(ClusterAccess access, EmbeddedCluster cluster, EarlierRelease earlier, OperatorActions actions, PrintStream out) {
+        this.access = access;
         this.cluster = cluster;
         this.earlier = earlier;
-        this.deeds = deeds;
+        this.actions = actions;
         this.out = out;
         this.epochs = epochs();
     }
@@ -56,7 +56,7 @@ final class UpgradeChecks {
         eventually(
                 "the group without budget waits for a person",
                 () -> EarlierRelease.stalled(earlier.spender().newest()).equals("BudgetExhausted"));
-        Pause.sleep(LONG_ENOUGH);
+        Pause.sleep(OBSERVATION);
         check(
                 "the lost node is still cordoned",
                 unschedulable(node) && !earlier.marker(node).isEmpty());
@@ -69,13 +69,13 @@ final class UpgradeChecks {
         expect("that is done once", List.of("released node " + node));
         eventually(
                 "all agents of the group that lost it are attached",
-                () -> earlier.holder().newest().isWhole(EarlierRelease.HOLDERS));
+                () -> earlier.holder().newest().isIntact(EarlierRelease.HOLDERS));
 
         resume();
         eventually(
                 "resumed by a person, the group is whole again",
-                () -> earlier.spender().newest().isWhole(EarlierRelease.SPENDERS));
-        Pause.sleep(LONG_ENOUGH);
+                () -> earlier.spender().newest().isIntact(EarlierRelease.SPENDERS));
+        Pause.sleep(OBSERVATION);
         seen();
         check(
                 "one restart was enough: " + done,
@@ -92,20 +92,20 @@ final class UpgradeChecks {
     }
 
     private boolean unschedulable(String name) {
-        Node node = site.client().nodes().withName(name).require();
+        Node node = access.client().nodes().withName(name).require();
         return Boolean.TRUE.equals(node.getSpec().getUnschedulable());
     }
 
-    private void eventually(String what, BooleanSupplier so) {
+    private void eventually(String what, BooleanSupplier condition) {
         try {
-            EarlierRelease.await(what, so);
+            EarlierRelease.await(what, condition);
             check(what, true);
         } catch (CommandFailure late) {
             check(what, false);
         }
     }
 
-    /** All that was done since the last time, but for the finalizer of the earlier release, which is to go. */
+    /** Checks the actions since the last call. The removal of the earlier release's finalizer is ignored. */
     private void expect(String what, List<String> wanted) {
         seen();
         check(what + ": " + done, done.equals(wanted));
@@ -113,14 +113,14 @@ final class UpgradeChecks {
     }
 
     private void seen() {
-        deeds.next().stream()
+        actions.next().stream()
                 .map(OperatorAction::text)
                 .filter(text -> !text.equals("patch failuregroups " + SampleWorkload.NAME))
                 .forEach(done::add);
     }
 
-    private void check(String what, boolean so) {
-        out.println((so ? "passed " : "FAILED ") + what);
-        failed += so ? 0 : 1;
+    private void check(String what, boolean condition) {
+        out.println((condition ? "passed " : "FAILED ") + what);
+        failed += condition ? 0 : 1;
     }
 }

@@ -1,4 +1,4 @@
-/** {@code testing/compat/run} and {@code upgrade}: an earlier release beside this checkout, and before it. */
+/** {@code testing/compat/run} and {@code testing/compat/upgrade}: upgrades from an earlier release to this checkout. */
 @NullMarked
 package dev.fusebox.compat;
 

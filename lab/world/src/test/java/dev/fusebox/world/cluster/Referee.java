@@ -67,7 +67,7 @@ public final class Referee {
     public List<String> wrongActions() {
         History history = new History(lost.all(), taken.all(), forbidden.all());
         return new ActionChecker()
-                .judge(actions, history, "").stream()
+                .check(actions, history, "").stream()
                         .map(fault -> "wrong action: " + fault.text())
                         .toList();
     }

@@ -19,27 +19,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Four groups lose the same node, and each has a reason of its own to leave its pod alone: told alike, and nothing is written. */
+/** Four groups lose the same node. Dry run, a pause, an exclusion and a disruption budget each block one eviction. */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 class BlockedRemediationIT {
     private static final int MEMBERS = 3;
-    private static final Duration LEASE_AND_MORE = Duration.ofSeconds(120);
+    private static final Duration REPAIR_TIMEOUT = TestGroup.TIMEOUT;
 
-    private final ClusterFixture ground;
+    private final ClusterFixture fixture;
     private final TestGroup dryRun;
     private final TestGroup paused;
     private final TestGroup optedOut;
     private final TestGroup budgeted;
 
-    BlockedRemediationIT(ClusterFixture ground) {
-        this.ground = ground;
-        Map<String, Object> rehearsed = Remediation.enforce("Evict", "None");
-        rehearsed.put("mode", "DryRun");
+    BlockedRemediationIT(ClusterFixture fixture) {
+        this.fixture = fixture;
+        Map<String, Object> dryRunSettings = Remediation.enforce("Evict", "None");
+        dryRunSettings.put("mode", "DryRun");
         Map<String, Object> waiting = Remediation.enforce("Evict", "None");
         waiting.put("pauseRequests", List.of("release 4.2"));
-        dryRun = group("e2e-dry-run", rehearsed, item -> {});
+        dryRun = group("e2e-dry-run", dryRunSettings, item -> {});
         paused = group("e2e-paused", waiting, item -> {});
         optedOut = group("e2e-opt-out", Remediation.enforce("Evict", "None"), item -> {
             if (item instanceof Deployment deployment) {
@@ -50,7 +50,7 @@ class BlockedRemediationIT {
             }
         });
         budgeted = group("e2e-pdb", Remediation.enforce("Evict", "None"), item -> {});
-        ground.site()
+        fixture.access()
                 .client()
                 .resource(new PodDisruptionBudgetBuilder()
                         .withNewMetadata()
@@ -67,43 +67,43 @@ class BlockedRemediationIT {
                 .create();
     }
 
-    private TestGroup group(String namespace, Map<String, Object> remediation, Consumer<HasMetadata> change) {
+    private TestGroup group(String namespace, Map<String, Object> settings, Consumer<HasMetadata> change) {
         return new TestGroup(
-                ground, namespace, MEMBERS, change.andThen(Remediation.spec(spec -> spec.put("remediation", remediation))));
+                fixture, namespace, MEMBERS, change.andThen(Remediation.spec(spec -> spec.put("remediation", settings))));
     }
 
     @Test
-    void eachTellsWhyAndNoneIsTouched() {
+    void dryRunPauseExclusionAndDisruptionBudgetEachBlockTheEvictionAndReportWhy() {
         List<TestGroup> all = List.of(dryRun, paused, optedOut, budgeted);
-        all.forEach(group -> group.awaitWhole(MEMBERS));
-        new Remediation(dryRun).awaitWarm();
+        all.forEach(group -> group.awaitIntact(MEMBERS));
+        new Remediation(dryRun).awaitWarmUp();
         String node = new Remediation(dryRun).nodeToLose();
         try {
-            ground.cluster().cut(new Target.Node(node));
-            told(dryRun, "DryRunAction", "");
-            told(paused, "ActionSkipped", "Paused");
-            told(optedOut, "ActionSkipped", "PodExcluded");
-            Remediation.await("stalled by the budget", LEASE_AND_MORE, () -> assertThat(budgeted.watch
+            fixture.cluster().cut(new Target.Node(node));
+            awaitEvent(dryRun, "DryRunAction", "");
+            awaitEvent(paused, "ActionSkipped", "Paused");
+            awaitEvent(optedOut, "ActionSkipped", "PodExcluded");
+            Remediation.await("stalled by the budget", REPAIR_TIMEOUT, () -> assertThat(budgeted.watch
                             .newest()
                             .orElseThrow()
                             .condition("Stalled")
                             .reason())
                     .isEqualTo("PDBBlocked"));
             for (TestGroup group : all) {
-                Remediation remedy = new Remediation(group);
-                remedy.assertNothingIsDoneFor(Duration.ofSeconds(15));
-                remedy.events()
+                Remediation remediation = new Remediation(group);
+                remediation.assertNothingIsDoneFor(Duration.ofSeconds(15));
+                remediation.events()
                         .all()
                         .forEach(e ->
                                 System.out.println(group.workload.namespace() + ": " + e.reason() + ": " + e.note()));
             }
         } finally {
-            ground.cluster().heal();
+            fixture.cluster().heal();
         }
     }
 
-    private static void told(TestGroup group, String reason, String note) {
-        Remediation.await(reason + " " + note, LEASE_AND_MORE, () -> assertThat(
+    private static void awaitEvent(TestGroup group, String reason, String note) {
+        Remediation.await(reason + " " + note, REPAIR_TIMEOUT, () -> assertThat(
                         new Remediation(group).events().all())
                 .anyMatch(e -> e.reason().equals(reason) && e.note().contains(note)));
     }

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Gives tests the embedded cluster with images and chart on it, installed once for all classes. */
+/**
+ * Starts the embedded cluster and installs images and chart, once for all test classes. Each class passes alone. The
+ * order of classes only keeps one test's faults from delaying another test.
+ */
 final class ClusterExtension implements ParameterResolver {
     /** The order of classes that use the operator's first minute, in which it repairs nothing. */
     static final int DURING_WARM_UP = 10;
@@ -32,11 +35,11 @@ final class ClusterExtension implements ParameterResolver {
 
     @Override
     public ClusterFixture resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return ground(context);
+        return fixture(context);
     }
 
-    /** Made at the first call. */
-    static ClusterFixture ground(ExtensionContext context) {
+    /** Returns the shared fixture, which the first call creates. */
+    static ClusterFixture fixture(ExtensionContext context) {
         return context.getRoot()
                 .getStore(ExtensionContext.Namespace.create(ClusterExtension.class))
                 .computeIfAbsent(ClusterFixture.class, type -> make(), ClusterFixture.class);
@@ -47,14 +50,14 @@ final class ClusterExtension implements ParameterResolver {
         EmbeddedCluster cluster = new EmbeddedCluster(root);
         cluster.up(NODES);
         ClusterAccess.images(root).forEach(cluster::load);
-        ClusterAccess site = ClusterAccess.embedded(root, cluster);
-        // Operators that an earlier run left run the image of then, under the same tag.
-        site.stopOperators();
-        site.chart()
+        ClusterAccess access = ClusterAccess.embedded(root, cluster);
+        // Operators left by an earlier run have an old image under the same tag.
+        access.stopOperators();
+        access.chart()
                 .install(
                         "podActions.enabled=true",
                         "nodeActions.enabled=true",
                         "imagePullSecrets[0].name=" + PULL_SECRET);
-        return new ClusterFixture(root, cluster, site, CpuWaits.ofThisMachine());
+        return new ClusterFixture(root, cluster, access, CpuWaits.ofThisMachine());
     }
 }

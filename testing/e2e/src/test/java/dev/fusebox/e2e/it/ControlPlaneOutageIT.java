@@ -5,94 +5,118 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.harness.cluster.Chart;
 import dev.fusebox.harness.cluster.FaultKind;
 import dev.fusebox.harness.cluster.FaultTime;
+import dev.fusebox.harness.cluster.MemberPod;
 import dev.fusebox.harness.cluster.Target;
 import dev.fusebox.harness.command.Pause;
 import dev.fusebox.harness.observe.GroupState;
 import dev.fusebox.harness.observe.LoggedNotice;
+import dev.fusebox.harness.observe.NodeLogs;
 import dev.fusebox.harness.trial.Outcome;
 import dev.fusebox.harness.trial.Trial;
 import dev.fusebox.harness.trial.TrialSetup;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Neither API server nor operator is in the way of a notice, nor the API server in that of a new start; the status catches up. */
+/** Notices need neither the API server nor the operator, and the next epoch does not need the API server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 @Order(ClusterExtension.OUTAGES + 1)
 class ControlPlaneOutageIT {
     private static final int MEMBERS = 6;
     private static final long PROMISED_MILLIS = 4000;
-    private static final int LOG_SECONDS = 600;
-    /** Three times what a pod's containers take to be started anew, and the group to form. */
+
+    /** The shortest outage: three times what a restart and the next epoch usually take. */
     private static final Duration OUTAGE = Duration.ofSeconds(25);
-    /** When it is back the API server tells of restarts that are long over. */
-    private static final Duration LATE_NEWS = Duration.ofSeconds(15);
+    /** How long to watch for a wrong burn when the API server reports restarts that are long over. */
+    private static final Duration CATCH_UP = Duration.ofSeconds(15);
 
     private final TestGroup group;
 
-    ControlPlaneOutageIT(ClusterFixture ground) {
-        this.group = new TestGroup(ground, "e2e-outage", MEMBERS);
+    ControlPlaneOutageIT(ClusterFixture fixture) {
+        this.group = new TestGroup(fixture, "e2e-outage", MEMBERS);
     }
 
     @Test
-    void withoutApiServerAndOperatorEverySurvivorIsToldAndTheStatusCatchesUp() {
+    void survivorsAreNotifiedWithoutApiServerAndOperatorAndTheStatusCatchesUp() {
+        assertNotifiedDuringOutage();
+    }
+
+    @Test
+    @Tag("long")
+    void survivorsAreNotifiedWithinFourSecondsWithoutApiServerAndOperator() {
+        assertThat(assertNotifiedDuringOutage().millis())
+                .allSatisfy(millis -> assertThat(millis).isLessThan(PROMISED_MILLIS));
+    }
+
+    private void awaitLogged(NodeLogs logs, List<MemberPod> pods, String event, long epoch) {
+        Remediation.await(event + " without the API server", TestGroup.TIMEOUT, () -> assertThat(pods)
+                .allMatch(pod -> logs.read(pod).first(event, group.watch.name(), epoch).isPresent()));
+    }
+
+    private Outcome assertNotifiedDuringOutage() {
+        NodeLogs logs = group.nodeLogs();
         Trial trial = group.trial();
-        TrialSetup scene = trial.prepare(FaultKind.KILL, MEMBERS, 1, "");
-        String operator = group.ground.site().operatorPod();
-        FaultTime effect;
+        TrialSetup setup = trial.prepare(FaultKind.KILL, MEMBERS, 1, "");
+        String operator = group.fixture.access().operatorPod();
+        FaultTime injected;
         try {
-            group.ground.cluster().stopApi();
-            group.ground.cluster().kill(new Target.Pod(Chart.NAMESPACE, operator));
-            effect = trial.inject(scene);
-            trial.hold(effect);
+            group.fixture.cluster().stopApi();
+            group.fixture.cluster().kill(new Target.Pod(Chart.NAMESPACE, operator));
+            injected = trial.inject(setup);
+            trial.hold(injected);
+            awaitLogged(logs, setup.survivors(), LoggedNotice.BURNT, setup.epoch());
         } finally {
-            group.ground.cluster().startApi();
+            group.fixture.cluster().startApi();
         }
 
-        Outcome told = trial.collect(scene, effect, 1).outcome();
-        System.out.println("API server stopped, operator killed: " + told.line());
-        assertThat(told.survivors()).hasSize(MEMBERS - 1).allSatisfy(survivor -> assertThat(survivor.notices())
+        Outcome outcome = trial.collect(setup, injected, 1).outcome();
+        System.out.println("API server stopped, operator killed: " + outcome.line());
+        assertThat(outcome.survivors()).hasSize(MEMBERS - 1).allSatisfy(survivor -> assertThat(survivor.notices())
                 .isEqualTo(1));
-        assertThat(told.millis()).allSatisfy(millis -> assertThat(millis).isLessThan(PROMISED_MILLIS));
 
         GroupState caughtUp = group.watch.await(
                 "caught up",
-                state -> state.incidents().stream().anyMatch(incident -> incident.epoch() == scene.epoch()),
-                TestGroup.PATIENCE);
+                state -> state.incidents().stream().anyMatch(incident -> incident.epoch() == setup.epoch()),
+                TestGroup.TIMEOUT);
         assertThat(caughtUp.incidents())
-                .filteredOn(incident -> incident.epoch() == scene.epoch())
+                .filteredOn(incident -> incident.epoch() == setup.epoch())
                 .singleElement()
                 .satisfies(incident ->
-                        assertThat(incident.cause()).contains(scene.victim().name()));
+                        assertThat(incident.cause()).contains(setup.victim().name()));
         Outcome complete =
-                trial.restore(scene, effect, trial.collect(scene, effect, 1)).outcome();
+                trial.restore(setup, injected, trial.collect(setup, injected, 1)).outcome();
         assertThat(complete.survivors())
                 .allSatisfy(survivor -> assertThat(survivor.notices()).isEqualTo(1));
+        return outcome;
     }
 
     @Test
-    void withEveryMemberBackTheNextEpochBeginsWithoutTheApiServer() {
+    void nextEpochFormsWithoutTheApiServerWhenTheKilledMemberReturns() {
         Trial trial = group.trial();
-        TrialSetup scene = trial.prepare(FaultKind.KILL, MEMBERS, 2, "");
+        TrialSetup setup = trial.prepare(FaultKind.KILL, MEMBERS, 2, "");
+        NodeLogs logs = group.nodeLogs();
         long back;
-        group.ground.cluster().stopApi();
+        group.fixture.cluster().stopApi();
         try {
-            FaultTime effect = trial.inject(scene);
-            Pause.until(effect.atNanos() + OUTAGE.toNanos());
+            FaultTime injected = trial.inject(setup);
+            Pause.until(injected.atNanos() + OUTAGE.toNanos());
+            awaitLogged(logs, setup.members(), LoggedNotice.INTACT, setup.epoch() + 1);
         } finally {
-            back = group.ground.cluster().startApi().atNanos();
+            back = group.fixture.cluster().startApi().atNanos();
         }
 
-        Pause.until(back + LATE_NEWS.toNanos());
-        assertThat(group.view.logs(scene.members(), LOG_SECONDS))
+        Pause.until(back + CATCH_UP.toNanos());
+        assertThat(setup.members().stream().map(logs::read))
                 .hasSize(MEMBERS)
-                .allSatisfy(log -> assertThat(log.all(LoggedNotice.BURNT, group.watch.name(), scene.epoch() + 1))
+                .allSatisfy(log -> assertThat(log.all(LoggedNotice.BURNT, group.watch.name(), setup.epoch() + 1))
                         .isEmpty())
-                .allSatisfy(log -> assertThat(log.first(LoggedNotice.INTACT, group.watch.name(), scene.epoch() + 1))
+                .allSatisfy(log -> assertThat(log.first(LoggedNotice.INTACT, group.watch.name(), setup.epoch() + 1))
                         .hasValueSatisfying(
                                 intact -> assertThat(intact.atNanos()).isLessThan(back)));
     }

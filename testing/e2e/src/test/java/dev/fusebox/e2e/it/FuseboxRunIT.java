@@ -23,28 +23,34 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A command in an image that knows nothing of Fusebox, behind fusebox-run, as deploy/samples/run.yaml has it. */
+/** The sample deploy/samples/run.yaml: a command under fusebox-run, in an image without any part of Fusebox. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 @SinceKubernetes(36)
 class FuseboxRunIT {
     private static final String NAMESPACE = "fusebox-run";
     private static final int RANKS = 4;
-    private static final Pattern BEGUN = Pattern.compile("^epoch (\\d+): rank (\\d) of 4, ", Pattern.MULTILINE);
+    private static final Pattern STARTED = Pattern.compile("^epoch (\\d+): rank (\\d) of 4, ", Pattern.MULTILINE);
     private static final Duration POLL = Duration.ofMillis(250);
 
-    /** For an image with a shell and hardly anything else. */
-    private static final String KILL_SLEEP =
-            "for p in /proc/[0-9]*; do read -r line <$p/cmdline; case $line in sleep*) kill ${p#/proc/} ;; esac; done";
+    /** Uses only the shell, because the image has little else. Repeats until the command's sleep has started. */
+    private static final String KILL_SLEEP = """
+            while :; do
+              for p in /proc/[0-9]*; do
+                read -r line <$p/cmdline
+                case $line in sleep*) kill ${p#/proc/} && exit ;; esac
+              done
+            done
+            """;
 
-    private final ClusterAccess site;
+    private final ClusterAccess access;
 
-    FuseboxRunIT(ClusterFixture ground) throws IOException {
-        this.site = ground.site();
-        NoisyNeighbours.load(ground.root(), ground.cluster());
-        Namespaces.delete(site.client(), NAMESPACE);
-        try (InputStream yaml = Files.newInputStream(ground.root().resolve("deploy/samples/run.yaml"))) {
-            for (HasMetadata item : site.client().load(yaml).items()) {
+    FuseboxRunIT(ClusterFixture fixture) throws IOException {
+        this.access = fixture.access();
+        NoisyNeighbours.load(fixture.root(), fixture.cluster());
+        Namespaces.delete(access.client(), NAMESPACE);
+        try (InputStream yaml = Files.newInputStream(fixture.root().resolve("deploy/samples/run.yaml"))) {
+            for (HasMetadata item : access.client().load(yaml).items()) {
                 if (item instanceof Job job) {
                     job.getSpec()
                             .getTemplate()
@@ -53,20 +59,20 @@ class FuseboxRunIT {
                             .getFirst()
                             .setImage(NoisyNeighbours.IMAGE);
                 }
-                site.client().resource(item).forceConflicts().serverSideApply();
+                access.client().resource(item).forceConflicts().serverSideApply();
             }
         }
     }
 
     @Test
-    void whenOneFailsAllBeginAgainInPlaceWithTheirRanks() {
-        Map<String, List<String>> first = awaitLives(1);
+    void allCommandsRestartInPlaceWithTheirRanksWhenOneFails() {
+        Map<String, List<String>> first = awaitStarts(1);
         String victim = pods().getLast();
 
-        site.kubectl("-n", NAMESPACE, "exec", victim, "-c", "rank", "--", "sh", "-c", KILL_SLEEP)
-                .run(Duration.ofSeconds(30));
+        access.kubectl("-n", NAMESPACE, "exec", victim, "-c", "rank", "--", "sh", "-c", KILL_SLEEP)
+                .run(TestGroup.TIMEOUT);
 
-        Map<String, List<String>> second = awaitLives(2);
+        Map<String, List<String>> second = awaitStarts(2);
         assertThat(second.keySet()).isEqualTo(first.keySet());
         String epoch = second.getOrDefault(victim, List.of()).getLast().split(" ")[0];
         // Pods of an Indexed Job have their index as rank.
@@ -74,30 +80,30 @@ class FuseboxRunIT {
                 .containsExactly(epoch + " 0", epoch + " 1", epoch + " 2", epoch + " 3");
     }
 
-    /** Waits until each command has begun so often, and all in one epoch; what each said, by pod. */
-    private Map<String, List<String>> awaitLives(int count) {
-        Map<String, List<String>> lives = new TreeMap<>();
-        Poll.until("begun " + count + " times", TestGroup.PATIENCE, POLL, () -> {
-            lives.clear();
-            pods().forEach(pod -> lives.put(pod, lives(pod)));
-            return lives.size() == RANKS && lives.values().stream().allMatch(said -> said.size() >= count);
+    /** Waits until each command has started this often, and returns epoch and rank of each start, by pod. */
+    private Map<String, List<String>> awaitStarts(int count) {
+        Map<String, List<String>> starts = new TreeMap<>();
+        Poll.until("begun " + count + " times", TestGroup.TIMEOUT, POLL, () -> {
+            starts.clear();
+            pods().forEach(pod -> starts.put(pod, starts(pod)));
+            return starts.size() == RANKS && starts.values().stream().allMatch(lines -> lines.size() >= count);
         });
-        return lives;
+        return starts;
     }
 
-    private List<String> lives(String pod) {
-        String log = site.kubectl("-n", NAMESPACE, "logs", pod, "-c", "rank")
-                .end(Duration.ofSeconds(30))
+    private List<String> starts(String pod) {
+        String log = access.kubectl("-n", NAMESPACE, "logs", pod, "-c", "rank")
+                .end(TestGroup.TIMEOUT)
                 .output();
-        return BEGUN.matcher(log).results().map(FuseboxRunIT::life).toList();
+        return STARTED.matcher(log).results().map(FuseboxRunIT::epochAndRank).toList();
     }
 
-    private static String life(MatchResult begun) {
+    private static String epochAndRank(MatchResult begun) {
         return begun.group(1) + " " + begun.group(2);
     }
 
     private List<String> pods() {
-        return site.client().pods().inNamespace(NAMESPACE).withLabel("app", "ranks").list().getItems().stream()
+        return access.client().pods().inNamespace(NAMESPACE).withLabel("app", "ranks").list().getItems().stream()
                 .map(Pod::getMetadata)
                 .map(pod -> pod.getName())
                 .sorted()
@@ -106,6 +112,6 @@ class FuseboxRunIT {
 
     @AfterAll
     void remove() {
-        Namespaces.discard(site.client(), NAMESPACE);
+        Namespaces.discard(access.client(), NAMESPACE);
     }
 }

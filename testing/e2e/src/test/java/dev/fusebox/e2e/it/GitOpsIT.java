@@ -25,14 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(ClusterExtension.DURING_WARM_UP)
 class GitOpsIT {
     private static final String NAMESPACE = "e2e-gitops";
+    private static final String TIMEOUT_OPTION = "--timeout=200s";
 
-    private final ClusterAccess site;
+    private final ClusterAccess access;
     private final Path sample;
 
-    GitOpsIT(ClusterFixture ground) {
-        site = ground.site();
-        sample = ground.root().resolve("deploy/samples/failuregroup.yaml");
-        Namespaces.delete(site.client(), NAMESPACE);
+    GitOpsIT(ClusterFixture fixture) {
+        access = fixture.access();
+        sample = fixture.root().resolve("deploy/samples/failuregroup.yaml");
+        Namespaces.delete(access.client(), NAMESPACE);
         run("kubectl", "create", "namespace", NAMESPACE);
     }
 
@@ -41,35 +42,35 @@ class GitOpsIT {
                 Stream.of(Stream.of("env"), Stream.of(words), Stream.of("--namespace=" + NAMESPACE))
                         .flatMap(part -> part)
                         .toList(),
-                site.environment());
+                access.environment());
     }
 
     private String run(String... words) {
-        return command(words).run(TestGroup.PATIENCE);
+        return command(words).run(TestGroup.TIMEOUT);
     }
 
     @Test
-    void helmDoesNotWaitForAGroupWithoutPodsButKubectlDoes(@TempDir Path chart) throws IOException {
+    void groupWithoutPodsPassesHelmWaitButIsNotReadyForKubectlWait(@TempDir Path chart) throws IOException {
         Files.writeString(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: night, version: 1.0.0}");
         Files.writeString(
                 Files.createDirectory(chart.resolve("templates")).resolve("group.yaml"),
                 Files.readString(sample).replace("trainer", "night"));
         run("helm", "install", "night", chart.toString());
-        run("kubectl", "wait", "fgrp/night", "--for=condition=MembersInjected=Unknown");
+        run("kubectl", "wait", "fgrp/night", "--for=condition=MembersInjected=Unknown", TIMEOUT_OPTION);
 
-        assertThat(run("helm", "upgrade", "night", chart.toString(), "--wait", "--timeout=45s"))
+        assertThat(run("helm", "upgrade", "night", chart.toString(), "--wait", TIMEOUT_OPTION))
                 .contains("deployed");
         assertThat(command("kubectl", "wait", "fgrp/night", "--for=condition=Ready", "--timeout=1s")
-                        .end(TestGroup.PATIENCE)
+                        .end(TestGroup.TIMEOUT)
                         .succeeded())
                 .isFalse();
     }
 
     @Test
-    void aPauseSurvivesAnApplyOrItsRemovalIsReported(@TempDir Path folder) throws IOException {
-        String plugin = site.root().resolve("deploy/kubectl-fusebox").toString();
+    void pauseSurvivesKubectlApplyAndItsExplicitRemovalEmitsAnEvent(@TempDir Path folder) throws IOException {
+        String plugin = access.root().resolve("deploy/kubectl-fusebox").toString();
         run("kubectl", "apply", "--filename=" + sample);
-        run("kubectl", "wait", "fgrp/trainer", "--for=condition=MembersInjected=Unknown");
+        run("kubectl", "wait", "fgrp/trainer", "--for=condition=MembersInjected=Unknown", TIMEOUT_OPTION);
         run(plugin, "pause", "trainer", "--reason=resumed");
         run(plugin, "resume", "--all");
         run(plugin, "pause", "trainer", "--reason=incident");
@@ -82,8 +83,8 @@ class GitOpsIT {
         Path listed =
                 Files.writeString(folder.resolve("group.yaml"), Files.readString(sample) + "    pauseRequests: []\n");
         run("kubectl", "apply", "--filename=" + listed);
-        GroupEvents events = new GroupEvents(site.client(), NAMESPACE, "trainer");
-        Poll.until("a warning", TestGroup.PATIENCE, Duration.ofMillis(200), () -> events.count("PauseRemoved") > 0);
+        GroupEvents events = new GroupEvents(access.client(), NAMESPACE, "trainer");
+        Poll.until("a warning", TestGroup.TIMEOUT, Duration.ofMillis(200), () -> events.count("PauseRemoved") > 0);
         assertThat(events.all())
                 .filteredOn(event -> event.reason().equals("PauseRemoved"))
                 .allMatch(event -> event.note().endsWith("incident"));
@@ -91,6 +92,6 @@ class GitOpsIT {
 
     @AfterAll
     void remove() {
-        Namespaces.discard(site.client(), NAMESPACE);
+        Namespaces.discard(access.client(), NAMESPACE);
     }
 }

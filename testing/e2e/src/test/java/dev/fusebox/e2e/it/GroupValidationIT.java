@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is wrong is refused by the API server in words that people understand; what is merely odd says so. */
+/** The API server refuses an invalid FailureGroup with a clear reason, and the status explains an empty one. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 @Order(ClusterExtension.DURING_WARM_UP)
@@ -33,9 +33,9 @@ class GroupValidationIT {
     private final KubernetesClient client;
     private final SampleWorkload workload;
 
-    GroupValidationIT(ClusterFixture ground) {
-        this.client = ground.site().client();
-        this.workload = new SampleWorkload(client, ground.root(), NAMESPACE);
+    GroupValidationIT(ClusterFixture fixture) {
+        this.client = fixture.access().client();
+        this.workload = new SampleWorkload(client, fixture.root(), NAMESPACE);
         workload.delete();
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()
@@ -62,7 +62,7 @@ class GroupValidationIT {
                     {"selector":{"matchLabels":{"app":"x"}},"detection":{"observersPerMember":17}}            | should be less than or equal to 16
                     {"selector":{"matchLabels":{"app":"x"}},"detection":{"heartbeatIntervalMilliseconds":400}} | suspicionTimeoutMilliseconds must be at least heartbeatIntervalMilliseconds
                     """)
-    void isRefusedWithAReason(String spec, String reason) {
+    void invalidSpecIsRefusedWithItsReason(String spec, String reason) {
         GenericKubernetesResource group = group("refused", spec);
 
         assertThatThrownBy(() -> client.resource(group).create())
@@ -72,7 +72,7 @@ class GroupValidationIT {
     }
 
     @Test
-    void theSelectorStaysAsItIs() {
+    void changeOfTheSelectorIsRefused() {
         client.resource(group("fixed", "{\"selector\":{\"matchLabels\":{\"app\":\"one\"}}}"))
                 .create();
 
@@ -84,12 +84,12 @@ class GroupValidationIT {
     }
 
     @Test
-    void aSelectorThatMatchesNothingSaysSo() {
+    void groupWithoutMatchingPodsReportsNoPodsSelected() {
         client.resource(group("lonely", "{\"selector\":{\"matchLabels\":{\"app\":\"nobody\"}}}"))
                 .create();
         try (GroupWatch watch = new GroupWatch(client, NAMESPACE, "lonely")) {
             GroupState state = watch.await(
-                    "explained", seen -> !seen.condition("Ready").status().isEmpty(), TestGroup.PATIENCE);
+                    "explained", seen -> !seen.condition("Ready").status().isEmpty(), TestGroup.TIMEOUT);
 
             assertThat(state.condition("Ready").status()).isEqualTo("False");
             assertThat(state.condition("Ready").reason()).isEqualTo("NoPodsSelected");

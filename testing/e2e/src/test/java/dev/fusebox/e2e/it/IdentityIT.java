@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** From plain text to certificates while the group runs: its pods are replaced one by one, and old and new ones watch each other. */
+/** Switches a running group from plain text to TLS by a rolling update, so old and new agents watch each other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 class IdentityIT {
@@ -25,30 +25,30 @@ class IdentityIT {
 
     private final TestGroup group;
 
-    IdentityIT(ClusterFixture ground) {
-        this.group = new TestGroup(ground, "e2e-identity", MEMBERS, IdentityIT::inPlainText);
+    IdentityIT(ClusterFixture fixture) {
+        this.group = new TestGroup(fixture, "e2e-identity", MEMBERS, IdentityIT::inPlainText);
     }
 
     @Test
-    void aGroupIsGivenCertificatesPodByPodAndNobodyIsSuspected() {
-        GroupState before = group.awaitWhole(MEMBERS);
+    void rollingUpdateFromPlainTextToTlsCausesNoSuspicion() {
+        GroupState before = group.awaitIntact(MEMBERS);
         List<MemberPod> inPlainText = group.workload.pods();
 
         group.workload.apply(MEMBERS, item -> {});
-        Poll.until("all pods replaced", TestGroup.PATIENCE, POLL, () -> {
+        Poll.until("all pods replaced", TestGroup.TIMEOUT, POLL, () -> {
             List<MemberPod> now = group.workload.pods();
             return now.size() == MEMBERS && now.stream().noneMatch(inPlainText::contains);
         });
 
-        group.awaitWhole(MEMBERS);
+        group.awaitIntact(MEMBERS);
         group.assertUndisturbed(before);
         assertThat(group.workload.pods())
                 .allSatisfy(pod -> assertThat(agentLog(pod)).contains("this agent has a certificate"));
     }
 
     private String agentLog(MemberPod pod) {
-        return group.ground
-                .site()
+        return group.fixture
+                .access()
                 .client()
                 .pods()
                 .inNamespace(group.workload.namespace())
@@ -57,7 +57,7 @@ class IdentityIT {
                 .getLog();
     }
 
-    /** As agents of the first release are called. */
+    /** Starts the agents without TLS, as the first release did. */
     private static void inPlainText(HasMetadata item) {
         if (item instanceof Deployment deployment) {
             Container agent = deployment

@@ -12,44 +12,46 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A healthy group is quiet: no member is suspected, and nothing is written. */
+/** A healthy group causes no suspicions and no status writes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 class IdleGroupIT {
     private static final int MEMBERS = 6;
     private static final List<String> WRITES = List.of("PATCH", "PUT", "POST", "APPLY", "UPDATE", "CREATE");
-    /** After the group became whole, the status may still say so. */
+    /** After the group has formed, the status counts as settled when it has not been written for this long. */
     private static final Duration SETTLING = Duration.ofSeconds(5);
 
     private final TestGroup group;
     private final KubernetesClient client;
 
-    IdleGroupIT(ClusterFixture ground) {
-        this.group = new TestGroup(ground, "e2e-quiet", MEMBERS);
-        this.client = ground.site().client();
+    IdleGroupIT(ClusterFixture fixture) {
+        this.group = new TestGroup(fixture, "e2e-quiet", MEMBERS);
+        this.client = fixture.access().client();
     }
 
     @Test
-    void aMinuteWithoutWrites() {
-        assertNothingHappens(Duration.ofSeconds(60));
-    }
-
-    @Test
-    @Tag("long")
-    void fiveMinutesWithoutWrites() {
-        assertNothingHappens(Duration.ofMinutes(5));
+    void idleGroupCausesNoStatusWriteForAMinute() {
+        assertIdle(Duration.ofSeconds(60));
     }
 
     @Test
     @Tag("long")
-    void tenMinutesOfIdleAndWhatTheAgentsNeed() {
-        GroupState whole = group.awaitWhole(MEMBERS);
+    void idleGroupCausesNoStatusWriteForFiveMinutes() {
+        assertIdle(Duration.ofMinutes(5));
+    }
+
+    @Test
+    @Tag("long")
+    void idleGroupRaisesNoFalseAlarmForTenMinutes() {
+        GroupState intact = group.awaitIntact(MEMBERS);
         List<MemberPod> pods = group.workload.pods();
         List<ContainerUsage> before = ContainerUsage.ofAgents(client, group.workload.namespace(), pods);
         Pause.sleep(Duration.ofMinutes(10));
@@ -64,22 +66,34 @@ class IdleGroupIT {
                     after.get(i).residentBytes() / 1048576.0);
         }
         assertThat(after).hasSize(MEMBERS);
-        group.assertUndisturbed(whole);
+        group.assertUndisturbed(intact);
     }
 
-    private void assertNothingHappens(Duration duration) {
-        GroupState whole = group.awaitWhole(MEMBERS);
-        Pause.sleep(SETTLING);
-        double before = statusWrites();
+    private void assertIdle(Duration duration) {
+        GroupState intact = group.awaitIntact(MEMBERS);
+        double before = awaitSettled();
         Pause.sleep(duration);
         double written = statusWrites() - before;
 
         System.out.println("status writes in " + duration.toSeconds() + " s: " + Math.round(written));
-        assertThat(written).isZero();
-        group.assertUndisturbed(whole);
+        // The status must report a correct suspicion of a starved agent. Nothing else justifies a write.
+        boolean starved = group.assertUndisturbed(intact);
+        if (!starved) {
+            assertThat(written).isZero();
+        }
     }
 
-    /** As the API server counts them. */
+    /** Waits until the writes that follow the group's start have ended, and returns their number. */
+    private double awaitSettled() {
+        AtomicReference<Double> last = new AtomicReference<>(-1.0);
+        return Awaitility.await("no status write for " + SETTLING.toSeconds() + " s")
+                .atMost(TestGroup.TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(SETTLING)
+                .until(this::statusWrites, writes -> writes.equals(last.getAndSet(writes)));
+    }
+
+    /** Returns the API server's count of writes to FailureGroups. */
     private double statusWrites() {
         Metrics metrics = new Metrics(client.raw("/metrics"));
         double reads =

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Workloads that know nothing of Fusebox, in a namespace with a label. */
+/** Unmodified workloads in a namespace with the injection label. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 @Order(ClusterExtension.DURING_WARM_UP)
@@ -79,13 +79,13 @@ class InjectionIT {
               parallelism: 2
             """;
 
-    private final ClusterAccess site;
+    private final ClusterAccess access;
 
-    InjectionIT(ClusterFixture ground) {
-        this.site = ground.site();
-        NoisyNeighbours.load(ground.root(), ground.cluster());
-        Namespaces.delete(site.client(), NAMESPACE);
-        site.client()
+    InjectionIT(ClusterFixture fixture) {
+        this.access = fixture.access();
+        NoisyNeighbours.load(fixture.root(), fixture.cluster());
+        Namespaces.delete(access.client(), NAMESPACE);
+        access.client()
                 .resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withName(NAMESPACE)
@@ -97,25 +97,28 @@ class InjectionIT {
 
     private void apply(String name, String workload, String further) {
         String yaml = (GROUP + workload + TEMPLATE).formatted(name, NoisyNeighbours.IMAGE, further);
-        List<HasMetadata> items = site.client()
+        List<HasMetadata> items = access.client()
                 .load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
                 .items();
         items.forEach(
-                item -> site.client().resource(item).inNamespace(NAMESPACE).create());
+                item -> access.client().resource(item).inNamespace(NAMESPACE).create());
     }
 
     @Test
-    void eachBecomesAGroupAndKeepsItsOwnContainer() {
+    void deploymentStatefulSetAndJobGetAnAgentAndFormGroupsWithTheirCommandUnchanged() {
         apply("deployment", DEPLOYMENT, "restartPolicy: Always");
         apply("stateful-set", STATEFUL_SET, "restartPolicy: Always");
         apply("job", JOB, "restartPolicy: Never");
 
         for (String name : List.of("deployment", "stateful-set", "job")) {
-            try (GroupWatch watch = new GroupWatch(site.client(), NAMESPACE, name)) {
-                watch.await("whole", state -> state.isWhole(MEMBERS), TestGroup.PATIENCE);
+            try (GroupWatch watch = new GroupWatch(access.client(), NAMESPACE, name)) {
+                watch.await("intact", state -> state.isIntact(MEMBERS), TestGroup.TIMEOUT);
             }
         }
-        for (Pod pod : site.client().pods().inNamespace(NAMESPACE).list().getItems()) {
+        var selected = access.client().pods().inNamespace(NAMESPACE).withLabelIn("app", "deployment", "stateful-set", "job");
+        List<Pod> pods = selected.list().getItems();
+        assertThat(pods).hasSize(3 * MEMBERS);
+        for (Pod pod : pods) {
             assertThat(pod.getSpec().getInitContainers())
                     .extracting(Container::getName)
                     .containsExactly("fusebox-agent");
@@ -126,45 +129,45 @@ class InjectionIT {
     }
 
     @Test
-    void aMemberThatIsRemovedFromItsGroupIsNotified() {
+    void memberIsNotifiedWhenItsLabelIsRemovedOrItsGroupIsDeleted() {
         apply("removed", STATEFUL_SET, "restartPolicy: Always");
-        try (GroupWatch watch = new GroupWatch(site.client(), NAMESPACE, "removed")) {
-            watch.await("whole", state -> state.isWhole(MEMBERS), TestGroup.PATIENCE);
+        try (GroupWatch watch = new GroupWatch(access.client(), NAMESPACE, "removed")) {
+            watch.await("intact", state -> state.isIntact(MEMBERS), TestGroup.TIMEOUT);
         }
-        site.kubectl("-n", NAMESPACE, "label", "pod", "removed-0", "app-").run(TestGroup.PATIENCE);
+        access.kubectl("-n", NAMESPACE, "label", "pod", "removed-0", "app-").run(TestGroup.TIMEOUT);
         awaitRemoval("removed-0", "NotSelected");
-        site.kubectl("-n", NAMESPACE, "delete", "fgrp", "removed").run(TestGroup.PATIENCE);
+        access.kubectl("-n", NAMESPACE, "delete", "fgrp", "removed").run(TestGroup.TIMEOUT);
         awaitRemoval("removed-1", "GroupDeleted");
     }
 
     private void awaitRemoval(String pod, String reason) {
         String script =
                 "busybox grep Removed /var/run/fusebox/*/fuse && busybox wget -qO- http://127.0.0.1:7117/v1/groups";
-        Poll.until(pod + " notified of " + reason, TestGroup.PATIENCE, Duration.ofMillis(200), () -> site.kubectl(
+        Poll.until(pod + " notified of " + reason, TestGroup.TIMEOUT, Duration.ofMillis(200), () -> access.kubectl(
                         "-n", NAMESPACE, "exec", pod, "--", "sh", "-c", script)
-                .end(TestGroup.PATIENCE)
+                .end(TestGroup.TIMEOUT)
                 .output()
                 .contains(reason));
     }
 
     @Test
-    void aPodThatNeedsFuseboxRunAndGetsNoAgentIsNamedAfterItHasFailed() {
+    void statusNamesAFailedPodThatUsesFuseboxRunButGotNoAgent() {
         Pod pod = PodTemplate.named("memberlist").pod(true);
         String name = pod.getMetadata().getName();
         pod.getSpec().setRestartPolicy("Never");
         pod.getSpec().getContainers().getFirst().setCommand(List.of("/var/run/fusebox/bin/fusebox-run"));
-        var created = site.client().resource(pod).inNamespace(NAMESPACE);
+        var created = access.client().resource(pod).inNamespace(NAMESPACE);
         created.create();
-        site.client()
+        access.client()
                 .resource(GROUP.formatted(name).replace("---", ""))
                 .inNamespace(NAMESPACE)
                 .create();
-        try (GroupWatch watch = new GroupWatch(site.client(), NAMESPACE, name)) {
+        try (GroupWatch watch = new GroupWatch(access.client(), NAMESPACE, name)) {
             var failed = watch.await(
                     "explained",
                     state -> state.condition("Ready").reason().equals("NoPodsSelected")
                             && state.condition("MembersInjected").status().equals("False"),
-                    TestGroup.PATIENCE);
+                    TestGroup.TIMEOUT);
             assertThat(failed.condition("MembersInjected").message()).contains(name, "7946", "remove fusebox-run");
         } finally {
             created.withGracePeriod(0).delete();
@@ -172,7 +175,7 @@ class InjectionIT {
     }
 
     @Test
-    void onTheNodesNetworkOnlyWhoAsksForItself() {
+    void hostNetworkPodGetsAnAgentOnlyWithItsOwnInjectLabel() {
         assertThat(created(Map.of(), Map.of(), true).getSpec().getInitContainers())
                 .isEmpty();
         assertThat(created(Map.of("fusebox.dev/inject", "true"), Map.of(), true)
@@ -182,7 +185,7 @@ class InjectionIT {
     }
 
     @Test
-    void inAMeshTheAgentsPortsAreLeftOutBesideThoseThatWere() {
+    void podInAServiceMeshGetsTheAgentPortsAddedToItsExcludedPorts() {
         String inbound = "traffic.sidecar.istio.io/excludeInboundPorts";
         Pod pod = created(Map.of("sidecar.istio.io/inject", "true"), Map.of(inbound, "9090"), false);
         assertThat(pod.getMetadata().getAnnotations())
@@ -197,7 +200,7 @@ class InjectionIT {
                 .containsOnlyKeys("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes");
     }
 
-    /** A pod as the API server would make it; nothing is made. */
+    /** Returns the pod as the API server would create it, by a dry run. */
     private Pod created(Map<String, String> labels, Map<String, String> annotations, boolean hostNetwork) {
         Pod pod = new PodBuilder()
                 .withNewMetadata()
@@ -213,11 +216,11 @@ class InjectionIT {
                 .endContainer()
                 .endSpec()
                 .build();
-        return site.client().resource(pod).inNamespace(NAMESPACE).dryRun().create();
+        return access.client().resource(pod).inNamespace(NAMESPACE).dryRun().create();
     }
 
     @AfterAll
     void remove() {
-        Namespaces.discard(site.client(), NAMESPACE);
+        Namespaces.discard(access.client(), NAMESPACE);
     }
 }

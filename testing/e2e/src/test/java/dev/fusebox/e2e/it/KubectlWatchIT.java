@@ -5,21 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.harness.cluster.FaultKind;
 import dev.fusebox.harness.cluster.FaultTime;
 import dev.fusebox.harness.cluster.SampleWorkload;
-import dev.fusebox.harness.command.Command;
-import dev.fusebox.harness.trial.Observation;
 import dev.fusebox.harness.trial.Trial;
 import dev.fusebox.harness.trial.TrialSetup;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The output of {@code kubectl get --watch} during a burn. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -29,39 +28,40 @@ class KubectlWatchIT {
 
     private final TestGroup group;
 
-    KubectlWatchIT(ClusterFixture ground) {
-        this.group = new TestGroup(ground, "e2e-kubectl", MEMBERS);
+    KubectlWatchIT(ClusterFixture fixture) {
+        this.group = new TestGroup(fixture, "e2e-kubectl", MEMBERS);
     }
 
     @Test
-    void eachTransitionOfTheFuseIsShownOnce() throws IOException {
+    void kubectlWatchShowsEachFuseTransitionOfABurnOnce(@TempDir Path folder) throws IOException {
         Trial trial = group.trial();
-        TrialSetup scene = trial.prepare(FaultKind.KILL, MEMBERS, 0, "");
-        Process watching = kubectl("get", "fgrp", SampleWorkload.NAME, "--watch", "--no-headers");
-        List<String> lines = new ArrayList<>();
-        try (BufferedReader output = watching.inputReader(StandardCharsets.UTF_8)) {
-            // The first line shows that the watch has begun; the fault follows it.
-            lines.add(Objects.requireNonNull(output.readLine(), "kubectl ended at once"));
-            FaultTime effect = trial.inject(scene);
-            trial.hold(effect);
-            Observation seen = trial.collect(scene, effect, 1);
-            trial.restore(scene, effect, seen);
-            // With SIGTERM kubectl ends, and its output with it: what it had printed until then can still be read.
-            watching.toHandle().destroy();
-            output.lines().forEach(lines::add);
+        TrialSetup setup = trial.prepare(FaultKind.KILL, MEMBERS, 0, "");
+        long epoch = setup.epoch();
+        Path output = folder.resolve("output");
+        Process watching = group.fixture
+                .access()
+                .kubectl("-n", group.workload.namespace(), "get", "fgrp", SampleWorkload.NAME, "-w", "--no-headers")
+                .start(output);
+        try {
+            // The first line shows that the watch has begun.
+            awaitTransition(output, "Intact " + epoch);
+            FaultTime injected = trial.inject(setup);
+            trial.holdUntilBurnt(setup, injected);
+            trial.restore(setup, injected, trial.collect(setup, injected, 1));
+            awaitTransition(output, "Intact " + (epoch + 1));
         } finally {
             watching.destroyForcibly();
         }
 
+        List<String> lines = completeLines(output);
         System.out.println(String.join("\n", lines));
-        long epoch = scene.epoch();
         assertThat(transitions(lines))
                 .containsExactly(
                         "Intact " + epoch, "Burnt " + epoch, "Forming " + (epoch + 1), "Intact " + (epoch + 1));
         assertThat(repeated(withoutAge(lines))).isEmpty();
     }
 
-    /** Fuse and epoch of the lines, consecutive equal ones as one. */
+    /** Returns the fuse and the epoch of each line, without consecutive duplicates. */
     private static List<String> transitions(List<String> lines) {
         List<String> transitions = new ArrayList<>();
         for (String line : lines) {
@@ -74,7 +74,7 @@ class KubectlWatchIT {
         return transitions;
     }
 
-    /** Lines that say the same as the one before. The same numbers may come back later: a member goes, another comes. */
+    /** Returns the lines that equal their predecessor. A later repetition is normal when a member is replaced. */
     private static List<String> repeated(List<String> lines) {
         return IntStream.range(1, lines.size())
                 .filter(i -> lines.get(i).equals(lines.get(i - 1)))
@@ -88,10 +88,20 @@ class KubectlWatchIT {
                 .toList();
     }
 
-    private Process kubectl(String... words) throws IOException {
-        List<String> all = new ArrayList<>(List.of("kubectl", "--namespace", group.workload.namespace()));
-        all.addAll(List.of(words));
-        return new Command(all, group.ground.site().environment()).start();
+    private static void awaitTransition(Path output, String transition) {
+        Awaitility.await("kubectl shows " + transition)
+                .atMost(TestGroup.TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(transitions(completeLines(output))).contains(transition));
+    }
+
+    /** Returns the group's rows, without a last one that is still being written. */
+    private static List<String> completeLines(Path output) throws IOException {
+        String text = Files.readString(output);
+        return text.substring(0, text.lastIndexOf('\n') + 1)
+                .lines()
+                .filter(line -> line.startsWith(SampleWorkload.NAME + " "))
+                .toList();
     }
 
     @AfterAll

@@ -24,31 +24,31 @@ class MissingMemberIT {
 
     private final TestGroup group;
 
-    MissingMemberIT(ClusterFixture ground) {
-        this.group = new TestGroup(ground, "e2e-joiner", 0);
-        GenericKubernetesResource impatient = group.workload.failureGroup();
-        impatient.setAdditionalProperties(Map.of(
+    MissingMemberIT(ClusterFixture fixture) {
+        this.group = new TestGroup(fixture, "e2e-joiner", 0);
+        GenericKubernetesResource shortGrace = group.workload.failureGroup();
+        shortGrace.setAdditionalProperties(Map.of(
                 "spec",
                 Map.of(
                         "selector",
                         Map.of("matchLabels", Map.of("app", SampleWorkload.NAME)),
                         "detection",
                         Map.of("startupGraceSeconds", GRACE_SECONDS))));
-        ground.site().client().resource(impatient).forceConflicts().serverSideApply();
+        fixture.access().client().resource(shortGrace).forceConflicts().serverSideApply();
         group.workload.scale(MEMBERS);
     }
 
     @Test
-    void aJoinerThatNeverAnswersIsReportedMissingAndBurnsNothing() {
-        GroupState before = group.awaitWhole(MEMBERS);
+    void newPodWhoseAgentNeverAnswersIsReportedMissingWithoutABurn() {
+        GroupState before = group.awaitIntact(MEMBERS);
         List<MemberPod> members = group.workload.pods();
 
-        group.ground.site().client().resource(mute()).create();
+        group.fixture.access().client().resource(silentPod()).create();
 
         GroupState missing = group.watch.await(
                 "missing its joiner",
                 state -> state.condition("MembersInjected").reason().equals("MembersMissing"),
-                TestGroup.PATIENCE);
+                TestGroup.TIMEOUT);
         assertThat(missing.condition("MembersInjected").message()).contains("mute");
         assertThat(group.watch.states())
                 .filteredOn(state -> state.arrivedNanos() >= before.arrivedNanos())
@@ -56,13 +56,13 @@ class MissingMemberIT {
                     assertThat(state.fuse()).isEqualTo(GroupState.INTACT);
                     assertThat(state.epoch()).isEqualTo(before.epoch());
                 });
-        assertThat(group.badNews(members, before.epoch())).isEmpty();
+        assertThat(group.alarms(members, before.epoch())).isEmpty();
     }
 
     /** Returns a sample pod that runs the application in place of the agent. */
-    private Pod mute() {
-        Pod example = group.ground
-                .site()
+    private Pod silentPod() {
+        Pod example = group.fixture
+                .access()
                 .client()
                 .pods()
                 .inNamespace(group.workload.namespace())

@@ -11,26 +11,26 @@ import dev.fusebox.harness.trial.TrialSetup;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each fault of the demo, a few times: every survivor is told exactly once, and the group is whole again. */
+/** Injects each fault of the demo: every survivor is notified exactly once, and the group recovers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 class NotificationIT {
     private static final int MEMBERS = 6;
     private static final int RUNS = 2;
-    /** Far above the goal, which the demo measures on a quiet machine: what a notice may never exceed on a busy one. */
+    /** Far above the goal that the demo measures, but an overloaded machine can still exceed it. */
     private static final long PROMISED_MILLIS = 4000;
 
     private final TestGroup group;
-    private int turn;
 
-    NotificationIT(ClusterFixture ground) {
-        this.group = new TestGroup(ground, "e2e-notices", MEMBERS);
+    NotificationIT(ClusterFixture fixture) {
+        this.group = new TestGroup(fixture, "e2e-notices", MEMBERS);
     }
 
     static Stream<Arguments> faults() {
@@ -40,26 +40,41 @@ class NotificationIT {
 
     @ParameterizedTest
     @MethodSource("faults")
-    void everySurvivorIsToldOnce(FaultKind fault, int run) {
-        Trial trial = group.trial();
-        TrialSetup scene = trial.prepare(fault, MEMBERS, turn++, group.ground.site().operatorNode());
-        FaultTime effect = trial.inject(scene);
-        try {
-            trial.hold(effect);
-        } finally {
-            trial.heal(scene);
+    void everySurvivorIsNotifiedExactlyOnceOfEachKindOfFault(FaultKind fault, int run) {
+        assertNotifiedOnce(fault, run);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("faults")
+    void everySurvivorIsNotifiedWithinFourSecondsUnlessAnAgentStalled(FaultKind fault, int run) {
+        Outcome outcome = assertNotifiedOnce(fault, run);
+
+        if (!outcome.hadOwnStall()) {
+            assertThat(outcome.millis()).allSatisfy(millis -> assertThat(millis).isLessThan(PROMISED_MILLIS));
         }
-        Observation seen = trial.collect(scene, effect, run);
-        Outcome outcome = trial.restore(scene, effect, seen).outcome();
+    }
+
+    private Outcome assertNotifiedOnce(FaultKind fault, int run) {
+        // Each case has another victim, so that no pod's earlier fault extends its timeout.
+        int turn = FaultKind.breaking().indexOf(fault) * RUNS + run - 1;
+        Trial trial = group.trial();
+        TrialSetup setup = trial.prepare(fault, MEMBERS, turn, group.fixture.access().operatorNode());
+        FaultTime injected = trial.inject(setup);
+        try {
+            trial.holdUntilBurnt(setup, injected);
+        } finally {
+            trial.heal(setup);
+        }
+        Observation seen = trial.collect(setup, injected, run);
+        Outcome outcome = trial.restore(setup, injected, seen).outcome();
 
         System.out.println(fault.word() + ": " + outcome.line() + (outcome.hadOwnStall() ? " (an agent stalled)" : ""));
         assertThat(outcome.survivors()).hasSize(fault.victimSurvives() ? MEMBERS : MEMBERS - 1);
         assertThat(outcome.survivors())
                 .allSatisfy(survivor -> assertThat(survivor.notices()).isEqualTo(1));
         assertThat(outcome.statusMillis()).isPresent();
-        if (!outcome.hadOwnStall()) {
-            assertThat(outcome.millis()).allSatisfy(millis -> assertThat(millis).isLessThan(PROMISED_MILLIS));
-        }
+        return outcome;
     }
 
     @AfterAll

@@ -7,12 +7,10 @@ import dev.fusebox.harness.cluster.FaultTime;
 import dev.fusebox.harness.observe.GroupState;
 import dev.fusebox.harness.observe.GroupWatch;
 import dev.fusebox.harness.observe.LoggedNotice;
-import dev.fusebox.harness.observe.SampleLog;
 import dev.fusebox.harness.trial.Observation;
 import dev.fusebox.harness.trial.Trial;
 import dev.fusebox.harness.trial.TrialSetup;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -26,35 +24,35 @@ class OverlappingGroupsIT {
 
     private final TestGroup group;
 
-    OverlappingGroupsIT(ClusterFixture ground) {
-        this.group = new TestGroup(ground, "e2e-overlap", MEMBERS);
+    OverlappingGroupsIT(ClusterFixture fixture) {
+        this.group = new TestGroup(fixture, "e2e-overlap", MEMBERS);
     }
 
     @Test
-    void membersOfTwoGroupsAreToldOfBothBurns() {
+    void survivorsInTwoGroupsAreNotifiedOfBothBurnsWhenAMemberIsKilled() {
         GenericKubernetesResource second = group.workload.failureGroup();
         second.getMetadata().setName("second");
-        group.ground.site().client().resource(second).create();
-        try (GroupWatch watch = new GroupWatch(group.ground.site().client(), group.workload.namespace(), "second")) {
-            GroupState whole = watch.await("whole", state -> state.isWhole(MEMBERS), TestGroup.PATIENCE);
+        group.fixture.access().client().resource(second).create();
+        try (GroupWatch watch = new GroupWatch(group.fixture.access().client(), group.workload.namespace(), "second")) {
+            GroupState intact = watch.await("intact", state -> state.isIntact(MEMBERS), TestGroup.TIMEOUT);
             Trial trial = group.trial();
-            TrialSetup scene = trial.prepare(FaultKind.KILL, MEMBERS, 0, "");
+            TrialSetup setup = trial.prepare(FaultKind.KILL, MEMBERS, 0, "");
 
-            FaultTime effect = trial.inject(scene);
-            trial.hold(effect);
-            Observation seen = trial.collect(scene, effect, 1);
+            FaultTime injected = trial.inject(setup);
+            trial.holdUntilBurnt(setup, injected);
+            Observation seen = trial.collect(setup, injected, 1);
 
-            assertThat(seen.outcome().allToldOnce()).isTrue();
-            List<SampleLog> logs = seen.logs();
-            assertThat(logs).hasSize(MEMBERS - 1).allSatisfy(log -> assertThat(
-                            log.all(LoggedNotice.BURNT, watch.name(), whole.epoch()))
-                    .hasSize(1));
-            assertThat(trial.restore(scene, effect, seen).outcome().allToldOnce())
+            assertThat(seen.outcome().allNotifiedOnce()).isTrue();
+            Remediation.await("notified of the second burn", TestGroup.TIMEOUT, () -> assertThat(
+                            group.logs(setup.survivors()))
+                    .hasSize(MEMBERS - 1)
+                    .allMatch(log -> log.all(LoggedNotice.BURNT, watch.name(), intact.epoch()).size() == 1));
+            assertThat(trial.restore(setup, injected, seen).outcome().allNotifiedOnce())
                     .isTrue();
             watch.await(
-                    "whole again",
-                    state -> state.epoch() > whole.epoch() && state.isWhole(MEMBERS),
-                    TestGroup.PATIENCE);
+                    "intact again",
+                    state -> state.epoch() > intact.epoch() && state.isIntact(MEMBERS),
+                    TestGroup.TIMEOUT);
         }
     }
 

@@ -7,85 +7,75 @@ import dev.fusebox.harness.cluster.Target;
 import dev.fusebox.harness.observe.GroupState;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What only peers see, or only Kubernetes sees, is told and shown; nothing is done. */
+/** A partition that only the peers see, or only Kubernetes, leads to no repair. */
 @Tag("long")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterExtension.class)
 class PartitionIT {
     private static final int MEMBERS = 6;
     private static final int PEER_PORT = 7946;
     private static final int API_PORT = 6443;
-    /** A whole Lease and half of another. */
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(60);
+    /** One and a half durations of a node's Lease. */
+    private static final Duration OBSERVATION = Duration.ofSeconds(60);
 
     private final TestGroup group;
-    private final Remediation remedy;
+    private final Remediation remediation;
 
-    PartitionIT(ClusterFixture ground) {
+    PartitionIT(ClusterFixture fixture) {
         this.group = new TestGroup(
-                ground,
+                fixture,
                 "e2e-partition",
                 MEMBERS,
                 Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Evict", "Cordon"))));
-        this.remedy = new Remediation(group);
+        this.remediation = new Remediation(group);
     }
 
     @Test
-    @Order(1)
-    void aNodeThatOnlyItsPeersCannotReachIsAPartitionAndLeftAlone() {
-        GroupState whole = group.awaitWhole(MEMBERS);
-        remedy.awaitWarm();
+    void nodeCutOffOnlyFromItsPeersIsReportedAsPartitionAndNotRepaired() {
+        GroupState intact = group.awaitIntact(MEMBERS);
+        remediation.awaitWarmUp();
         List<MemberPod> pods = group.workload.pods();
         String node = pods.getFirst().node();
         pods.stream()
                 .filter(p -> p.node().equals(node))
-                .forEach(p -> group.ground.cluster().cut(pod(p), PEER_PORT));
+                .forEach(p -> group.fixture.cluster().cut(pod(p), PEER_PORT));
 
-        group.watch.await("burnt", state -> state.showsBurnOf(whole.epoch()), TestGroup.PATIENCE);
+        group.watch.await("burnt", state -> state.showsBurnOf(intact.epoch()), TestGroup.TIMEOUT);
         GroupState seen = group.watch
                 .first(
                         state -> state.condition("RemediationAllowed").reason().equals("PartitionSuspected"),
-                        TestGroup.PATIENCE)
+                        TestGroup.TIMEOUT)
                 .orElseThrow(() -> new AssertionError("never PartitionSuspected; newest: " + group.watch.newest()));
         System.out.println("partition: " + seen.condition("RemediationAllowed"));
-        remedy.assertNothingIsDoneFor(LONG_ENOUGH);
-        assertThat(remedy.cordoned(node)).isFalse();
+        remediation.assertNothingIsDoneFor(OBSERVATION);
+        assertThat(remediation.cordoned(node)).isFalse();
     }
 
     @Test
-    @Order(2)
-    void allAgentsCutFromEachOtherAndNotFromTheApiServer() {
-        GroupState whole = group.awaitWhole(MEMBERS);
-        group.workload.pods().forEach(p -> group.ground.cluster().cut(pod(p), PEER_PORT));
+    void cuttingAllAgentsFromEachOtherBurnsTheFuseButRepairsNothing() {
+        GroupState intact = group.awaitIntact(MEMBERS);
+        group.workload.pods().forEach(p -> group.fixture.cluster().cut(pod(p), PEER_PORT));
 
-        group.watch.await("burnt", state -> state.showsBurnOf(whole.epoch()), TestGroup.PATIENCE);
-        remedy.assertNothingIsDoneFor(LONG_ENOUGH);
+        group.watch.await("burnt", state -> state.showsBurnOf(intact.epoch()), TestGroup.TIMEOUT);
+        remediation.assertNothingIsDoneFor(OBSERVATION);
     }
 
     @Test
-    @Order(3)
-    void allNodesCutFromTheApiServerAndNotFromEachOther() {
-        GroupState whole = group.awaitWhole(MEMBERS);
+    void cuttingAllNodesFromTheApiServerCausesNoBurnAndNoRepair() {
+        GroupState intact = group.awaitIntact(MEMBERS);
         List<MemberPod> pods = group.workload.pods();
-        pods.stream().map(MemberPod::node).distinct().forEach(n -> group.ground
+        pods.stream().map(MemberPod::node).distinct().forEach(n -> group.fixture
                 .cluster()
                 .cut(new Target.Node(n), API_PORT));
-        remedy.assertNothingIsDoneFor(LONG_ENOUGH);
-        group.ground.cluster().heal();
+        remediation.assertNothingIsDoneFor(OBSERVATION);
+        group.fixture.cluster().heal();
 
-        GroupState after = group.awaitWhole(MEMBERS);
-        assertThat(after.epoch()).as("nobody burnt").isEqualTo(whole.epoch());
+        GroupState after = group.awaitIntact(MEMBERS);
+        assertThat(after.epoch()).as("no burn").isEqualTo(intact.epoch());
         assertThat(group.workload.pods()).containsExactlyInAnyOrderElementsOf(pods);
     }
 
@@ -94,13 +84,9 @@ class PartitionIT {
     }
 
     @AfterEach
-    void heal() {
-        group.ground.cluster().heal();
-        remedy.events().all().forEach(e -> System.out.println("partition: " + e.reason() + ": " + e.note()));
-    }
-
-    @AfterAll
-    void remove() {
+    void healAndRemove() {
+        group.fixture.cluster().heal();
+        remediation.events().all().forEach(e -> System.out.println("partition: " + e.reason() + ": " + e.note()));
         group.close();
     }
 }

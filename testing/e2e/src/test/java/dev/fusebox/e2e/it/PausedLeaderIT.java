@@ -16,8 +16,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The leading operator stands still while evictions wait for their last rule. The other one goes on with its cases, and the first one,
- * when it goes on, too, does nothing: each pod is evicted once.
+ * The leader is frozen while evictions wait for their last rule. The other replica takes over its cases, and the old
+ * leader does nothing when it resumes.
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class PausedLeaderIT {
     private static final int MEMBERS = 6;
 
-    /** Longer than a leader's Lease, and shorter than what a kubelet's liveness probe bears. */
+    /** Longer than the leader's Lease, and too short for the liveness probe to fail. */
     private static final Duration PAUSE = Duration.ofSeconds(22);
 
     /** A new leader waits for a minute, then for the node's Lease. */
@@ -34,56 +34,56 @@ class PausedLeaderIT {
     private static final Duration AFTERWARDS = Duration.ofSeconds(30);
 
     private final TestGroup group;
-    private final Remediation remedy;
+    private final Remediation remediation;
 
-    PausedLeaderIT(ClusterFixture ground) {
+    PausedLeaderIT(ClusterFixture fixture) {
         this.group = new TestGroup(
-                ground,
+                fixture,
                 "e2e-paused-leader",
                 MEMBERS,
                 Remediation.spec(spec -> spec.put("remediation", Remediation.enforce("Evict", "None"))));
-        this.remedy = new Remediation(group);
+        this.remediation = new Remediation(group);
     }
 
     @Test
-    void theOtherReplicaGoesOnWithTheCaseAndEachPodIsEvictedOnce() {
-        GroupState whole = group.awaitWhole(MEMBERS);
-        remedy.awaitWarm();
-        String node = remedy.nodeToLose();
-        List<MemberPod> lost = remedy.membersOn(node);
+    void standbyTakesOverFromAFrozenLeaderAndEvictsEachLostPodOnce() {
+        GroupState intact = group.awaitIntact(MEMBERS);
+        remediation.awaitWarmUp();
+        String node = remediation.nodeToLose();
+        List<MemberPod> lost = remediation.membersOn(node);
         List<MemberPod> others =
                 group.workload.pods().stream().filter(p -> !lost.contains(p)).toList();
-        String paused = group.ground.site().operatorPod();
+        String paused = group.fixture.access().operatorPod();
         try {
-            group.ground.cluster().cut(new Target.Node(node));
-            group.watch.await("burnt", state -> state.showsBurnOf(whole.epoch()), TestGroup.PATIENCE);
-            remedy.awaitHeldBackBy("LeaseNotExpired");
-            assertThat(lost).noneMatch(remedy::ending);
+            group.fixture.cluster().cut(new Target.Node(node));
+            group.watch.await("burnt", state -> state.showsBurnOf(intact.epoch()), TestGroup.TIMEOUT);
+            remediation.awaitBlockedBy("LeaseNotExpired");
+            assertThat(lost).noneMatch(remediation::isDeleted);
 
-            group.ground.cluster().freeze(new Target.Pod(Chart.NAMESPACE, paused), PAUSE);
+            group.fixture.cluster().freeze(new Target.Pod(Chart.NAMESPACE, paused), PAUSE);
             long began = System.nanoTime();
-            Remediation.await("another leads", Duration.ofMinutes(1), () -> assertThat(
-                            group.ground.site().operatorPod())
+            Remediation.await("another leads", TestGroup.TIMEOUT, () -> assertThat(
+                            group.fixture.access().operatorPod())
                     .isNotEqualTo(paused));
-            say("another leads", began);
-            Remediation.await("evicted", EVICTED, () -> assertThat(lost).allMatch(remedy::ending));
-            say("evicted", began);
+            print("another leads", began);
+            Remediation.await("evicted", EVICTED, () -> assertThat(lost).allMatch(remediation::isDeleted));
+            print("evicted", began);
 
             Awaitility.await("nothing more is done")
                     .during(AFTERWARDS)
-                    .atMost(AFTERWARDS.plusSeconds(30))
+                    .atMost(AFTERWARDS.plus(TestGroup.TIMEOUT))
                     .untilAsserted(() -> {
-                        assertThat(remedy.events().count("ActionTaken")).isEqualTo(lost.size());
-                        assertThat(others).noneMatch(remedy::ending);
+                        assertThat(remediation.events().count("ActionTaken")).isEqualTo(lost.size());
+                        assertThat(others).noneMatch(remediation::isDeleted);
                     });
-            assertThat(group.ground.site().operatorPod()).isNotEqualTo(paused);
+            assertThat(group.fixture.access().operatorPod()).isNotEqualTo(paused);
         } finally {
-            group.ground.cluster().heal();
-            remedy.events().all().forEach(e -> System.out.println("paused leader: " + e.reason() + ": " + e.note()));
+            group.fixture.cluster().heal();
+            remediation.events().all().forEach(e -> System.out.println("paused leader: " + e.reason() + ": " + e.note()));
         }
     }
 
-    private static void say(String what, long sinceNanos) {
+    private static void print(String what, long sinceNanos) {
         System.out.printf(
                 "paused leader: %s %.1f s after it stood still%n", what, (System.nanoTime() - sinceNanos) / 1e9);
     }

@@ -24,29 +24,29 @@ class PlannedChangeIT {
 
     private final TestGroup group;
 
-    PlannedChangeIT(ClusterFixture ground) {
-        this.group = new TestGroup(ground, "e2e-planned", MEMBERS);
+    PlannedChangeIT(ClusterFixture fixture) {
+        this.group = new TestGroup(fixture, "e2e-planned", MEMBERS);
     }
 
     @Test
-    void aDeletedMemberLeavesAndItsReplacementJoinsTheNextRevision() {
-        GroupState before = group.awaitWhole(MEMBERS);
+    void deletedPodIsReplacedWithinTheEpochWithoutSuspicion() {
+        GroupState before = group.awaitIntact(MEMBERS);
         List<MemberPod> pods = group.workload.pods();
 
         group.workload.deletePod(pods.getFirst().name());
 
         awaitReplaced(Set.of(pods.getFirst()));
+        awaitAllKnowEpoch(before.epoch());
         group.assertUndisturbed(before);
-        assertEveryoneKnowsEpoch(before.epoch());
     }
 
     @Test
-    void aRollingUpdateReplacesEveryoneInOneEpoch() {
-        GroupState before = group.awaitWhole(MEMBERS);
+    void rollingUpdateReplacesAllMembersWithinOneEpoch() {
+        GroupState before = group.awaitIntact(MEMBERS);
         Set<MemberPod> old = new HashSet<>(group.workload.pods());
 
-        group.ground
-                .site()
+        group.fixture
+                .access()
                 .client()
                 .apps()
                 .deployments()
@@ -56,40 +56,40 @@ class PlannedChangeIT {
                 .restart();
 
         awaitReplaced(old);
+        awaitAllKnowEpoch(before.epoch());
         group.assertUndisturbed(before);
-        assertEveryoneKnowsEpoch(before.epoch());
     }
 
     @Test
     void scalingUpAndDownKeepsTheEpoch() {
-        GroupState before = group.awaitWhole(MEMBERS);
+        GroupState before = group.awaitIntact(MEMBERS);
 
         group.workload.scale(MEMBERS + 2);
-        group.awaitWhole(MEMBERS + 2);
+        group.awaitIntact(MEMBERS + 2);
         group.workload.scale(MEMBERS);
-        group.awaitWhole(MEMBERS);
+        group.awaitIntact(MEMBERS);
 
+        awaitAllKnowEpoch(before.epoch());
         group.assertUndisturbed(before);
-        assertEveryoneKnowsEpoch(before.epoch());
     }
 
     private void awaitReplaced(Set<MemberPod> old) {
         Awaitility.await()
-                .atMost(TestGroup.PATIENCE)
+                .atMost(TestGroup.TIMEOUT)
                 .until(() -> group.workload.pods().stream().noneMatch(old::contains)
                         && group.workload.pods().size() == MEMBERS
                         && group.watch
                                 .newest()
-                                .filter(state -> state.isWhole(MEMBERS) && state.reporting() == MEMBERS)
+                                .filter(state -> state.isIntact(MEMBERS) && state.reporting() == MEMBERS)
                                 .isPresent());
     }
 
-    /** An application starts after its agent, and hears of the epoch then. */
-    private void assertEveryoneKnowsEpoch(long epoch) {
-        Awaitility.await().atMost(TestGroup.PATIENCE).untilAsserted(() -> everyoneKnowsEpoch(epoch));
+    /** Polls, because an application starts after its agent. */
+    private void awaitAllKnowEpoch(long epoch) {
+        Awaitility.await().atMost(TestGroup.TIMEOUT).untilAsserted(() -> assertAllKnowEpoch(epoch));
     }
 
-    private void everyoneKnowsEpoch(long epoch) {
+    private void assertAllKnowEpoch(long epoch) {
         Set<String> knowing = group.logs(group.workload.pods()).stream()
                 .filter(log -> log.first(LoggedNotice.INTACT, group.watch.name(), epoch)
                         .isPresent())

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The label fusebox.dev/inject makes no pod invalid, unschedulable or worse off. */
+/** The label fusebox.dev/inject leaves every pod valid and schedulable, and never lowers its QoS class. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 @Order(ClusterExtension.DURING_WARM_UP)
@@ -41,9 +41,9 @@ class PodTemplatesIT {
     private final KubernetesClient client;
     private final List<HasMetadata> policies;
 
-    PodTemplatesIT(ClusterFixture ground) {
-        client = ground.site().client();
-        NoisyNeighbours.load(ground.root(), ground.cluster());
+    PodTemplatesIT(ClusterFixture fixture) {
+        client = fixture.access().client();
+        NoisyNeighbours.load(fixture.root(), fixture.cluster());
         Namespaces.delete(client, NAMESPACE);
         policies =
                 client.load(getClass().getResourceAsStream("pod-policies.yaml")).items();
@@ -54,7 +54,7 @@ class PodTemplatesIT {
         unlimited.getSpec().getContainers().getFirst().setResources(null);
         Poll.until(
                 "policies in force",
-                TestGroup.PATIENCE,
+                TestGroup.TIMEOUT,
                 POLL,
                 () -> isRefused(wrongUser, "must be in the ranges") && isRefused(unlimited, "must specify limits.cpu"));
     }
@@ -85,7 +85,7 @@ class PodTemplatesIT {
 
     @ParameterizedTest
     @MethodSource("dev.fusebox.e2e.it.PodTemplate#all")
-    void isAcceptedAndNoWorseOff(PodTemplate template) {
+    void injectedPodIsAdmittedAndKeepsItsSpecAndQosClass(PodTemplate template) {
         Pod plain = admit(template.pod(false));
         Pod labelled = admit(template.pod(true));
 
@@ -107,7 +107,7 @@ class PodTemplatesIT {
     }
 
     @Test
-    void thePodsOwnListsAreKept() {
+    void injectionKeepsThePodsOwnPullSecretsAndSafeToEvictVolumes() {
         assertThat(injected("database").getMetadata().getAnnotations())
                 .containsEntry(SAFE_TO_EVICT, "cache,fusebox-state,fusebox-files");
         assertThat(injected("private-registry").getSpec().getImagePullSecrets())
@@ -116,7 +116,7 @@ class PodTemplatesIT {
     }
 
     @Test
-    void aLabelLeavesOutTheRestartRule() {
+    void agentGetsNoRestartRuleWhenThePodOptsOutByLabel() {
         assertThat(agent(injected("batch")).getRestartPolicyRules()).hasSize(1);
         assertThat(agent(injected("batch")).getArgs()).contains("--restart-in-place");
         assertThat(agent(injected("gpu-training")).getRestartPolicyRules()).isEmpty();
@@ -124,12 +124,12 @@ class PodTemplatesIT {
     }
 
     @Test
-    void theAgentOfAPodWithoutCpuLimitsIsNotThrottled() {
+    void agentGetsNoCpuLimitWhenThePodHasNone() {
         assertThat(agent(injected("web")).getResources().getLimits()).containsOnlyKeys("memory");
     }
 
     @Test
-    void openShiftAcceptsTheOperator() {
+    void operatorPodIsAdmittedUnderOpenShiftsUserPolicy() {
         Pod pod = PodTemplate.named("openshift-unassigned").pod(false);
         pod.setSpec(client.apps()
                 .deployments()
@@ -156,7 +156,7 @@ class PodTemplatesIT {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("runnable")
-    void startsWithAndWithoutTheLabel(PodTemplate template) {
+    void podTemplateBecomesReadyWithAndWithoutInjection(PodTemplate template) {
         client.nodes().resources().forEach(node -> node.subresource("status")
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
@@ -166,7 +166,7 @@ class PodTemplatesIT {
                 workload -> client.resource(workload).inNamespace(NAMESPACE).create());
         for (HasMetadata workload : workloads) {
             String name = workload.getMetadata().getName();
-            Poll.until(name + " ready", TestGroup.PATIENCE, POLL, () -> {
+            Poll.until(name + " ready", TestGroup.TIMEOUT, POLL, () -> {
                 List<Pod> pods = client.pods()
                         .inNamespace(NAMESPACE)
                         .withLabel("app", name)

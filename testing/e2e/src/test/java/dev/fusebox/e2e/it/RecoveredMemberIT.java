@@ -14,57 +14,57 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A pod that comes back while its eviction waits for its last rule is left alone; one that does not come back is evicted. */
+/** A member that recovers while its eviction is pending is left alone. A member that stays away is evicted. */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 class RecoveredMemberIT {
     private static final int MEMBERS = 4;
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(60);
+    private static final Duration OBSERVATION = Duration.ofSeconds(60);
 
     private final TestGroup group;
-    private final Remediation remedy;
+    private final Remediation remediation;
 
-    RecoveredMemberIT(ClusterFixture ground) {
-        this.group = new TestGroup(ground, "e2e-recovered", MEMBERS, Remediation.spec(spec -> {
-            Map<String, Object> remediation = Remediation.enforce("Evict", "None");
-            remediation.put("actOnPeersOnly", true);
-            spec.put("remediation", remediation);
+    RecoveredMemberIT(ClusterFixture fixture) {
+        this.group = new TestGroup(fixture, "e2e-recovered", MEMBERS, Remediation.spec(spec -> {
+            Map<String, Object> settings = Remediation.enforce("Evict", "None");
+            settings.put("actOnPeersOnly", true);
+            spec.put("remediation", settings);
         }));
-        this.remedy = new Remediation(group);
+        this.remediation = new Remediation(group);
     }
 
     @Test
-    void whoComesBackIsNotTouchedAndWhoDoesNotIsEvicted() {
-        GroupState whole = group.awaitWhole(MEMBERS);
-        remedy.awaitWarm();
+    void cutOffMemberIsEvictedOnlyIfItDoesNotRecoverInTime() {
+        GroupState intact = group.awaitIntact(MEMBERS);
+        remediation.awaitWarmUp();
         List<MemberPod> pods = group.workload.pods();
         MemberPod back = pods.getFirst();
         MemberPod gone = pods.getLast();
         try {
             cut(back);
-            remedy.awaitHeldBackBy("PeersNotStable");
-            group.ground.cluster().heal();
+            remediation.awaitBlockedBy("PeersNotStable");
+            group.fixture.cluster().heal();
             GroupState again = group.watch.await(
-                    "whole again",
-                    state -> state.isWhole(MEMBERS) && state.epoch() > whole.epoch(),
-                    TestGroup.PATIENCE);
-            remedy.assertNothingIsDoneFor(LONG_ENOUGH);
+                    "intact again",
+                    state -> state.isIntact(MEMBERS) && state.epoch() > intact.epoch(),
+                    TestGroup.TIMEOUT);
+            remediation.assertNothingIsDoneFor(OBSERVATION);
             assertThat(group.workload.pods()).containsExactlyInAnyOrderElementsOf(pods);
 
             cut(gone);
-            Remediation.await("evicted", TestGroup.PATIENCE, () -> assertThat(remedy.ending(gone))
+            Remediation.await("evicted", TestGroup.TIMEOUT, () -> assertThat(remediation.isDeleted(gone))
                     .isTrue());
-            assertThat(again.epoch()).isEqualTo(whole.epoch() + 1);
-            assertThat(remedy.ending(back)).isFalse();
+            assertThat(again.epoch()).isEqualTo(intact.epoch() + 1);
+            assertThat(remediation.isDeleted(back)).isFalse();
         } finally {
-            group.ground.cluster().heal();
-            remedy.events().all().forEach(e -> System.out.println("recovered: " + e.reason() + ": " + e.note()));
+            group.fixture.cluster().heal();
+            remediation.events().all().forEach(e -> System.out.println("recovered: " + e.reason() + ": " + e.note()));
         }
     }
 
     private void cut(MemberPod pod) {
-        group.ground.cluster().cut(new Target.Pod(group.workload.namespace(), pod.name()));
+        group.fixture.cluster().cut(new Target.Pod(group.workload.namespace(), pod.name()));
     }
 
     @AfterAll

@@ -7,15 +7,10 @@ import dev.fusebox.harness.cluster.SampleWorkload;
 import dev.fusebox.harness.cluster.Target;
 import dev.fusebox.harness.command.Pause;
 import dev.fusebox.harness.observe.GroupEvents;
-import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -26,15 +21,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
-/** What tests of remediation say and ask: settings of a group, and what has become of its pods and nodes. */
+/** Remediation settings for a test's group, and queries about its pods, nodes and events. */
 final class Remediation {
-    /** An operator that has just begun to lead does nothing for a minute. */
-    private static final Duration LEADING = Duration.ofSeconds(75);
+    /** A new leader takes no action for a minute. */
+    private static final Duration LEADER_WARM_UP = Duration.ofSeconds(75);
 
-    /** Most agents must have been there for so long. */
+    /** Most agents must have been attached for this long before any action. */
     private static final Duration ATTACHED = Duration.ofSeconds(35);
-
-    private static final int HANG_PORT = 7999;
 
     private final TestGroup group;
 
@@ -42,25 +35,13 @@ final class Remediation {
         this.group = group;
     }
 
-    /** A change of the sample's FailureGroup. */
+    /** Returns a change to the spec of the sample's FailureGroup. */
     static Consumer<HasMetadata> spec(Consumer<Map<String, Object>> change) {
         return item -> {
             if (item instanceof GenericKubernetesResource failureGroup) {
                 Map<String, Object> spec = new HashMap<>(failureGroup.get("spec"));
                 change.accept(spec);
                 failureGroup.setAdditionalProperty("spec", spec);
-            }
-        };
-    }
-
-    /** The sample's application says that it gets on, until it is told to hang. */
-    static Consumer<HasMetadata> saysThatItGetsOn() {
-        return item -> {
-            if (item instanceof Deployment deployment) {
-                deployment.getSpec().getTemplate().getSpec().getContainers().stream()
-                        .filter(c -> c.getName().equals(SampleWorkload.APPLICATION))
-                        .forEach(
-                                c -> c.getEnv().add(new EnvVar("SAMPLE_HANG_PORT", Integer.toString(HANG_PORT), null)));
             }
         };
     }
@@ -79,53 +60,43 @@ final class Remediation {
                 5));
     }
 
-    /** Changes what the running group allows, and lets a group that has spent its budget go on. */
+    /** Changes the group's remediation settings, and resumes a group that has spent its budget. */
     void resume(Consumer<Map<String, Object>> change) {
-        group.ground
-                .site()
+        group.fixture
+                .access()
                 .client()
                 .genericKubernetesResources("fusebox.dev/v1alpha1", "FailureGroup")
                 .inNamespace(group.workload.namespace())
                 .withName(SampleWorkload.NAME)
                 .edit(now -> {
-                    Map<String, Object> remediation = now.get("spec", "remediation");
-                    change.accept(remediation);
+                    Map<String, Object> settings = now.get("spec", "remediation");
+                    change.accept(settings);
                     now.getMetadata().setAnnotations(Map.of("fusebox.dev/resume", "once more"));
                     return now;
                 });
     }
 
-    /** Waits until the operator may act at all. */
-    void awaitWarm() {
-        Duration leads = Duration.between(group.ground.site().operatorsSince(), Instant.now());
-        Duration left = LEADING.minus(leads);
+    /** Lets the operator's warm-up pass, which no status shows. If it takes longer, a repair only comes later. */
+    void awaitWarmUp() {
+        Duration leads = Duration.between(group.fixture.access().operatorsSince(), Instant.now());
+        Duration left = LEADER_WARM_UP.minus(leads);
         Pause.sleep(left.compareTo(ATTACHED) > 0 ? left : ATTACHED);
     }
 
-    /** The application goes on holding its lifeline and does nothing else any more. */
-    void hang(MemberPod pod) {
-        String address = pod(pod).orElseThrow().getStatus().getPodIP();
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address, HANG_PORT), 3_000);
-        } catch (IOException unreachable) {
-            throw new AssertionError("the application of " + pod.name() + " cannot be told to hang", unreachable);
-        }
-    }
-
-    /** Its process alone: the agent beside it lives. */
+    /** Kills the application's container, and leaves the agent running. */
     void killApplication(MemberPod pod) {
-        group.ground
+        group.fixture
                 .cluster()
                 .kill(new Target.Container(group.workload.namespace(), pod.name(), SampleWorkload.APPLICATION));
     }
 
     GroupEvents events() {
-        return new GroupEvents(group.ground.site().client(), group.workload.namespace(), SampleWorkload.NAME);
+        return new GroupEvents(group.fixture.access().client(), group.workload.namespace(), SampleWorkload.NAME);
     }
 
     Optional<Pod> pod(MemberPod member) {
-        return Optional.ofNullable(group.ground
-                        .site()
+        return Optional.ofNullable(group.fixture
+                        .access()
                         .client()
                         .pods()
                         .inNamespace(group.workload.namespace())
@@ -134,20 +105,20 @@ final class Remediation {
                 .filter(p -> p.getMetadata().getUid().equals(member.uid()));
     }
 
-    /** An event is written after what it tells of, so there may be a moment between the two. */
+    /** Polls, because an event is written after the action that it reports. */
     void awaitEvents(String... reasons) {
-        await("told in events", TestGroup.PATIENCE, () -> assertThat(events().all())
+        await("reported in events", TestGroup.TIMEOUT, () -> assertThat(events().all())
                 .extracting(e -> e.reason())
                 .contains(reasons));
     }
 
-    boolean ending(MemberPod member) {
+    boolean isDeleted(MemberPod member) {
         return pod(member)
                 .map(p -> p.getMetadata().getDeletionTimestamp() != null)
                 .orElse(true);
     }
 
-    /** How often each pod's application was restarted, by the pod's name. */
+    /** Returns the restart count of each application, by pod name. */
     Map<String, Integer> restarts() {
         return group.workload.pods().stream()
                 .flatMap(member -> pod(member).stream())
@@ -158,7 +129,9 @@ final class Remediation {
                                 .sum()));
     }
 
-    /** When each application that runs now was started, after that moment; to a second, which is what Kubernetes keeps. */
+    /**
+     * Returns the start time of each running application, relative to that time. Kubernetes truncates it to seconds.
+     */
     List<Long> startedAfterMillis(long sinceNanos) {
         Instant since = Instant.now().minusNanos(System.nanoTime() - sinceNanos);
         return group.workload.pods().stream()
@@ -172,14 +145,20 @@ final class Remediation {
                 .toList();
     }
 
+    /** Returns the last renewal of the node's Lease. */
+    Instant leaseRenewed(String node) {
+        var leases = group.fixture.access().client().leases().inNamespace("kube-node-lease");
+        return leases.withName(node).require().getSpec().getRenewTime().toInstant();
+    }
+
     boolean cordoned(String node) {
-        Node now = group.ground.site().client().nodes().withName(node).get();
+        Node now = group.fixture.access().client().nodes().withName(node).get();
         return now != null && Boolean.TRUE.equals(now.getSpec().getUnschedulable());
     }
 
     /** Returns a node with members and no operator, so that repairs go on after its loss. */
     String nodeToLose() {
-        List<String> operators = group.ground.site().operatorNodes();
+        List<String> operators = group.fixture.access().operatorNodes();
         return group.workload.pods().stream()
                 .map(MemberPod::node)
                 .filter(node -> !operators.contains(node))
@@ -187,16 +166,16 @@ final class Remediation {
                 .orElseThrow();
     }
 
-    /** The members there. */
+    /** Returns the members on the node. */
     List<MemberPod> membersOn(String node) {
         return group.workload.pods().stream()
                 .filter(pod -> pod.node().equals(node))
                 .toList();
     }
 
-    /** Waits until that is what the group gives as the reason for doing nothing. */
-    void awaitHeldBackBy(String reason) {
-        await("held back by " + reason, TestGroup.PATIENCE, () -> assertThat(group.watch
+    /** Waits until the condition RemediationAllowed has that reason. */
+    void awaitBlockedBy(String reason) {
+        await("held back by " + reason, TestGroup.TIMEOUT, () -> assertThat(group.watch
                         .newest()
                         .orElseThrow()
                         .condition("RemediationAllowed")
@@ -204,25 +183,26 @@ final class Remediation {
                 .isEqualTo(reason));
     }
 
-    /** Looks again and again for so long: nothing is planned, nothing is done, nothing has become of any pod. */
+    /** Asserts for the whole duration that no action is planned or taken, and that no pod is deleted or restarted. */
     void assertNothingIsDoneFor(Duration duration) {
         Awaitility.await("nothing is done")
                 .during(duration)
-                .atMost(duration.plusSeconds(30))
+                .atMost(duration.plus(TestGroup.TIMEOUT))
                 .pollInterval(Duration.ofSeconds(2))
+                .failFast(this::assertNothingWasDone)
                 .untilAsserted(this::assertNothingWasDone);
     }
 
     private void assertNothingWasDone() {
         assertThat(events().count("ActionPlanned")).isZero();
         assertThat(events().count("ActionTaken")).isZero();
-        assertThat(group.workload.pods()).noneMatch(this::ending);
+        assertThat(group.workload.pods()).noneMatch(this::isDeleted);
         assertThat(restarts().values()).allMatch(n -> n == 0);
     }
 
-    static void await(String what, Duration patience, org.awaitility.core.ThrowingRunnable holds) {
+    static void await(String what, Duration timeout, org.awaitility.core.ThrowingRunnable holds) {
         Awaitility.await(what)
-                .atMost(patience)
+                .atMost(timeout)
                 .pollInterval(Duration.ofMillis(250))
                 .untilAsserted(holds);
     }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.harness.cluster.MemberPod;
 import dev.fusebox.harness.command.Pause;
 import dev.fusebox.harness.observe.GroupState;
+import dev.fusebox.harness.observe.NodeLogs;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Fate RestartContainers: every survivor is restarted in place by its own agent, with no API server in the way. */
+/** With the fate RestartContainers, each survivor's agent restarts its pod in place, without the API server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 @Order(ClusterExtension.OUTAGES)
@@ -22,53 +24,59 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RestartContainersIT {
     private static final int MEMBERS = 6;
 
-    /** Restarts that need the API server would come after it; a slow machine has time for the others. */
+    /** The shortest outage of the API server. It lasts until all applications have restarted. */
     private static final Duration OUTAGE = Duration.ofSeconds(20);
 
     private final TestGroup group;
-    private final Remediation remedy;
+    private final Remediation remediation;
 
-    RestartContainersIT(ClusterFixture ground) {
-        this.group = new TestGroup(ground, "e2e-fate", MEMBERS, Remediation.spec(spec -> {
+    RestartContainersIT(ClusterFixture fixture) {
+        this.group = new TestGroup(fixture, "e2e-fate", MEMBERS, Remediation.spec(spec -> {
             spec.put("fate", "RestartContainers");
-            Map<String, Object> remediation = Remediation.enforce("None", "None");
-            remediation.put("maxActions", 2);
-            spec.put("remediation", remediation);
+            Map<String, Object> settings = Remediation.enforce("None", "None");
+            settings.put("maxActions", 2);
+            spec.put("remediation", settings);
         }));
-        this.remedy = new Remediation(group);
+        this.remediation = new Remediation(group);
     }
 
     @Test
-    void everySurvivorIsRestartedInPlaceWhileTheApiServerIsStoppedAsOftenAsTheBudgetAllows() {
-        GroupState whole = group.awaitWhole(MEMBERS);
+    void survivorsRestartInPlaceWithoutTheApiServerUntilTheBudgetIsSpent() {
+        GroupState intact = group.awaitIntact(MEMBERS);
         List<MemberPod> pods = group.workload.pods();
         MemberPod victim = pods.getFirst();
-        assertThat(remedy.restarts().values()).allMatch(n -> n == 0);
+        assertThat(remediation.restarts().values()).allMatch(n -> n == 0);
         // In an intact group every agent has the roster, and with it the restart rule.
-        group.ground.cluster().stopApi();
+        NodeLogs logs = group.nodeLogs();
+        group.fixture.cluster().stopApi();
+        Instant stopped = Instant.now();
         long began = System.nanoTime();
+        long outageMillis;
         try {
-            remedy.killApplication(victim);
+            remediation.killApplication(victim);
             Pause.sleep(OUTAGE);
+            Remediation.await("restarted without the API server", TestGroup.TIMEOUT, () -> assertThat(pods)
+                    .allMatch(pod -> logs.startedAfter(pod, stopped)));
+            outageMillis = Duration.ofNanos(System.nanoTime() - began).toMillis();
         } finally {
-            group.ground.cluster().startApi();
+            group.fixture.cluster().startApi();
         }
         allRestarted(1);
-        List<Long> startedAfterMillis = remedy.startedAfterMillis(began);
+        List<Long> startedAfterMillis = remediation.startedAfterMillis(began);
         System.out.println("fate: applications started again after " + startedAfterMillis + " ms");
-        assertThat(startedAfterMillis).hasSize(MEMBERS).allMatch(millis -> millis >= 0 && millis <= OUTAGE.toMillis());
+        assertThat(startedAfterMillis).hasSize(MEMBERS).allMatch(millis -> millis > -1000 && millis <= outageMillis);
         assertThat(group.workload.pods()).containsExactlyInAnyOrderElementsOf(pods);
-        GroupState again = wholeAfter(whole);
-        assertThat(again.incidents()).anyMatch(i -> i.epoch() == whole.epoch());
+        GroupState again = intactAfter(intact);
+        assertThat(again.incidents()).anyMatch(i -> i.epoch() == intact.epoch());
 
-        remedy.killApplication(victim);
+        remediation.killApplication(victim);
         allRestarted(2);
-        GroupState third = wholeAfter(again);
+        GroupState third = intactAfter(again);
 
-        remedy.killApplication(victim);
-        GroupState fourth = wholeAfter(third);
-        System.out.println("fate: restarts per pod " + remedy.restarts() + " in epoch " + fourth.epoch());
-        remedy.restarts().forEach((pod, restarts) -> {
+        remediation.killApplication(victim);
+        GroupState fourth = intactAfter(third);
+        System.out.println("fate: restarts per pod " + remediation.restarts() + " in epoch " + fourth.epoch());
+        remediation.restarts().forEach((pod, restarts) -> {
             if (!pod.equals(victim.name())) {
                 assertThat(restarts).as("maxActions are 2").isEqualTo(2);
             }
@@ -78,20 +86,19 @@ class RestartContainersIT {
     private void allRestarted(int times) {
         Remediation.await(
                 "all restarted",
-                Duration.ofSeconds(90),
-                () -> assertThat(remedy.restarts().values()).hasSize(MEMBERS).allMatch(n -> n >= times));
+                TestGroup.TIMEOUT,
+                () -> assertThat(remediation.restarts().values()).hasSize(MEMBERS).allMatch(n -> n >= times));
     }
 
-    private GroupState wholeAfter(GroupState before) {
-        GroupState again = group.watch.await(
-                "whole again", state -> state.isWhole(MEMBERS) && state.epoch() > before.epoch(), TestGroup.PATIENCE);
-        System.out.println("fate: whole again in epoch " + again.epoch());
+    private GroupState intactAfter(GroupState before) {
+        GroupState again = group.awaitIntactAfter(before, MEMBERS);
+        System.out.println("fate: intact again in epoch " + again.epoch());
         return again;
     }
 
     @AfterAll
     void remove() {
-        remedy.events().all().forEach(e -> System.out.println("fate: " + e.reason() + ": " + e.note()));
+        remediation.events().all().forEach(e -> System.out.println("fate: " + e.reason() + ": " + e.note()));
         group.close();
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.harness.cluster.MemberPod;
 import dev.fusebox.harness.observe.GroupState;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Fate RestartPods: every survivor's pod is replaced, then the group forms anew; a burn beyond the budget, and one in mode DryRun, only
- * tell.
- */
+/** With the fate RestartPods, every survivor's pod is replaced. A burn beyond the budget or in DryRun replaces none. */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
@@ -26,69 +22,67 @@ class RestartPodsIT {
     private static final int MEMBERS = 4;
 
     private final TestGroup group;
-    private final Remediation remedy;
+    private final Remediation remediation;
 
-    RestartPodsIT(ClusterFixture ground) {
-        this.group = new TestGroup(ground, "e2e-pod-fate", MEMBERS, Remediation.spec(spec -> {
+    RestartPodsIT(ClusterFixture fixture) {
+        this.group = new TestGroup(fixture, "e2e-pod-fate", MEMBERS, Remediation.spec(spec -> {
             spec.put("fate", "RestartPods");
-            Map<String, Object> remediation = Remediation.enforce("None", "None");
-            remediation.put("maxActions", 1);
-            spec.put("remediation", remediation);
+            Map<String, Object> settings = Remediation.enforce("None", "None");
+            settings.put("maxActions", 1);
+            spec.put("remediation", settings);
         }));
-        this.remedy = new Remediation(group);
+        this.remediation = new Remediation(group);
     }
 
     @Test
-    void everySurvivorsPodIsReplacedBeforeTheNextEpochAsOftenAsTheBudgetAllows() {
-        GroupState whole = group.awaitWhole(MEMBERS);
-        remedy.awaitWarm();
+    void survivorsPodsAreReplacedAfterABurnButNotBeyondTheBudgetOrInDryRun() {
+        GroupState intact = group.awaitIntact(MEMBERS);
+        remediation.awaitWarmUp();
         List<MemberPod> pods = group.workload.pods();
         MemberPod victim = pods.getFirst();
         long began = System.nanoTime();
-        remedy.killApplication(victim);
-        GroupState again = wholeAfter(whole);
+        remediation.killApplication(victim);
+        GroupState again = intactAfter(intact);
         System.out.printf(
-                "pod fate: whole again in epoch %d after %.1f s%n", again.epoch(), (System.nanoTime() - began) / 1e9);
-        assertThat(again.epoch()).isEqualTo(whole.epoch() + 1);
+                "pod fate: intact again in epoch %d after %.1f s%n", again.epoch(), (System.nanoTime() - began) / 1e9);
+        assertThat(again.epoch()).isEqualTo(intact.epoch() + 1);
         Set<MemberPod> stayed = new HashSet<>(pods);
         stayed.retainAll(group.workload.pods());
-        assertThat(stayed).as("whoever failed is left to podAction").containsExactly(victim);
-        assertThat(remedy.events().count("ActionTaken")).isEqualTo(MEMBERS - 1);
+        assertThat(stayed).as("the failed pod is left to podAction").containsExactly(victim);
+        assertThat(remediation.events().count("ActionTaken")).isEqualTo(MEMBERS - 1);
 
         List<MemberPod> replaced = group.workload.pods();
         GroupState third = killedAgain("without budget", victim, again);
         assertThat(group.workload.pods())
                 .as("maxActions is 1, and a burn costs one")
                 .containsExactlyInAnyOrderElementsOf(replaced);
-        assertThat(remedy.events().count("ActionTaken")).isEqualTo(MEMBERS - 1);
+        assertThat(remediation.events().count("ActionTaken")).isEqualTo(MEMBERS - 1);
 
-        remedy.resume(remediation -> remediation.put("mode", "DryRun"));
+        remediation.resume(settings -> settings.put("mode", "DryRun"));
         killedAgain("dry run", victim, third);
         assertThat(group.workload.pods()).containsExactlyInAnyOrderElementsOf(replaced);
-        remedy.awaitEvents("DryRunAction");
-        assertThat(remedy.events().count("ActionTaken")).isEqualTo(MEMBERS - 1);
+        remediation.awaitEvents("DryRunAction");
+        assertThat(remediation.events().count("ActionTaken")).isEqualTo(MEMBERS - 1);
     }
 
     private GroupState killedAgain(String name, MemberPod victim, GroupState before) {
         long began = System.nanoTime();
-        remedy.killApplication(victim);
-        GroupState again = wholeAfter(before);
+        remediation.killApplication(victim);
+        GroupState again = intactAfter(before);
         System.out.printf(
-                "pod fate, %s: whole again in epoch %d after %.1f s%n",
+                "pod fate, %s: intact again in epoch %d after %.1f s%n",
                 name, again.epoch(), (System.nanoTime() - began) / 1e9);
         return again;
     }
 
-    private GroupState wholeAfter(GroupState before) {
-        return group.watch.await(
-                "whole again",
-                state -> state.isWhole(MEMBERS) && state.epoch() > before.epoch(),
-                TestGroup.PATIENCE.plus(Duration.ofMinutes(2)));
+    private GroupState intactAfter(GroupState before) {
+        group.watch.await("in a later epoch", state -> state.epoch() > before.epoch(), TestGroup.TIMEOUT);
+        return group.awaitIntactAfter(before, MEMBERS);
     }
 
     @AfterAll
     void remove() {
-        remedy.events().all().forEach(e -> System.out.println("pod fate: " + e.reason() + ": " + e.note()));
+        remediation.events().all().forEach(e -> System.out.println("pod fate: " + e.reason() + ": " + e.note()));
         group.close();
     }
 }

@@ -10,21 +10,21 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Tests what Kubernetes has since this minor version; left out where it is older. */
+/** Skips the test class on a Kubernetes older than this minor version. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(SinceKubernetes.Condition.class)
 @interface SinceKubernetes {
     int value();
 
-    /** Asks the cluster. */
+    /** Reads the cluster's version. */
     final class Condition implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             int needed = context.getRequiredTestClass()
                     .getAnnotation(SinceKubernetes.class)
                     .value();
-            int found = ClusterAccess.minorVersion(ClusterExtension.ground(context).site().client());
+            int found = ClusterAccess.minorVersion(ClusterExtension.fixture(context).access().client());
             String reason = "Kubernetes 1." + found + ", needed 1." + needed;
             return found >= needed
                     ? ConditionEvaluationResult.enabled(reason)

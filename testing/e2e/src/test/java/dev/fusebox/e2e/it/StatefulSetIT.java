@@ -15,30 +15,30 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Pods of StatefulSets on a node that does not answer: an eviction only marks the pod, its name is taken until it is gone, and the group
- * says so. If the pod's object was deleted before that, the pod of that name is another one, and left alone.
+ * Pods of StatefulSets on an unreachable node. An evicted pod keeps its name until the node returns, and the status
+ * reports that. If the pod was deleted by force first, its replacement of the same name is left alone.
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 class StatefulSetIT {
     private static final int MEMBERS = 3;
-    private static final Duration LEASE_AND_MORE = Duration.ofSeconds(180);
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(60);
+    private static final Duration REPAIR_TIMEOUT = TestGroup.TIMEOUT;
+    private static final Duration OBSERVATION = Duration.ofSeconds(60);
 
-    private final ClusterFixture ground;
+    private final ClusterFixture fixture;
     private final TestGroup marked;
     private final TestGroup replaced;
 
-    StatefulSetIT(ClusterFixture ground) {
-        this.ground = ground;
+    StatefulSetIT(ClusterFixture fixture) {
+        this.fixture = fixture;
         this.marked = group("e2e-stateful");
         this.replaced = group("e2e-recreated");
     }
 
     private TestGroup group(String namespace) {
         return new TestGroup(
-                ground,
+                fixture,
                 namespace,
                 MEMBERS,
                 SampleWorkload.Owner.STATEFUL_SET,
@@ -46,39 +46,39 @@ class StatefulSetIT {
     }
 
     @Test
-    void saysWhyNoReplacementStartsAndLeavesAnotherPodOfTheSameNameAlone() {
-        GroupState whole = marked.awaitWhole(MEMBERS);
-        replaced.awaitWhole(MEMBERS);
-        Remediation remedy = new Remediation(marked);
-        remedy.awaitWarm();
-        String node = remedy.nodeToLose();
+    void stuckStatefulSetPodIsReportedAndARecreatedPodOfTheSameNameIsNotEvicted() {
+        GroupState intact = marked.awaitIntact(MEMBERS);
+        replaced.awaitIntact(MEMBERS);
+        Remediation remediation = new Remediation(marked);
+        remediation.awaitWarmUp();
+        String node = remediation.nodeToLose();
         MemberPod lost = on(node, marked);
         MemberPod removed = on(node, replaced);
         try {
-            ground.cluster().cut(new Target.Node(node));
-            // It is decided what would be done, and nothing stands against it any more but the rest of the Lease.
-            new Remediation(replaced).awaitHeldBackBy("LeaseNotExpired");
+            fixture.cluster().cut(new Target.Node(node));
+            // The eviction is now waiting only for the node's Lease.
+            new Remediation(replaced).awaitBlockedBy("LeaseNotExpired");
             schedulable(node, false);
-            replaced.workload.forget(removed.name());
+            replaced.workload.forceDeletePod(removed.name());
 
-            Remediation.await("marked", LEASE_AND_MORE, () -> assertThat(remedy.ending(lost))
+            Remediation.await("marked", REPAIR_TIMEOUT, () -> assertThat(remediation.isDeleted(lost))
                     .isTrue());
             GroupState stalled = marked.watch.await(
                     "said to be stalled",
                     state -> state.condition("Stalled").reason().equals("ReplacementsCannotStart"),
-                    TestGroup.PATIENCE);
+                    TestGroup.TIMEOUT);
             System.out.println("stateful set: " + stalled.condition("Stalled").message());
             assertThat(stalled.condition("Stalled").message()).contains(lost.name(), node);
 
-            replaced.awaitWhole(MEMBERS);
+            replaced.awaitIntact(MEMBERS);
             MemberPod other = replaced.workload.pods().stream()
                     .filter(p -> p.name().equals(removed.name()))
                     .findFirst()
                     .orElseThrow();
             assertThat(other.uid()).isNotEqualTo(removed.uid());
-            new Remediation(replaced).assertNothingIsDoneFor(LONG_ENOUGH);
+            new Remediation(replaced).assertNothingIsDoneFor(OBSERVATION);
         } finally {
-            ground.cluster().heal();
+            fixture.cluster().heal();
             schedulable(node, true);
             Stream.of(marked, replaced).forEach(group -> new Remediation(group)
                     .events()
@@ -87,9 +87,9 @@ class StatefulSetIT {
                             e -> System.out.println(group.workload.namespace() + ": " + e.reason() + ": " + e.note())));
         }
         GroupState again = marked.watch.await(
-                "whole again once the node is back",
-                state -> state.isWhole(MEMBERS) && state.epoch() > whole.epoch(),
-                TestGroup.PATIENCE);
+                "intact again once the node is back",
+                state -> state.isIntact(MEMBERS) && state.epoch() > intact.epoch(),
+                TestGroup.TIMEOUT);
         assertThat(again.condition("Stalled").status()).isEqualTo("False");
     }
 
@@ -101,7 +101,7 @@ class StatefulSetIT {
     }
 
     private void schedulable(String node, boolean yes) {
-        ground.site().client().nodes().withName(node).edit(n -> {
+        fixture.access().client().nodes().withName(node).edit(n -> {
             n.getSpec().setUnschedulable(yes ? null : true);
             return n;
         });

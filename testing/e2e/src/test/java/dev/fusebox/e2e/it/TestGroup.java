@@ -7,11 +7,13 @@ import dev.fusebox.harness.cluster.Namespaces;
 import dev.fusebox.harness.cluster.NodeFaultInjector;
 import dev.fusebox.harness.cluster.SampleWorkload;
 import dev.fusebox.harness.command.CommandFailure;
+import dev.fusebox.harness.command.Poll;
 import dev.fusebox.harness.observe.CpuWaits;
 import dev.fusebox.harness.observe.GroupState;
 import dev.fusebox.harness.observe.GroupWatch;
 import dev.fusebox.harness.observe.LoggedNotice;
 import dev.fusebox.harness.observe.MemberView;
+import dev.fusebox.harness.observe.NodeLogs;
 import dev.fusebox.harness.observe.PodReport;
 import dev.fusebox.harness.observe.SampleLog;
 import dev.fusebox.harness.trial.Trial;
@@ -21,117 +23,151 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** The sample's group in a namespace of its own, watched; the namespace goes when this is closed. */
+/** The sample's group in its own namespace, with a watch on its status. Closing it deletes the namespace. */
 final class TestGroup implements AutoCloseable {
-    /** Against hanging: six pods need most of a minute to start where other work has the processors. */
-    static final Duration PATIENCE = Duration.ofMinutes(4);
+    /** The timeout of every wait. Six pods need most of a minute to start on a busy machine. */
+    static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-    private static final Set<String> BAD_NEWS = Set.of(LoggedNotice.BURNT, LoggedNotice.SUSPECTED, LoggedNotice.FAILED);
-    private static final int WHOLE_LOG_SECONDS = 3600;
-    /** Half of the heartbeat interval of the sample's group: later than that, the protocol counts it as the agent's own delay. */
+    private static final Set<String> ALARMS = Set.of(LoggedNotice.BURNT, LoggedNotice.SUSPECTED, LoggedNotice.FAILED);
+    private static final int LOG_SECONDS = 3600;
+    private static final Duration POLL = Duration.ofMillis(400);
+    /** Half of the sample's heartbeat interval. The protocol counts a longer delay as a stall of the agent. */
     private static final Duration DELAY = Duration.ofMillis(100);
-    /** From the silence to the application's hearing of it. */
+    /** The time from a member's silence to the notice of its suspicion. */
     private static final Duration SUSPICION = Duration.ofSeconds(2);
 
-    private static final Duration LATE_LOOK = Duration.ofMillis(500);
+    private static final Duration SAMPLING_DELAY = Duration.ofMillis(500);
 
-    final ClusterFixture ground;
+    final ClusterFixture fixture;
     final SampleWorkload workload;
     final GroupWatch watch;
     final MemberView view;
 
-    TestGroup(ClusterFixture ground, String namespace, int members) {
-        this(ground, namespace, members, item -> {});
+    TestGroup(ClusterFixture fixture, String namespace, int members) {
+        this(fixture, namespace, members, item -> {});
     }
 
-    /** The same, each of its objects changed first. */
-    TestGroup(ClusterFixture ground, String namespace, int members, Consumer<HasMetadata> change) {
-        this(ground, namespace, members, SampleWorkload.Owner.DEPLOYMENT, change);
+    /** Passes each object to {@code change} before it is created. */
+    TestGroup(ClusterFixture fixture, String namespace, int members, Consumer<HasMetadata> change) {
+        this(fixture, namespace, members, SampleWorkload.Owner.DEPLOYMENT, change);
     }
 
-    /** The same, and another owner makes the pods. */
+    /** Also selects the kind of workload. */
     TestGroup(
-            ClusterFixture ground,
+            ClusterFixture fixture,
             String namespace,
             int members,
             SampleWorkload.Owner owner,
             Consumer<HasMetadata> change) {
-        this.ground = ground;
-        this.workload = new SampleWorkload(ground.site().client(), ground.root(), namespace, owner);
-        // What an earlier run left is not what this one is about.
+        this.fixture = fixture;
+        this.workload = new SampleWorkload(fixture.access().client(), fixture.root(), namespace, owner);
+        // An earlier run may have left the namespace behind.
         workload.delete();
         workload.apply(members, change);
-        this.watch = new GroupWatch(ground.site().client(), namespace, SampleWorkload.NAME);
-        this.view = new MemberView(ground.site().client(), namespace);
+        this.watch = new GroupWatch(fixture.access().client(), namespace, SampleWorkload.NAME);
+        this.view = new MemberView(fixture.access().client(), namespace);
     }
 
     Trial trial() {
-        return new Trial(new NodeFaultInjector(ground.cluster()), workload, view, watch);
+        return new Trial(new NodeFaultInjector(fixture.cluster()), workload, view, watch);
     }
 
-    /** Waits until the group is whole and every member's application has heard of this epoch. */
-    GroupState awaitWhole(int members) {
+    /** Waits until the group is intact and every member's application knows this epoch. */
+    GroupState awaitIntact(int members) {
+        return awaitIntactFrom(0, members);
+    }
+
+    /** Like {@link #awaitIntact}, in an epoch after that of the given state. */
+    GroupState awaitIntactAfter(GroupState before, int members) {
+        return awaitIntactFrom(before.epoch() + 1, members);
+    }
+
+    /** Returns the applications' logs as the nodes store them, for use while the API server is stopped. */
+    NodeLogs nodeLogs() {
+        return new NodeLogs(fixture.cluster().nodesFolder(), workload.namespace());
+    }
+
+    private boolean applicationsKnow(long epoch, int members) {
+        List<MemberPod> pods = workload.pods();
+        long knowing = logs(pods).stream()
+                .flatMap(log -> log.first(LoggedNotice.INTACT, watch.name(), epoch).stream())
+                .count();
+        return pods.size() == members && knowing == members;
+    }
+
+    private GroupState awaitIntactFrom(long epoch, int members) {
         try {
-            GroupState whole = watch.await("whole with " + members, state -> state.isWhole(members), PATIENCE);
-            assertThat(workload.pods()).hasSize(members);
-            return whole;
+            Supplier<GroupState> intact = () -> watch.await(
+                    "intact with " + members + " members",
+                    state -> state.epoch() >= epoch && state.isIntact(members),
+                    TIMEOUT);
+            intact.get();
+            // An application starts after its agent, and a fault before that would go unnoticed.
+            BooleanSupplier known = () -> applicationsKnow(intact.get().epoch(), members);
+            Poll.until("known to all applications", TIMEOUT, POLL, known);
+            return intact.get();
         } catch (CommandFailure late) {
             throw new CommandFailure(
-                    late.getMessage() + PodReport.of(ground.site().client(), workload.namespace()), late);
+                    late.getMessage() + PodReport.of(fixture.access().client(), workload.namespace()), late);
         }
     }
 
     List<SampleLog> logs(List<MemberPod> pods) {
-        return view.logs(pods, WHOLE_LOG_SECONDS);
+        return view.logs(pods, LOG_SECONDS);
     }
 
-    /** Bad news that these applications heard in this epoch. */
-    List<LoggedNotice> badNews(List<MemberPod> pods, long epoch) {
+    /** Returns the burns, failures and suspicions of this epoch that these applications logged. */
+    List<LoggedNotice> alarms(List<MemberPod> pods, long epoch) {
         return logs(pods).stream()
-                .flatMap(log -> log.told().stream())
-                .filter(notice -> notice.epoch() == epoch && BAD_NEWS.contains(notice.event()))
+                .flatMap(log -> log.notices().stream())
+                .filter(notice -> notice.epoch() == epoch && ALARMS.contains(notice.event()))
                 .toList();
     }
 
     /**
-     * Asserts that neither the status nor an application saw a burn or a suspicion since the given state. A suspicion is
-     * correct, and only printed, if an agent had just waited for a CPU for more than half a heartbeat interval.
+     * Asserts that neither the status nor an application saw a burn or a suspicion since the given state. A suspicion
+     * is correct, and only printed, if an agent had just waited for a CPU for more than half a heartbeat interval.
+     *
+     * @return whether there was such a correct suspicion
      */
-    void assertUndisturbed(GroupState since) {
-        List<LoggedNotice> ofTheMachine = new ArrayList<>();
-        List<LoggedNotice> ofTheGroup = new ArrayList<>();
-        for (LoggedNotice told : badNews(workload.pods(), since.epoch())) {
+    boolean assertUndisturbed(GroupState since) {
+        List<LoggedNotice> causedByStarvation = new ArrayList<>();
+        List<LoggedNotice> falseAlarms = new ArrayList<>();
+        for (LoggedNotice notice : alarms(workload.pods(), since.epoch())) {
             Optional<CpuWaits.Starved> starved =
-                    told.event().equals(LoggedNotice.SUSPECTED) ? starved(told) : Optional.empty();
-            starved.ifPresent(agent -> System.out.println(workload.namespace() + ": told of a suspicion where "
-                    + Duration.ofNanos(agent.nanos()).toMillis() + " ms passed before the agent of " + agent.pod()
-                    + " was given a processor: " + told));
-            (starved.isPresent() ? ofTheMachine : ofTheGroup).add(told);
+                    notice.event().equals(LoggedNotice.SUSPECTED) ? starved(notice) : Optional.empty();
+            starved.ifPresent(agent -> System.out.println(workload.namespace() + ": suspicion after "
+                    + Duration.ofNanos(agent.nanos()).toMillis() + " ms in which the agent of " + agent.pod()
+                    + " waited for a CPU: " + notice));
+            (starved.isPresent() ? causedByStarvation : falseAlarms).add(notice);
         }
-        assertThat(ofTheGroup).as("bad news").isEmpty();
+        assertThat(falseAlarms).as("false alarms").isEmpty();
         assertThat(watch.states())
                 .filteredOn(state -> state.arrivedNanos() >= since.arrivedNanos())
                 .allSatisfy(state -> {
                     assertThat(state.epoch()).isEqualTo(since.epoch());
                     assertThat(state.fuse()).isEqualTo(GroupState.INTACT);
-                    if (ofTheMachine.isEmpty()) {
+                    if (causedByStarvation.isEmpty()) {
                         assertThat(state.suspected()).isZero();
                     }
                 });
+        return !causedByStarvation.isEmpty();
     }
 
     /** Searches a window around the notification: a busy machine also delays the application and the sampler. */
-    private Optional<CpuWaits.Starved> starved(LoggedNotice told) {
-        return ground.waits()
-                .worst(workload.namespace(), told.atNanos() - SUSPICION.toNanos(), told.atNanos() + LATE_LOOK.toNanos())
+    private Optional<CpuWaits.Starved> starved(LoggedNotice notice) {
+        return fixture.waits()
+                .worst(workload.namespace(), notice.atNanos() - SUSPICION.toNanos(), notice.atNanos() + SAMPLING_DELAY.toNanos())
                 .filter(agent -> agent.nanos() >= DELAY.toNanos());
     }
 
     @Override
     public void close() {
         watch.close();
-        Namespaces.discard(ground.site().client(), workload.namespace());
+        Namespaces.discard(fixture.access().client(), workload.namespace());
     }
 }

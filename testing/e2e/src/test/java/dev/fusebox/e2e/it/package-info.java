@@ -1,7 +1,7 @@
 /**
- * Fusebox as a whole on the embedded cluster, seen as its users see it: applications' output, status, kubectl. Each
- * class has a namespace of its own. Run by {@code ./fusebox test}, or one class by
- * {@code mvn -Pe2e -pl testing/e2e verify -Dit.test=PlannedChangeIT} on a cluster that is up with the images loaded.
+ * End-to-end tests on the embedded cluster. They observe what users see: the applications' logs, the status and
+ * kubectl. Each class has its own namespace. To run one alone, build the images with {@code ./fusebox images}, and run
+ * {@code mvn -Pquick,e2e -pl testing/e2e -am verify -Dit.test=PlannedChangeIT}.
  */
 @NullMarked
 package dev.fusebox.e2e.it;

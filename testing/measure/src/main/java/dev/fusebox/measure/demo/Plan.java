@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the demo shall do.
+ * The validated options of the demo.
  *
  * @param root the checkout
- * @param neighbours busy pods beside the group
- * @param context the kubeconfig's context of a foreign cluster; empty for the embedded one
- * @param faults each is repeated {@code runs} times
- * @param keep whether sample and chart stay; the embedded cluster always does
- * @param seed of the waits between runs
- * @param csv where raw samples go
+ * @param neighbours the number of busy pods next to the group
+ * @param context the kubeconfig's context of another cluster; empty for the embedded one
+ * @param faults the faults, each repeated {@code runs} times
+ * @param keep whether the sample stays afterwards
+ * @param seed the seed of the waits between runs
+ * @param csv the file for raw samples
  */
 record Plan(
         Path root,
@@ -30,16 +30,16 @@ record Plan(
         int runs,
         long seed,
         Optional<Path> csv) {
-    static final int FEWEST_MEMBERS = 2;
-    static final int MOST_MEMBERS = 16;
-    static final int MOST_NODES = 16;
-    static final int MOST_NEIGHBOURS = 32;
+    static final int MIN_MEMBERS = 2;
+    static final int MAX_MEMBERS = 16;
+    static final int MAX_NODES = 16;
+    static final int MAX_NEIGHBOURS = 32;
 
     Plan {
         faults = List.copyOf(faults);
-        within("--members", members, FEWEST_MEMBERS, MOST_MEMBERS);
-        within("--nodes", nodes, 1, MOST_NODES);
-        within("--neighbours", neighbours, 0, MOST_NEIGHBOURS);
+        within("--members", members, MIN_MEMBERS, MAX_MEMBERS);
+        within("--nodes", nodes, 1, MAX_NODES);
+        within("--neighbours", neighbours, 0, MAX_NEIGHBOURS);
         within("--runs", runs, 1, 10_000);
         if (faults.contains(FaultKind.NODE) && nodes < 2) {
             throw new CommandFailure(

@@ -30,9 +30,9 @@ import java.util.Random;
 
 /** The demo itself: brings everything up, runs each fault of the plan as often as asked, prints, and cleans up. */
 final class Series {
-    private static final Duration WHOLE = Duration.ofSeconds(120);
+    private static final Duration INTACT_TIMEOUT = Duration.ofSeconds(120);
     /** The maximum lifetime of the busy pods, in case the demo is killed. */
-    private static final Duration MOST_BUSY = Duration.ofHours(1);
+    private static final Duration MAX_BUSY = Duration.ofHours(1);
     /** One heartbeat interval: a fault may come at any phase of it. */
     private static final int PHASE_MILLIS = 200;
 
@@ -51,44 +51,44 @@ final class Series {
     /** Returns whether every survivor of every run was notified exactly once. */
     boolean run(PrintStream out) {
         if (plan.context().isPresent()) {
-            try (ClusterAccess site = ClusterAccess.foreign(plan.root(), plan.context().get())) {
-                return runOn(site, out);
+            try (ClusterAccess access = ClusterAccess.ofContext(plan.root(), plan.context().get())) {
+                return runOn(access, out);
             }
         }
-        try (ClusterLock reservation = ClusterLock.take();
-                ClusterAccess site = ClusterAccess.prepared(plan.root(), cluster, plan.nodes(), progress)) {
+        try (ClusterLock lock = ClusterLock.take();
+                ClusterAccess access = ClusterAccess.prepared(plan.root(), cluster, plan.nodes(), progress)) {
             // Pods left by an earlier demo run old images under the same tag.
             progress.step("removing what an earlier demo kept");
-            new SampleWorkload(site.client(), plan.root(), SampleWorkload.NAMESPACE).delete();
-            site.stopOperators();
-            return runOn(site, out);
+            new SampleWorkload(access.client(), plan.root(), SampleWorkload.NAMESPACE).delete();
+            access.stopOperators();
+            return runOn(access, out);
         }
     }
 
-    private boolean runOn(ClusterAccess site, PrintStream out) {
-        SampleWorkload workload = new SampleWorkload(site.client(), plan.root(), SampleWorkload.NAMESPACE);
+    private boolean runOn(ClusterAccess access, PrintStream out) {
+        SampleWorkload workload = new SampleWorkload(access.client(), plan.root(), SampleWorkload.NAMESPACE);
         try {
-            if (plan.context().isPresent() && site.hasOperator()) {
+            if (plan.context().isPresent() && access.hasOperator()) {
                 progress.step("Fusebox is installed already, and stays as it is");
             } else {
                 progress.step("installing the chart");
-                site.chart().install();
+                access.chart().install();
             }
             progress.step("applying the sample with " + plan.members() + " members and its FailureGroup");
             workload.apply(plan.members(), plan.context().isPresent() ? PodFaultInjector::allow : item -> {});
-            try (GroupWatch watch = new GroupWatch(site.client(), SampleWorkload.NAMESPACE, SampleWorkload.NAME)) {
-                GroupState whole = watch.await("whole", state -> state.isWhole(plan.members()), WHOLE);
-                progress.step("FuseIntact: epoch " + whole.epoch() + ", " + whole.healthy() + " members healthy");
+            try (GroupWatch watch = new GroupWatch(access.client(), SampleWorkload.NAMESPACE, SampleWorkload.NAME)) {
+                GroupState intact = watch.await("whole", state -> state.isIntact(plan.members()), INTACT_TIMEOUT);
+                progress.step("FuseIntact: epoch " + intact.epoch() + ", " + intact.healthy() + " members healthy");
                 if (plan.faults().equals(List.of(FaultKind.NONE))) {
                     return tryOut(out);
                 }
                 if (plan.neighbours() == 0) {
-                    return breakAll(site, workload, watch, out);
+                    return breakAll(access, workload, watch, out);
                 }
                 NoisyNeighbours.load(plan.root(), cluster);
                 progress.step("starting " + plan.neighbours() + " busy neighbours");
-                try (NoisyNeighbours busy = NoisyNeighbours.start(site.client(), plan.neighbours(), MOST_BUSY)) {
-                    return breakAll(site, workload, watch, out);
+                try (NoisyNeighbours busy = NoisyNeighbours.start(access.client(), plan.neighbours(), MAX_BUSY)) {
+                    return breakAll(access, workload, watch, out);
                 }
             }
         } finally {
@@ -107,16 +107,16 @@ final class Series {
         return true;
     }
 
-    private boolean breakAll(ClusterAccess site, SampleWorkload workload, GroupWatch watch, PrintStream out) {
-        Optional<HostClock> clock = plan.context().map(foreign -> HostClock.now());
-        FaultInjector faults = clock.<FaultInjector>map(hosts -> new PodFaultInjector(site, hosts)).orElseGet(() -> new NodeFaultInjector(cluster));
-        Trial trial = new Trial(faults, workload, new MemberView(site.client(), workload.namespace(), clock), watch);
+    private boolean breakAll(ClusterAccess access, SampleWorkload workload, GroupWatch watch, PrintStream out) {
+        Optional<HostClock> clock = plan.context().map(ofContext -> HostClock.now());
+        FaultInjector faults = clock.<FaultInjector>map(hosts -> new PodFaultInjector(access, hosts)).orElseGet(() -> new NodeFaultInjector(cluster));
+        Trial trial = new Trial(faults, workload, new MemberView(access.client(), workload.namespace(), clock), watch);
         List<Outcome> outcomes = new ArrayList<>();
         try {
             int turn = 0;
             for (FaultKind fault : plan.faults()) {
                 for (int run = 1; run <= plan.runs(); run++) {
-                    outcomes.add(one(trial, fault, run, turn++, site.operatorNode(), watch, out));
+                    outcomes.add(one(trial, fault, run, turn++, access.operatorNode(), watch, out));
                     plan.csv().ifPresent(file -> Samples.write(file, outcomes));
                 }
             }
@@ -129,55 +129,55 @@ final class Series {
         if (!plan.isSeries()) {
             out.println(outcomes.getLast().line());
         }
-        return outcomes.stream().allMatch(Outcome::allToldOnce);
+        return outcomes.stream().allMatch(Outcome::allNotifiedOnce);
     }
 
     private Outcome one(
             Trial trial, FaultKind fault, int run, int turn, String sparedNode, GroupWatch watch, PrintStream out) {
-        TrialSetup scene = trial.prepare(fault, plan.members(), turn, sparedNode);
+        TrialSetup setup = trial.prepare(fault, plan.members(), turn, sparedNode);
         Pause.sleep(Duration.ofMillis(phases.nextInt(PHASE_MILLIS)));
-        FaultTime effect = trial.inject(scene);
+        FaultTime injected = trial.inject(setup);
         try {
-            trial.hold(effect);
+            trial.hold(injected);
         } finally {
-            trial.heal(scene);
+            trial.heal(setup);
         }
-        Observation seen = trial.collect(scene, effect, run);
+        Observation seen = trial.collect(setup, injected, run);
         Observation complete = seen;
         try {
-            complete = trial.restore(scene, effect, seen);
+            complete = trial.restore(setup, injected, seen);
         } finally {
-            show(trial, scene, effect, complete, watch, out);
+            show(trial, setup, injected, complete, watch, out);
         }
         return complete.outcome();
     }
 
-    private void show(Trial trial, TrialSetup scene, FaultTime effect, Observation seen, GroupWatch watch, PrintStream out) {
+    private void show(Trial trial, TrialSetup setup, FaultTime injected, Observation seen, GroupWatch watch, PrintStream out) {
         Outcome outcome = seen.outcome();
         if (plan.isSeries()) {
             progress.step("run " + outcome.run() + " of " + plan.runs() + ", "
-                    + scene.fault().word() + " " + scene.victimName() + ": " + outcome.line()
+                    + setup.fault().word() + " " + setup.victimName() + ": " + outcome.line()
                     + (outcome.hadOwnStall() ? " (an agent stalled)" : ""));
         } else {
-            out.print(timeline(trial, scene, effect, seen, watch));
+            out.print(timeline(trial, setup, injected, seen, watch));
         }
     }
 
-    private static String timeline(Trial trial, TrialSetup scene, FaultTime effect, Observation complete, GroupWatch watch) {
-        Timeline timeline = new Timeline(effect.atNanos());
+    private static String timeline(Trial trial, TrialSetup setup, FaultTime injected, Observation complete, GroupWatch watch) {
+        Timeline timeline = new Timeline(injected.atNanos());
         timeline.add(
-                effect.atNanos(),
-                "fault: " + scene.fault().word() + " " + scene.victimName() + " (epoch " + scene.epoch() + ")");
-        timeline.addNotices(complete.logs(), watch.name(), scene.epoch());
+                injected.atNanos(),
+                "fault: " + setup.fault().word() + " " + setup.victimName() + " (epoch " + setup.epoch() + ")");
+        timeline.addNotices(complete.logs(), watch.name(), setup.epoch());
         watch.states().stream()
-                .filter(state -> state.showsBurnOf(scene.epoch()))
+                .filter(state -> state.showsBurnOf(setup.epoch()))
                 .findFirst()
                 .ifPresent(state -> timeline.add(
                         state.arrivedNanos(),
                         "status: FuseIntact "
                                 + state.condition(GroupState.FUSE_INTACT).status() + ", "
                                 + state.condition(GroupState.FUSE_INTACT).reason()));
-        trial.reformed(scene)
+        trial.reformed(setup)
                 .ifPresent(
                         state -> timeline.add(state.arrivedNanos(), "status: epoch " + state.epoch() + " is intact"));
         return timeline.text();

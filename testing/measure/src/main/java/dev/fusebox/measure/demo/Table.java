@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 /**
  * A series of runs as a table, one row per fault.
  *
- * @param stalledToo whether latencies are also those of runs in which an agent stood still, as on busy nodes all do
+ * @param stalledToo whether the latencies include runs in which an agent stalled, as all do on busy nodes
  */
 record Table(List<Outcome> outcomes, boolean stalledToo) {
     private static final String ROW = "%-6s %5s %10s %11s %8s %8s %8s %11s %12s %11s%n";
@@ -46,13 +46,13 @@ record Table(List<Outcome> outcomes, boolean stalledToo) {
                 .filter(OptionalLong::isPresent)
                 .map(OptionalLong::getAsLong)
                 .toList());
-        long toldOnce = runs.stream().filter(Outcome::allToldOnce).count();
+        long notifiedOnce = runs.stream().filter(Outcome::allNotifiedOnce).count();
         return String.format(
                 Locale.ROOT,
                 ROW,
                 fault.word(),
                 runs.size(),
-                toldOnce + "/" + runs.size(),
+                notifiedOnce + "/" + runs.size(),
                 runs.stream().filter(Outcome::hadOwnStall).count(),
                 shown(notices, 50),
                 shown(notices, 90),

@@ -26,14 +26,14 @@ import picocli.CommandLine.Option;
         description = "Watches an idle group beside pods that use up the processors of its nodes. The exit code is 0 if"
                 + " nothing burnt and nobody was convicted.")
 final class BusyCommand implements Callable<Integer> {
-    private static final Duration WHOLE = Duration.ofMinutes(4);
+    private static final Duration INTACT_TIMEOUT = Duration.ofMinutes(4);
     /** Time for the last notices to reach the logs. */
     private static final Duration SETTLING = Duration.ofSeconds(3);
     /** Extra lifetime of the busy pods, after which they end even if this command was killed. */
     private static final Duration SPARE = Duration.ofMinutes(3);
 
     @Mixin
-    private ClusterOptions setting = new ClusterOptions();
+    private ClusterOptions options = new ClusterOptions();
 
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "5", description = "how long, for each row (5)")
     private int minutes;
@@ -58,48 +58,48 @@ final class BusyCommand implements Callable<Integer> {
         within("--neighbours", neighbours, 0, 32);
         agentCpu.stream().filter(cpu -> !cpu.isEmpty()).forEach(cpu -> ClusterOptions.cpu("--agent-cpu", cpu));
         List<BusyRow> rows = new ArrayList<>();
-        try (ReservedCluster ground = setting.ground()) {
+        try (ReservedCluster fixture = options.startCluster()) {
             for (String cpu : agentCpu) {
-                rows.add(row(ground, cpu));
+                rows.add(row(fixture, cpu));
             }
         } finally {
             System.out.print(BusyRow.header());
             rows.forEach(row -> System.out.print(row.text()));
             System.out.println(BusyRow.legend());
         }
-        return rows.stream().allMatch(BusyRow::isCalm) ? 0 : 1;
+        return rows.stream().allMatch(BusyRow::hasNoFalseAlarm) ? 0 : 1;
     }
 
-    private BusyRow row(ReservedCluster ground, String cpu) {
+    private BusyRow row(ReservedCluster fixture, String cpu) {
         String shown = cpu.isEmpty() ? "sample's" : cpu;
-        try (SampleGroup group = new SampleGroup(ground, SampleWorkload.Owner.DEPLOYMENT)) {
+        try (SampleGroup group = new SampleGroup(fixture, SampleWorkload.Owner.DEPLOYMENT)) {
             group.start(
-                    setting.members(),
+                    options.members(),
                     SampleGroup.agentCpu(cpu).andThen(guaranteed ? SampleGroup::guarantee : item -> {}));
-            if (group.whole(setting.members(), WHOLE).isEmpty()) {
+            if (group.intact(options.members(), INTACT_TIMEOUT).isEmpty()) {
                 throw new CommandFailure(
-                        "the group was not whole after " + WHOLE.toSeconds() + " s, before any neighbour");
+                        "the group was not whole after " + INTACT_TIMEOUT.toSeconds() + " s, before any neighbour");
             }
-            ground.progress()
+            fixture.progress()
                     .step(shown + ": whole in epoch " + group.epoch() + "; " + neighbours + " neighbours begin");
             long fromNanos = System.nanoTime();
-            BusyRow watched = beside(ground, group, shown);
+            BusyRow watched = beside(fixture, group, shown);
             Pause.sleep(SETTLING);
-            List<Alarm> troubles = group.troubles(fromNanos, System.nanoTime());
-            setting.logs().ifPresent(folder -> group.keepLogs(folder.resolve("busy-" + shown)));
-            troubles.forEach(trouble -> System.out.println(shown + " " + trouble.line(fromNanos)));
-            return watched.with(troubles);
+            List<Alarm> alarms = group.alarms(fromNanos, System.nanoTime());
+            options.logs().ifPresent(folder -> group.keepLogs(folder.resolve("busy-" + shown)));
+            alarms.forEach(alarm -> System.out.println(shown + " " + alarm.line(fromNanos)));
+            return watched.with(alarms);
         }
     }
 
-    private BusyRow beside(ReservedCluster ground, SampleGroup group, String shown) {
-        Duration most = Duration.ofMinutes(minutes).plus(SPARE);
-        try (NoisyNeighbours busy = NoisyNeighbours.start(ground.client(), neighbours, most);
+    private BusyRow beside(ReservedCluster fixture, SampleGroup group, String shown) {
+        Duration maxLifetime = Duration.ofMinutes(minutes).plus(SPARE);
+        try (NoisyNeighbours busy = NoisyNeighbours.start(fixture.client(), neighbours, maxLifetime);
                 AgentLoad load = AgentLoad.of(SampleGroup.NAMESPACE)) {
             MachineUsage before = MachineUsage.now();
             for (int minute = 1; minute <= minutes; minute++) {
                 Pause.until(before.atNanos() + Duration.ofMinutes(minute).toNanos());
-                ground.progress().step(shown + ": minute " + minute + ", epoch " + group.epoch());
+                fixture.progress().step(shown + ": minute " + minute + ", epoch " + group.epoch());
             }
             return new BusyRow(
                     shown,

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What one CPU request of the agents gave.
+ * The results for one CPU request of the agents.
  *
- * @param loopMillis that the protocol's thread waited for a processor, of each agent and second
- * @param worstMillis that any thread did
- * @param cores that one agent used on average
- * @param others processors that did something else than the nodes
+ * @param loopMillis the CPU wait of the protocol thread, per agent and second
+ * @param worstMillis the longest CPU wait of any thread, per agent and second
+ * @param cores the mean CPU usage of one agent
+ * @param others the mean number of cores used outside the nodes
  */
 record BusyRow(
         String agentCpu,
         int minutes,
-        List<Alarm> troubles,
+        List<Alarm> alarms,
         Percentiles loopMillis,
         Percentiles worstMillis,
         double cores,
@@ -46,8 +46,9 @@ record BusyRow(
     }
 
     static String legend() {
-        return "requested, used: CPU of one agent. loop, worst: ms in a second that the protocol's thread, and the worst of all,"
-                + " waited for a processor. other work: processors that did something else than the cluster's nodes";
+        return "requested, used: CPU of one agent. loop, worst: ms in a second that the protocol's"
+                        + " thread, and the worst of all, waited for a processor. other work: processors that"
+                        + " did something else than the cluster's nodes";
     }
 
     String text() {
@@ -74,11 +75,11 @@ record BusyRow(
         return new BusyRow(agentCpu, minutes, all, loopMillis, worstMillis, cores, others);
     }
 
-    boolean isCalm() {
+    boolean hasNoFalseAlarm() {
         return count(LoggedNotice.BURNT) + count(LoggedNotice.FAILED) == 0;
     }
 
     private long count(String event) {
-        return troubles.stream().filter(one -> one.event().equals(event)).count();
+        return alarms.stream().filter(one -> one.event().equals(event)).count();
     }
 }

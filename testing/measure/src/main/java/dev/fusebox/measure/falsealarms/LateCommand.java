@@ -42,10 +42,10 @@ import picocli.CommandLine.Option;
 final class LateCommand implements Callable<Integer> {
     private static final Duration BUILD = Duration.ofMinutes(20);
     private static final Duration LAST = Duration.ofMinutes(3);
-    private static final List<String> BAD_NEWS = List.of(" BURN ", " DOWN ", " SUSPECT ");
+    private static final List<String> ALARMS = List.of(" BURN ", " DOWN ", " SUSPECT ");
 
     @Mixin
-    private ClusterOptions setting = new ClusterOptions();
+    private ClusterOptions options = new ClusterOptions();
 
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "5", description = "from the first to the last (5)")
     private int minutes;
@@ -56,29 +56,29 @@ final class LateCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         within("--minutes", minutes, 0, 60);
-        Duration step = Duration.ofMinutes(minutes).dividedBy(setting.members() - 1L);
+        Duration step = Duration.ofMinutes(minutes).dividedBy(options.members() - 1L);
         return (standalone ? onLoopback(step) : inTheCluster(step)) ? 0 : 1;
     }
 
     private boolean inTheCluster(Duration step) {
-        try (ReservedCluster ground = setting.ground();
-                SampleGroup group = new SampleGroup(ground, SampleWorkload.Owner.STATEFUL_SET)) {
+        try (ReservedCluster fixture = options.startCluster();
+                SampleGroup group = new SampleGroup(fixture, SampleWorkload.Owner.STATEFUL_SET)) {
             long fromNanos = System.nanoTime();
-            group.start(setting.members(), item -> delay(item, step));
-            Optional<GroupState> whole =
-                    group.whole(setting.members(), Duration.ofMinutes(minutes).plus(LAST));
-            List<Alarm> troubles = group.troubles(fromNanos, System.nanoTime());
+            group.start(options.members(), item -> delay(item, step));
+            Optional<GroupState> intact =
+                    group.intact(options.members(), Duration.ofMinutes(minutes).plus(LAST));
+            List<Alarm> alarms = group.alarms(fromNanos, System.nanoTime());
             Set<String> burns = group.incidents();
-            setting.logs().ifPresent(folder -> group.keepLogs(folder.resolve("late")));
+            options.logs().ifPresent(folder -> group.keepLogs(folder.resolve("late")));
             burns.forEach(cause -> System.out.println("burnt: " + cause));
-            troubles.forEach(trouble -> System.out.println(trouble.line(fromNanos)));
-            return said(
-                    whole.map(state -> (state.arrivedNanos() - fromNanos) / 1_000_000_000),
-                    burns.size() + troubles.size());
+            alarms.forEach(alarm -> System.out.println(alarm.line(fromNanos)));
+            return report(
+                    intact.map(state -> (state.arrivedNanos() - fromNanos) / 1_000_000_000),
+                    burns.size() + alarms.size());
         }
     }
 
-    /** Each pod is there at once, and its agent starts by its place in the StatefulSet. */
+    /** Adds an init container that delays each agent by its pod's index in the StatefulSet. */
     private static void delay(HasMetadata item, Duration step) {
         if (item instanceof Deployment deployment) {
             List<Container> containers =
@@ -102,45 +102,45 @@ final class LateCommand implements Callable<Integer> {
     private boolean onLoopback(Duration step) {
         Progress progress = new Progress(System.nanoTime(), System.err);
         Path home = Path.of(new Command(
-                        List.of(setting.root()
+                        List.of(options.root()
                                 .resolve("tools/launch/build-agent")
                                 .toString()),
                         Map.of())
-                .runShown(BUILD)
+                .runWithProgress(BUILD)
                 .strip());
-        Path folder = setting.logs().orElseGet(LateCommand::scratch);
-        try (LoopbackGroup group = new LoopbackGroup(folder, setting.members())) {
+        Path folder = options.logs().orElseGet(LateCommand::scratch);
+        try (LoopbackGroup group = new LoopbackGroup(folder, options.members())) {
             long fromNanos = System.nanoTime();
-            for (int i = 0; i < setting.members(); i++) {
+            for (int i = 0; i < options.members(); i++) {
                 Pause.until(fromNanos + step.multipliedBy(i).toNanos());
                 group.start(i, home);
-                progress.step("agent " + (i + 1) + " of " + setting.members() + " started");
+                progress.step("agent " + (i + 1) + " of " + options.members() + " started");
             }
-            boolean whole = LoopbackGroup.within(LAST, () -> group.running().stream()
+            boolean intact = LoopbackGroup.within(LAST, () -> group.running().stream()
                     .allMatch(agent -> !agent.logged("fuse intact").isEmpty()));
             long seconds = (System.nanoTime() - fromNanos) / 1_000_000_000;
-            List<String> news =
-                    group.running().stream().flatMap(LateCommand::badNews).toList();
-            news.forEach(System.out::println);
-            return said(whole ? Optional.of(seconds) : Optional.empty(), news.size());
+            List<String> alarms =
+                    group.running().stream().flatMap(LateCommand::alarms).toList();
+            alarms.forEach(System.out::println);
+            return report(intact ? Optional.of(seconds) : Optional.empty(), alarms.size());
         }
     }
 
-    private static Stream<String> badNews(LoopbackAgent agent) {
-        return BAD_NEWS.stream()
-                .flatMap(word -> agent.told(word).stream())
+    private static Stream<String> alarms(LoopbackAgent agent) {
+        return ALARMS.stream()
+                .flatMap(word -> agent.eventsWith(word).stream())
                 .map(line -> agent.member().id() + ": " + line);
     }
 
-    private static boolean said(Optional<Long> wholeAfterSeconds, int badNews) {
+    private static boolean report(Optional<Long> intactAfterSeconds, int alarms) {
         System.out.printf(
                 Locale.ROOT,
                 "late: %s, %d pieces of bad news%n",
-                wholeAfterSeconds
+                intactAfterSeconds
                         .map(seconds -> "intact with all after " + seconds + " s")
                         .orElse("never intact with all"),
-                badNews);
-        return wholeAfterSeconds.isPresent() && badNews == 0;
+                alarms);
+        return intactAfterSeconds.isPresent() && alarms == 0;
     }
 
     private static Path scratch() {

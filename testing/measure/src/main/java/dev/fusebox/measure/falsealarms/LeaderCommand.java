@@ -21,20 +21,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The node on which the leading operator runs is cut off, with the members there. */
+/** Cuts off the node of the leading operator, with the members on it. */
 @Command(
         name = "leader",
         sortOptions = false,
         description =
-                "Cuts off the leading operator's node again and again, and measures when all agents that can be reached"
-                        + " are attached to the next leader. The exit code is 0 if 99 of 100 times that took it 15 s at the"
-                        + " most, and each next epoch had all members that can be reached.")
+                "Cuts off the leading operator's node again and again, and measures when all agents"
+                        + " that can be reached are attached to the next leader. The exit code is 0 if 99 of 100"
+                        + " times that took it 15 s at the most, and each next epoch had all members that can be"
+                        + " reached.")
 final class LeaderCommand implements Callable<Integer> {
-    private static final Duration WHOLE = Duration.ofMinutes(4);
+    private static final Duration INTACT_TIMEOUT = Duration.ofMinutes(4);
     private static final Duration POLL = Duration.ofMillis(100);
 
     @Mixin
-    private ClusterOptions setting = new ClusterOptions();
+    private ClusterOptions options = new ClusterOptions();
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "10", description = "cuts (10)")
     private int runs;
@@ -43,30 +44,30 @@ final class LeaderCommand implements Callable<Integer> {
     public Integer call() {
         within("--runs", runs, 1, 1_000);
         List<LeaderCut> cuts = new ArrayList<>();
-        try (ReservedCluster ground = setting.ground();
-                SampleGroup group = new SampleGroup(ground, SampleWorkload.Owner.DEPLOYMENT)) {
-            group.start(setting.members(), item -> {});
+        try (ReservedCluster fixture = options.startCluster();
+                SampleGroup group = new SampleGroup(fixture, SampleWorkload.Owner.DEPLOYMENT)) {
+            group.start(options.members(), item -> {});
             for (int run = 1; run <= runs; run++) {
-                cuts.add(cut(ground, group, run));
+                cuts.add(cut(fixture, group, run));
             }
         } finally {
             System.out.print(LeaderCut.table(cuts));
         }
-        return LeaderCut.isGood(cuts) ? 0 : 1;
+        return LeaderCut.meetsBounds(cuts) ? 0 : 1;
     }
 
-    private LeaderCut cut(ReservedCluster ground, SampleGroup group, int run) {
-        EmbeddedCluster cluster = new EmbeddedCluster(ground.root());
-        OperatorView operators = new OperatorView(ground.client());
-        int members = setting.members();
+    private LeaderCut cut(ReservedCluster fixture, SampleGroup group, int run) {
+        EmbeddedCluster cluster = new EmbeddedCluster(fixture.root());
+        OperatorView operators = new OperatorView(fixture.client());
+        int members = options.members();
         await("whole, with another operator on another node", () -> {
-            String leader = ground.site().operatorNode();
+            String leader = fixture.access().operatorNode();
             return !leader.isEmpty()
-                    && group.watch().newest().filter(s -> s.isWhole(members)).isPresent()
+                    && group.watch().newest().filter(s -> s.isIntact(members)).isPresent()
                     && operators.without("").stream().anyMatch(o -> o.leads() && o.agents() == members)
                     && !operators.without(leader).isEmpty();
         });
-        String node = ground.site().operatorNode();
+        String node = fixture.access().operatorNode();
         int reachable = (int) group.pods().stream()
                 .map(MemberPod::node)
                 .filter(other -> !other.equals(node))
@@ -75,13 +76,13 @@ final class LeaderCommand implements Callable<Integer> {
         try {
             long fromNanos = cluster.cut(new Target.Node(node)).atNanos();
             await("led by another operator", () -> operators.without(node).stream()
-                    .anyMatch(OperatorView.Standing::leads));
+                    .anyMatch(OperatorView.Replica::leads));
             long ledMillis = millisSince(fromNanos);
             await("attached to it: " + reachable + " agents", () -> operators.without(node).stream()
                     .anyMatch(o -> o.leads() && o.agents() >= reachable));
             long attachedMillis = millisSince(fromNanos);
             GroupState next = group.watch()
-                    .first(state -> state.epoch() > epoch && state.fuse().equals(GroupState.INTACT), WHOLE)
+                    .first(state -> state.epoch() > epoch && state.fuse().equals(GroupState.INTACT), INTACT_TIMEOUT)
                     .orElseThrow(() -> new CommandFailure("no epoch was intact after " + epoch));
             LeaderCut cut = new LeaderCut(
                     ledMillis,
@@ -100,7 +101,7 @@ final class LeaderCommand implements Callable<Integer> {
         return (System.nanoTime() - nanos) / 1_000_000;
     }
 
-    private static void await(String what, BooleanSupplier so) {
-        Poll.until(what, WHOLE, POLL, so);
+    private static void await(String what, BooleanSupplier condition) {
+        Poll.until(what, INTACT_TIMEOUT, POLL, condition);
     }
 }

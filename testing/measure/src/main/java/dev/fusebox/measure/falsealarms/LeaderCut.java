@@ -6,17 +6,17 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 
 /**
- * What came of cutting off the leading operator's node. Times are since the cut.
+ * The result of cutting off the leading operator's node. Times are since the cut.
  *
- * @param ledMillis until another operator led
- * @param attachedMillis until all agents that it can reach were attached to it
- * @param intactMillis until the next epoch was intact
- * @param reachable members that were not cut off
- * @param members of the next epoch as soon as it was intact
+ * @param ledMillis the time until another operator led
+ * @param attachedMillis the time until all reachable agents were attached to it
+ * @param intactMillis the time until the next epoch was intact
+ * @param reachable the number of members that were not cut off
+ * @param members the size of the next epoch when it became intact
  */
 record LeaderCut(long ledMillis, long attachedMillis, long intactMillis, int reachable, int members) {
-    /** For agents to find the next leader, from when there is one: how long that takes is the Lease's matter. */
-    private static final long MOST_MILLIS = 15_000;
+    /** The bound for agents to find the next leader. It starts at the election, which depends on the Lease alone. */
+    private static final long MAX_MILLIS = 15_000;
 
     private long foundMillis() {
         return attachedMillis - ledMillis;
@@ -33,9 +33,9 @@ record LeaderCut(long ledMillis, long attachedMillis, long intactMillis, int rea
                 members);
     }
 
-    static boolean isGood(List<LeaderCut> cuts) {
-        return whole(cuts) == cuts.size()
-                && (cuts.isEmpty() || millis(cuts, LeaderCut::foundMillis).at(99) <= MOST_MILLIS);
+    static boolean meetsBounds(List<LeaderCut> cuts) {
+        return intact(cuts) == cuts.size()
+                && (cuts.isEmpty() || millis(cuts, LeaderCut::foundMillis).at(99) <= MAX_MILLIS);
     }
 
     /** A row for each time, and a line about the epochs. */
@@ -51,11 +51,11 @@ record LeaderCut(long ledMillis, long attachedMillis, long intactMillis, int rea
                 + String.format(
                         Locale.ROOT,
                         "leader: %d of %d next epochs had all members that could be reached%n",
-                        whole(cuts),
+                        intact(cuts),
                         cuts.size());
     }
 
-    private static long whole(List<LeaderCut> cuts) {
+    private static long intact(List<LeaderCut> cuts) {
         return cuts.stream().filter(cut -> cut.members == cut.reachable).count();
     }
 

@@ -30,12 +30,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The sample's group in a namespace of its own, watched from before its first pod; the namespace goes when this is closed. */
+/** The sample's group in its own namespace, watched from before its first pod. Closing it deletes the namespace. */
 final class SampleGroup implements AutoCloseable {
     static final String AGENT = "fusebox-agent";
 
     static final String NAMESPACE = "fusebox-calm";
-    private static final int WHOLE_LOG_SECONDS = 86_400;
+    private static final int LOG_SECONDS = 86_400;
 
     private final KubernetesClient client;
     private final SampleWorkload workload;
@@ -43,17 +43,17 @@ final class SampleGroup implements AutoCloseable {
     private final MemberView view;
     private final Cleanup cleanup;
 
-    /** None yet; a namespace of that name is removed first. */
-    SampleGroup(ReservedCluster ground, SampleWorkload.Owner owner) {
-        this.client = ground.client();
-        this.workload = new SampleWorkload(client, ground.root(), NAMESPACE, owner);
+    /** Deletes the namespace if an earlier run left it, and starts the watch. */
+    SampleGroup(ReservedCluster fixture, SampleWorkload.Owner owner) {
+        this.client = fixture.client();
+        this.workload = new SampleWorkload(client, fixture.root(), NAMESPACE, owner);
         workload.delete();
         this.cleanup = new Cleanup(() -> client.namespaces().withName(NAMESPACE).delete());
         this.watch = new GroupWatch(client, NAMESPACE, SampleWorkload.NAME);
         this.view = new MemberView(client, NAMESPACE);
     }
 
-    /** Gives containers that say nothing of their CPU so much of it, and no more. */
+    /** Adds a LimitRange with this default CPU request and limit. */
     void limit(String cpu) {
         Namespace namespace = new NamespaceBuilder()
                 .withNewMetadata()
@@ -82,7 +82,7 @@ final class SampleGroup implements AutoCloseable {
         workload.apply(members, change);
     }
 
-    /** Its agents ask for so much CPU; empty for what the sample says. */
+    /** Returns a change that sets the agents' CPU request; an empty string keeps the sample's. */
     static Consumer<HasMetadata> agentCpu(String cpu) {
         return item -> {
             if (item instanceof Deployment deployment && !cpu.isEmpty()) {
@@ -118,21 +118,21 @@ final class SampleGroup implements AutoCloseable {
         return watch;
     }
 
-    /** The first state in which it is whole; empty if that does not come in time. */
-    Optional<GroupState> whole(int members, Duration patience) {
-        return watch.first(state -> state.isWhole(members), patience);
+    /** Returns the first state in which the group is intact; empty after the timeout. */
+    Optional<GroupState> intact(int members, Duration timeout) {
+        return watch.first(state -> state.isIntact(members), timeout);
     }
 
     long epoch() {
         return watch.newest().map(GroupState::epoch).orElse(0L);
     }
 
-    /** Bad news that its applications heard between two times of the monotonic clock. */
-    List<Alarm> troubles(long fromNanos, long toNanos) {
-        return Alarm.between(fromNanos, toNanos, view.logs(workload.pods(), WHOLE_LOG_SECONDS));
+    /** Returns the alarms that the applications logged between two monotonic times. */
+    List<Alarm> alarms(long fromNanos, long toNanos) {
+        return Alarm.between(fromNanos, toNanos, view.logs(workload.pods(), LOG_SECONDS));
     }
 
-    /** The causes of all burns that the status has told of, also of those that no application lived to hear. */
+    /** Returns the causes of all burns in the status, including burns that no application logged. */
     Set<String> incidents() {
         Set<String> causes = new TreeSet<>();
         watch.states().stream()
@@ -141,7 +141,7 @@ final class SampleGroup implements AutoCloseable {
         return causes;
     }
 
-    /** Writes what each container has said to {@code FOLDER/POD.CONTAINER}. */
+    /** Saves each container's log as {@code FOLDER/POD.CONTAINER}. */
     void keepLogs(Path folder) {
         try {
             Files.createDirectories(folder);

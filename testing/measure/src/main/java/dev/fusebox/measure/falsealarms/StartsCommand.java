@@ -26,10 +26,10 @@ import picocli.CommandLine.Option;
                 "Starts a group again and again in a namespace whose LimitRange gives containers so much CPU and no"
                         + " more. The exit code is 0 if each became whole and none burnt.")
 final class StartsCommand implements Callable<Integer> {
-    private static final Duration WHOLE = Duration.ofMinutes(5);
+    private static final Duration INTACT_TIMEOUT = Duration.ofMinutes(5);
 
     @Mixin
-    private ClusterOptions setting = new ClusterOptions();
+    private ClusterOptions options = new ClusterOptions();
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "10", description = "starts (10)")
     private int runs;
@@ -50,19 +50,19 @@ final class StartsCommand implements Callable<Integer> {
         within("--settle", settleSeconds, 0, 3_600);
         ClusterOptions.cpu("--cpu", cpu);
         int burns = 0;
-        int whole = 0;
-        try (ReservedCluster ground = setting.ground()) {
+        int intact = 0;
+        try (ReservedCluster fixture = options.startCluster()) {
             for (int run = 1; run <= runs; run++) {
-                try (SampleGroup group = new SampleGroup(ground, SampleWorkload.Owner.DEPLOYMENT)) {
+                try (SampleGroup group = new SampleGroup(fixture, SampleWorkload.Owner.DEPLOYMENT)) {
                     group.limit(cpu);
                     long fromNanos = System.nanoTime();
-                    group.start(setting.members(), item -> {});
-                    Optional<GroupState> first = group.whole(setting.members(), WHOLE);
+                    group.start(options.members(), item -> {});
+                    Optional<GroupState> first = group.intact(options.members(), INTACT_TIMEOUT);
                     Pause.sleep(Duration.ofSeconds(settleSeconds));
-                    List<Alarm> troubles = group.troubles(fromNanos, System.nanoTime());
+                    List<Alarm> alarms = group.alarms(fromNanos, System.nanoTime());
                     Set<String> burnt = group.incidents();
                     int of = run;
-                    setting.logs().ifPresent(folder -> group.keepLogs(folder.resolve("start-" + of)));
+                    options.logs().ifPresent(folder -> group.keepLogs(folder.resolve("start-" + of)));
                     System.out.printf(
                             Locale.ROOT,
                             "start %d of %d: %s, %d burns%n",
@@ -73,13 +73,13 @@ final class StartsCommand implements Callable<Integer> {
                                     .orElse("never whole"),
                             burnt.size());
                     burnt.forEach(cause -> System.out.println("    " + cause));
-                    troubles.forEach(trouble -> System.out.println("  " + trouble.line(fromNanos)));
+                    alarms.forEach(alarm -> System.out.println("  " + alarm.line(fromNanos)));
                     burns += burnt.size();
-                    whole += first.isPresent() ? 1 : 0;
+                    intact += first.isPresent() ? 1 : 0;
                 }
             }
         }
-        System.out.printf(Locale.ROOT, "starts with %s CPU: %d of %d whole, %d burns%n", cpu, whole, runs, burns);
-        return burns == 0 && whole == runs ? 0 : 1;
+        System.out.printf(Locale.ROOT, "starts with %s CPU: %d of %d whole, %d burns%n", cpu, intact, runs, burns);
+        return burns == 0 && intact == runs ? 0 : 1;
     }
 }

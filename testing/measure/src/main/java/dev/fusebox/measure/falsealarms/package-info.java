@@ -1,4 +1,4 @@
-/** {@code ./fusebox measure calm}: what healthy groups go through unharmed, measured on the real thing. */
+/** {@code ./fusebox measure calm}: counts false alarms in healthy groups, on busy nodes and during slow starts. */
 @NullMarked
 package dev.fusebox.measure.falsealarms;
 

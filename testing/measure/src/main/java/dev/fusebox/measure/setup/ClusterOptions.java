@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** What all measurements on the cluster are told. */
+/** The options that all measurements on the cluster share. */
 public final class ClusterOptions {
     private static final Pattern CPU = Pattern.compile("[1-9][0-9]{0,4}m?");
 
@@ -34,23 +34,23 @@ public final class ClusterOptions {
     private String root = "";
 
     /**
-     * Starts what is measured on.
+     * Locks and starts the embedded cluster, and installs the chart.
      *
-     * @param values of the chart, each {@code key=value}
+     * @param values the chart's values, each {@code key=value}
      */
-    public ReservedCluster ground(String... values) {
+    public ReservedCluster startCluster(String... values) {
         within("--members", members, 2, 16);
         within("--nodes", nodes, 1, 16);
         Progress progress = new Progress(System.nanoTime(), System.err);
-        ClusterLock reservation = ClusterLock.take();
+        ClusterLock lock = ClusterLock.take();
         EmbeddedCluster cluster = new EmbeddedCluster(root());
-        ClusterAccess site = ClusterAccess.prepared(root(), cluster, nodes, progress);
+        ClusterAccess access = ClusterAccess.prepared(root(), cluster, nodes, progress);
         NoisyNeighbours.load(root(), cluster);
-        // What an earlier run left runs the images of then, under the same tag.
-        site.stopOperators();
+        // Operators left by an earlier run have an old image under the same tag.
+        access.stopOperators();
         progress.step("installing the chart");
-        site.chart().install(values);
-        return new ReservedCluster(reservation, root(), site, progress);
+        access.chart().install(values);
+        return new ReservedCluster(lock, root(), access, progress);
     }
 
     /** The checkout. */

@@ -6,16 +6,16 @@ import dev.fusebox.harness.command.Progress;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 
-/** What each measurement stands on: the embedded cluster with this checkout's images and chart. */
-public record ReservedCluster(ClusterLock reservation, Path root, ClusterAccess site, Progress progress) implements AutoCloseable {
+/** The embedded cluster with this checkout's images and chart, locked for one measurement. */
+public record ReservedCluster(ClusterLock lock, Path root, ClusterAccess access, Progress progress) implements AutoCloseable {
 
     public KubernetesClient client() {
-        return site.client();
+        return access.client();
     }
 
     @Override
     public void close() {
-        site.close();
-        reservation.close();
+        access.close();
+        lock.close();
     }
 }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Applications that hang, which their kubelets do not notice. */
-record ApplicationDisruptions(ClusterAccess site, EventLog diary) {
+record ApplicationDisruptions(ClusterAccess access, EventLog eventLog) {
     static final String NAMESPACE = "life-service";
 
     List<Disruption> all() {
@@ -24,12 +24,12 @@ record ApplicationDisruptions(ClusterAccess site, EventLog diary) {
             setPauses(group, "[\"an upgrade\"]");
             group.workload().hang(victim);
             Pause.sleep(Duration.ofSeconds(50));
-            String said = said(group);
+            String blockReason = blockReason(group);
             // From now on, a repair of this pod is right.
-            diary.nodeLost(victim.uid());
+            eventLog.nodeLost(victim.uid());
             long fromNanos = System.nanoTime();
             setPauses(group, "[]");
-            return said + ", then " + PodDisruptions.whole(group.awaitWhole(epoch + 1), fromNanos);
+            return blockReason + ", then " + PodDisruptions.intact(group.awaitIntact(epoch + 1), fromNanos);
         }
     }
 
@@ -38,11 +38,11 @@ record ApplicationDisruptions(ClusterAccess site, EventLog diary) {
         try (SoakGroup group = start()) {
             group.pods().forEach(group.workload()::hang);
             Pause.sleep(Duration.ofSeconds(110));
-            return said(group);
+            return blockReason(group);
         }
     }
 
-    private static String said(SoakGroup group) {
+    private static String blockReason(SoakGroup group) {
         return "RemediationAllowed says \""
                 + group.newest().condition("RemediationAllowed").message() + "\"";
     }
@@ -58,8 +58,8 @@ record ApplicationDisruptions(ClusterAccess site, EventLog diary) {
 
     private SoakGroup start() {
         SoakGroup group =
-                new SoakGroup(site, diary, NAMESPACE, SampleWorkload.Owner.DEPLOYMENT, 3, SampleWorkload::allowHang);
-        group.awaitWhole(1);
+                new SoakGroup(access, eventLog, NAMESPACE, SampleWorkload.Owner.DEPLOYMENT, 3, SampleWorkload::allowHang);
+        group.awaitIntact(1);
         // A check counts only after the application's first progress.
         Pause.sleep(Duration.ofSeconds(15));
         return group;

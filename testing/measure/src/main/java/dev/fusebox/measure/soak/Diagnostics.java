@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param folder empty to save nothing
  */
-public record Diagnostics(ClusterAccess site, Optional<Path> folder) {
+public record Diagnostics(ClusterAccess access, Optional<Path> folder) {
     private static final Duration KUBECTL = Duration.ofSeconds(60);
 
     /** Saves the current state to files with the given name prefix. */
@@ -23,14 +23,14 @@ public record Diagnostics(ClusterAccess site, Optional<Path> folder) {
         if (folder.isEmpty()) {
             return;
         }
-        write(name + ".groups.yaml", site.kubectl("get", "failuregroups", "--all-namespaces", "--output=yaml"));
+        write(name + ".groups.yaml", access.kubectl("get", "failuregroups", "--all-namespaces", "--output=yaml"));
         write(
                 name + ".events",
-                site.kubectl("get", "events", "--all-namespaces", "--sort-by=.metadata.creationTimestamp"));
-        write(name + ".nodes.yaml", site.kubectl("get", "nodes", "--output=yaml"));
+                access.kubectl("get", "events", "--all-namespaces", "--sort-by=.metadata.creationTimestamp"));
+        write(name + ".nodes.yaml", access.kubectl("get", "nodes", "--output=yaml"));
         write(
                 name + ".operators",
-                site.kubectl(
+                access.kubectl(
                         "--namespace=" + Chart.NAMESPACE,
                         "logs",
                         "--selector=app.kubernetes.io/name=" + Chart.OPERATOR,
@@ -41,9 +41,9 @@ public record Diagnostics(ClusterAccess site, Optional<Path> folder) {
 
     private void write(String file, Command command) {
         try {
-            Command.Ending ending = command.end(KUBECTL);
+            Command.Result result = command.end(KUBECTL);
             Files.createDirectories(folder.orElseThrow());
-            Files.writeString(folder.orElseThrow().resolve(file), ending.output() + ending.errors());
+            Files.writeString(folder.orElseThrow().resolve(file), result.output() + result.errors());
         } catch (IOException unwritable) {
             throw new CommandFailure("--logs: " + unwritable.getMessage(), unwritable);
         }

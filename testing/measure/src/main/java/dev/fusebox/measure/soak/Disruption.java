@@ -3,9 +3,9 @@ package dev.fusebox.measure.soak;
 import java.util.function.Supplier;
 
 /**
- * Something that people or machines do every day.
+ * An everyday event in a cluster, such as a crash or a drain.
  *
- * @param name for people
- * @param course lets it happen, returns when all is well again, and tells in a few words what came of it
+ * @param name the name in the output
+ * @param scenario causes the event, waits for the recovery, and returns a short result
  */
-record Disruption(String name, Supplier<String> course) {}
+record Disruption(String name, Supplier<String> scenario) {}

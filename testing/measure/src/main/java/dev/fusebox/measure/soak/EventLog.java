@@ -6,44 +6,44 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps what people and machines do. Not thread-safe. */
+/** Records the events that the soak test causes, to check the operator's actions against them. Not thread-safe. */
 final class EventLog {
     private final List<Span> lost = new ArrayList<>();
     private final List<Span> taken = new ArrayList<>();
     private final List<Span> without = new ArrayList<>();
     private final List<String> burns = new ArrayList<>();
 
-    /** Before its power is cut. */
+    /** Call before the node's power is cut. */
     void nodeLost(String node) {
         begin(lost, node);
     }
 
-    /** After it is Ready again, whether under its old object or a new one. */
+    /** Call after the node is Ready again, under its old object or a new one. */
     void nodeBack(String node) {
         end(lost, node);
     }
 
-    /** After a person has made it unschedulable. */
-    void nodeTaken(String node) {
+    /** Call after an administrator has cordoned the node. */
+    void nodeCordoned(String node) {
         begin(taken, node);
     }
 
-    /** Before the person makes it schedulable. */
-    void nodeGiven(String node) {
+    /** Call before the administrator uncordons the node. */
+    void nodeUncordoned(String node) {
         end(taken, node);
     }
 
-    /** After it was deleted. */
-    void groupGone(String namespace) {
+    /** Call after the group was deleted. */
+    void groupDeleted(String namespace) {
         begin(without, namespace);
     }
 
-    /** Before it is created. */
-    void groupComes(String namespace) {
+    /** Call before the group is created. */
+    void groupCreated(String namespace) {
         end(without, namespace);
     }
 
-    /** A group burnt though nothing had failed. */
+    /** Records a burn that no failure caused. */
     void burnt(String what) {
         burns.add(what);
     }

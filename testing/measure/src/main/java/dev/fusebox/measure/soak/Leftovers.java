@@ -15,8 +15,8 @@ record Leftovers(KubernetesClient client) {
     private static final Duration POLL = Duration.ofSeconds(2);
 
     /** Polls until nothing is left or the timeout expires, and returns the leftovers. */
-    List<String> after(Duration patience) {
-        return Poll.within(patience, POLL, () -> now().isEmpty()) ? List.of() : now();
+    List<String> after(Duration timeout) {
+        return Poll.within(timeout, POLL, () -> now().isEmpty()) ? List.of() : now();
     }
 
     private List<String> now() {

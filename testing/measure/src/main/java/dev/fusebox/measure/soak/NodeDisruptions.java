@@ -16,12 +16,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What happens to nodes: people work on them, and they lose their power. */
-record NodeDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog diary, SoakGroup trainer, SoakGroup store) {
+/** Disruptions of nodes: drains and power losses. */
+record NodeDisruptions(ClusterAccess access, EmbeddedCluster cluster, EventLog eventLog, SoakGroup trainer, SoakGroup store) {
     private static final Duration KUBECTL = Duration.ofMinutes(4);
-    /** Half of a Lease, and a minute more where the leader has just changed. */
+    /** Half of a Lease, plus a minute in case the leader has just changed. */
     private static final Duration CORDONED = Duration.ofSeconds(120);
-    /** Longer than a node must be well before the operator undoes its own cordon. */
+    /** Longer than a node must be healthy before the operator removes its own cordon. */
     private static final Duration WORK = Duration.ofSeconds(45);
 
     Disruption drain() {
@@ -41,35 +41,35 @@ record NodeDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog dia
         return node + ", " + drained(node);
     }
 
-    /** A person empties it, works on it, and gives it back. */
+    /** Drains the node as an administrator, waits, and uncordons it. */
     private String drained(String node) {
         long fromNanos = System.nanoTime();
-        diary.nodeTaken(node);
+        eventLog.nodeCordoned(node);
         GroupState after = trainer.change(() -> store.change(
                 () -> kubectl("drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=200s")));
-        String whole = PodDisruptions.whole(after, fromNanos);
+        String intact = PodDisruptions.intact(after, fromNanos);
         Pause.sleep(WORK);
-        diary.nodeGiven(node);
+        eventLog.nodeUncordoned(node);
         kubectl("uncordon", node);
-        // Or nothing would run there until the next rolling update.
+        // The node would otherwise stay empty until the next rolling update.
         PodDisruptions.roll(trainer, "deployment");
-        return whole;
+        return intact;
     }
 
-    /** As in a cloud: the machine is gone, its Node object is deleted, and another machine comes under its name. */
+    /** As in a cloud: the machine is lost, its Node object is deleted, and a new machine registers under its name. */
     private String replaced(Supplier<Runnable> meanwhile) {
         long epoch = trainer.newest().epoch();
         String node = nodeToLose();
         long fromNanos = System.nanoTime();
         String cordoned = lose(node);
         Runnable afterwards = meanwhile.get();
-        site.client().nodes().withName(node).delete();
-        String whole = PodDisruptions.whole(trainer.awaitWhole(epoch + 1), fromNanos);
+        access.client().nodes().withName(node).delete();
+        String intact = PodDisruptions.intact(trainer.awaitIntact(epoch + 1), fromNanos);
         cluster.heal();
-        diary.nodeBack(node);
+        eventLog.nodeBack(node);
         afterwards.run();
-        store.awaitWhole(1);
-        return node + " " + cordoned + ", " + whole;
+        store.awaitIntact(1);
+        return node + " " + cordoned + ", " + intact;
     }
 
     private Runnable withoutGroup() {
@@ -79,33 +79,33 @@ record NodeDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog dia
 
     private Runnable withoutNamespace() {
         String name = store.namespace();
-        site.client().namespaces().withName(name).delete();
-        diary.groupGone(name);
+        access.client().namespaces().withName(name).delete();
+        eventLog.groupDeleted(name);
         return () -> {
             SoakGroup.await(
                     "deleted: namespace " + name,
-                    SoakGroup.PATIENCE,
-                    () -> site.client().namespaces().withName(name).get() == null);
+                    SoakGroup.TIMEOUT,
+                    () -> access.client().namespaces().withName(name).get() == null);
             store.renew();
         };
     }
 
-    /** Power comes back, but a person drains the node, which is cordoned already: the operator is not to give it back. */
+    /** Power returns, but an administrator drains the cordoned node. The operator must not uncordon it. */
     private String takenOver() {
         String node = nodeToLose();
         String cordoned = lose(node);
         cluster.heal();
-        diary.nodeBack(node);
+        eventLog.nodeBack(node);
         return node + " " + cordoned + ", drained, " + drained(node);
     }
 
-    /** Power comes back, and one pod is evicted because of the cordon: the operator is to give the node back. */
+    /** Power returns, and a descheduler evicts one pod because of the cordon. The operator must uncordon the node. */
     private String descheduled() {
         String node = nodeToLose();
         String cordoned = lose(node);
         cluster.heal();
-        diary.nodeBack(node);
-        trainer.pods().stream().filter(pod -> pod.node().equals(node)).limit(1).forEach(pod -> site.client()
+        eventLog.nodeBack(node);
+        trainer.pods().stream().filter(pod -> pod.node().equals(node)).limit(1).forEach(pod -> access.client()
                 .pods()
                 .inNamespace(trainer.namespace())
                 .withName(pod.name())
@@ -114,13 +114,13 @@ record NodeDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog dia
                 "given back: " + node,
                 Duration.ofMinutes(10),
                 () -> !Boolean.TRUE.equals(node(node).orElseThrow().getSpec().getUnschedulable()));
-        trainer.awaitWhole(1);
+        trainer.awaitIntact(1);
         return node + " " + cordoned + ", given back";
     }
 
-    /** Cuts its power, and waits for the operator; tells what it did. */
+    /** Cuts the node's power, waits for the cordon, and returns its delay as text. */
     private String lose(String node) {
-        diary.nodeLost(node);
+        eventLog.nodeLost(node);
         long fromNanos = System.nanoTime();
         cluster.kill(new Target.Node(node));
         try {
@@ -134,13 +134,13 @@ record NodeDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog dia
         }
     }
 
-    /** One with members of both groups, if there is any, and never the leader's own: that is another measurement. */
+    /** Prefers a node with members of both groups. Never picks the leader's node, which another measurement covers. */
     private String nodeToLose() {
         // A quorum needs members on all three nodes, and an earlier loss may have left one empty.
         if (trainer.pods().stream().map(MemberPod::node).distinct().count() < 3) {
             PodDisruptions.roll(trainer, "deployment");
         }
-        String leader = site.operatorNode();
+        String leader = access.operatorNode();
         List<String> stores = store.pods().stream().map(MemberPod::node).toList();
         List<String> nodes = trainer.pods().stream()
                 .map(MemberPod::node)
@@ -161,10 +161,10 @@ record NodeDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog dia
     }
 
     private Optional<Node> node(String name) {
-        return Optional.ofNullable(site.client().nodes().withName(name).get());
+        return Optional.ofNullable(access.client().nodes().withName(name).get());
     }
 
     private void kubectl(String... words) {
-        site.kubectl(words).run(KUBECTL);
+        access.kubectl(words).run(KUBECTL);
     }
 }

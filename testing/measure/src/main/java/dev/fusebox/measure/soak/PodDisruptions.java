@@ -11,15 +11,15 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * What happens to pods. None of it calls for the operator.
+ * Disruptions of pods. None of them needs a repair by the operator.
  *
- * @param trainer of a Deployment
- * @param store of a StatefulSet
+ * @param trainer the group of a Deployment
+ * @param store the group of a StatefulSet
  */
-record PodDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog diary, SoakGroup trainer, SoakGroup store) {
+record PodDisruptions(ClusterAccess access, EmbeddedCluster cluster, EventLog eventLog, SoakGroup trainer, SoakGroup store) {
     private static final int WORKERS = 3;
 
-    /** In an order in which nothing hides what might still be done about the one before: they take turns with the groups. */
+    /** Alternates between the groups, so that no disruption hides a late action for the previous one. */
     List<Disruption> all() {
         return List.of(
                 new Disruption("crash with status 1", () -> crash(trainer, pod -> trainer.end(pod, 1))),
@@ -38,7 +38,7 @@ record PodDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog diar
         long fromNanos = System.nanoTime();
         end.accept(victim);
         group.awaitBurnt(epoch);
-        return victim.name() + ", " + whole(group.awaitWhole(epoch + 1), fromNanos);
+        return victim.name() + ", " + intact(group.awaitIntact(epoch + 1), fromNanos);
     }
 
     private void kill(SoakGroup group, MemberPod pod) {
@@ -52,7 +52,7 @@ record PodDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog diar
             group.kubectl("rollout", "restart", object);
             group.kubectl("rollout", "status", object, "--timeout=200s");
         });
-        return whole(after, fromNanos);
+        return intact(after, fromNanos);
     }
 
     private static String scale(SoakGroup group) {
@@ -61,21 +61,21 @@ record PodDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog diar
         GroupState after = group.change(() -> {
             group.kubectl("scale", "deployment/" + SampleWorkload.NAME, "--replicas=0");
             SoakGroup.await(
-                    "scaled to 0", SoakGroup.PATIENCE, () -> group.pods().isEmpty());
+                    "scaled to 0", SoakGroup.TIMEOUT, () -> group.pods().isEmpty());
             group.kubectl("scale", "deployment/" + SampleWorkload.NAME, "--replicas=" + members);
         });
-        return whole(after, fromNanos);
+        return intact(after, fromNanos);
     }
 
     private String job(boolean oneFails) {
-        try (SoakGroup job = new SoakGroup(site, diary, "life-job", SampleWorkload.Owner.JOB, WORKERS)) {
-            long epoch = job.awaitWhole(1).epoch();
+        try (SoakGroup job = new SoakGroup(access, eventLog, "life-job", SampleWorkload.Owner.JOB, WORKERS)) {
+            long epoch = job.awaitIntact(1).epoch();
             String failed = "";
             if (oneFails) {
                 MemberPod victim = job.pods().getFirst();
                 job.end(victim, 1);
                 job.awaitBurnt(epoch);
-                job.awaitWhole(epoch + 1);
+                job.awaitIntact(epoch + 1);
                 failed = victim.name() + " failed and was replaced, ";
             }
             job.pods().forEach(pod -> job.end(pod, 0));
@@ -93,11 +93,11 @@ record PodDisruptions(ClusterAccess site, EmbeddedCluster cluster, EventLog diar
         group.deleteGroup();
         double seconds = seconds(fromNanos);
         group.renew();
-        group.awaitWhole(1);
+        group.awaitIntact(1);
         return String.format(Locale.ROOT, "gone after %.1f s, whole again under the same name", seconds);
     }
 
-    static String whole(GroupState state, long fromNanos) {
+    static String intact(GroupState state, long fromNanos) {
         return String.format(Locale.ROOT, "whole in epoch %d after %.1f s", state.epoch(), seconds(fromNanos));
     }
 

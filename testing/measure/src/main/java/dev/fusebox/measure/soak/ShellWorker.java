@@ -11,12 +11,12 @@ import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The application of these groups: a shell that holds its lifeline, and ends with the status that it is told. */
+/** The soak test's application: a shell that holds its lifeline, and exits with the status written to a file. */
 final class ShellWorker {
     private static final String FOLDER = "/tmp";
     private static final long USER = 65_532;
 
-    /** The file goes first: a container that is started again in the same pod finds its volumes as they were. */
+    /** The script removes the file, because a restarted container would find it again. */
     private static final String SCRIPT = """
             trap 'exit 0' TERM
             while :; do wget -q -O /dev/null http://127.0.0.1:7117/v1/lifeline; sleep 1; done &
@@ -28,7 +28,7 @@ final class ShellWorker {
 
     private ShellWorker() {}
 
-    /** Puts it into the place of the sample's application. */
+    /** Replaces the sample's application with the shell. */
     static void into(PodSpec pod) {
         pod.getContainers().stream()
                 .filter(container -> container.getName().equals(SampleWorkload.APPLICATION))
@@ -53,7 +53,7 @@ final class ShellWorker {
                 .build()));
     }
 
-    /** What a person types in the container to end it. */
+    /** Returns the command that makes the shell exit with that status. */
     static List<String> end(int status) {
         return List.of("/bin/sh", "-c", "echo " + status + " >" + FOLDER + "/end");
     }

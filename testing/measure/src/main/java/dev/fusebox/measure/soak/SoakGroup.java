@@ -20,35 +20,35 @@ import java.util.function.Consumer;
 /** A workload in its own namespace, with a FailureGroup that allows repairs. */
 final class SoakGroup implements AutoCloseable {
     /** The timeout of waits. Pods need most of a minute to start when the CPUs are busy. */
-    static final Duration PATIENCE = Duration.ofMinutes(4);
+    static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private static final Set<String> FINISHED = Set.of("Succeeded", "Failed");
     private static final Duration KUBECTL = Duration.ofMinutes(4);
     private static final Duration POLL = Duration.ofMillis(500);
 
-    private final ClusterAccess site;
-    private final EventLog diary;
+    private final ClusterAccess access;
+    private final EventLog eventLog;
     private final SampleWorkload workload;
     private final int members;
     private final Consumer<HasMetadata> application;
     private GroupWatch watch;
 
     /** Starts the group without waiting for it to form. */
-    SoakGroup(ClusterAccess site, EventLog diary, String namespace, SampleWorkload.Owner owner, int members) {
-        this(site, diary, namespace, owner, members, SoakGroup::runShell);
+    SoakGroup(ClusterAccess access, EventLog eventLog, String namespace, SampleWorkload.Owner owner, int members) {
+        this(access, eventLog, namespace, owner, members, SoakGroup::runShell);
     }
 
     SoakGroup(
-            ClusterAccess site,
-            EventLog diary,
+            ClusterAccess access,
+            EventLog eventLog,
             String namespace,
             SampleWorkload.Owner owner,
             int members,
             Consumer<HasMetadata> application) {
         this.application = application;
-        this.site = site;
-        this.diary = diary;
-        this.workload = new SampleWorkload(site.client(), site.root(), namespace, owner);
+        this.access = access;
+        this.eventLog = eventLog;
+        this.workload = new SampleWorkload(access.client(), access.root(), namespace, owner);
         this.members = members;
         workload.delete();
         this.watch = watch();
@@ -57,7 +57,7 @@ final class SoakGroup implements AutoCloseable {
 
     /** Creates the missing objects. */
     private void apply() {
-        diary.groupComes(namespace());
+        eventLog.groupCreated(namespace());
         workload.apply(members, application.andThen(SoakGroup::change));
     }
 
@@ -90,34 +90,34 @@ final class SoakGroup implements AutoCloseable {
         return watch.newest().orElseThrow(() -> new CommandFailure(watch.name() + " has no status"));
     }
 
-    /** Waits until it is whole in that epoch or a later one, with the pods that are there now. */
-    GroupState awaitWhole(long epoch) {
+    /** Waits until the group is intact in that epoch or a later one, with its current pods. */
+    GroupState awaitIntact(long epoch) {
         return watch.await(
                 "whole with " + members + " from epoch " + epoch + " on",
-                state -> state.epoch() >= epoch && state.isWhole(members) && pods().size() == members,
-                PATIENCE);
+                state -> state.epoch() >= epoch && state.isIntact(members) && pods().size() == members,
+                TIMEOUT);
     }
 
     /** Waits until its status shows that this epoch is over. */
     void awaitBurnt(long epoch) {
-        watch.await("burnt in epoch " + epoch, state -> state.showsBurnOf(epoch), PATIENCE);
+        watch.await("burnt in epoch " + epoch, state -> state.showsBurnOf(epoch), TIMEOUT);
     }
 
-    /** Lets people change its pods as planned, and waits until it is whole again. That should burn nothing. */
+    /** Applies a planned change, waits until the group is intact again, and records any burn. */
     GroupState change(Runnable plan) {
         GroupState before = newest();
         plan.run();
-        GroupState after = awaitWhole(before.epoch());
+        GroupState after = awaitIntact(before.epoch());
         after.incidents().stream()
                 .filter(incident -> incident.epoch() >= before.epoch())
-                .forEach(incident -> diary.burnt(
+                .forEach(incident -> eventLog.burnt(
                         namespace() + " in epoch " + incident.epoch() + " by a planned change: " + incident.cause()));
         return after;
     }
 
-    /** Its application ends with that status. */
+    /** Makes the pod's application exit with that status. */
     void end(MemberPod pod, int status) {
-        // A member is there with its agent, and its application comes after that.
+        // A member counts as soon as its agent runs, and its application starts later.
         kubectl("wait", "--for=condition=Ready", "pod/" + pod.name(), "--timeout=120s");
         List<String> words =
                 new ArrayList<>(List.of("exec", pod.name(), "--container", SampleWorkload.APPLICATION, "--"));
@@ -125,20 +125,20 @@ final class SoakGroup implements AutoCloseable {
         kubectl(words.toArray(String[]::new));
     }
 
-    /** What a person types about this namespace. */
+    /** Runs kubectl in the group's namespace. */
     String kubectl(String... words) {
         List<String> all = new ArrayList<>(List.of("--namespace", namespace()));
         all.addAll(List.of(words));
-        return site.kubectl(all.toArray(String[]::new)).run(KUBECTL);
+        return access.kubectl(all.toArray(String[]::new)).run(KUBECTL);
     }
 
     /** Deletes the FailureGroup alone, and returns when it is gone. */
     void deleteGroup() {
         kubectl("delete", "failuregroup", SampleWorkload.NAME, "--timeout=60s");
-        diary.groupGone(namespace());
+        eventLog.groupDeleted(namespace());
     }
 
-    /** Creates again what was deleted, and watches it. */
+    /** Recreates the deleted objects, and restarts the watch. */
     void renew() {
         watch.close();
         watch = watch();
@@ -146,12 +146,12 @@ final class SoakGroup implements AutoCloseable {
     }
 
     private GroupWatch watch() {
-        return new GroupWatch(site.client(), namespace(), SampleWorkload.NAME);
+        return new GroupWatch(access.client(), namespace(), SampleWorkload.NAME);
     }
 
     /** Waits for something that no status of the group shows. */
-    static void await(String what, Duration deadline, BooleanSupplier so) {
-        Poll.until(what, deadline, POLL, so);
+    static void await(String what, Duration deadline, BooleanSupplier condition) {
+        Poll.until(what, deadline, POLL, condition);
     }
 
     /** Deletes it with its namespace. */
@@ -159,6 +159,6 @@ final class SoakGroup implements AutoCloseable {
     public void close() {
         watch.close();
         workload.delete();
-        diary.groupGone(namespace());
+        eventLog.groupDeleted(namespace());
     }
 }

@@ -31,17 +31,17 @@ public final class SoakRun implements AutoCloseable {
     /** How late an action for the last event may come: the wait for the kubelet, plus one check. */
     private static final Duration LATE_ACTIONS = Duration.ofSeconds(40);
     /** Time for cordons to be removed. Each repeated loss extends how long a node must be healthy first. */
-    private static final Duration TIDYING = Duration.ofMinutes(5);
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofMinutes(5);
 
-    private final ClusterAccess site;
+    private final ClusterAccess access;
     private final EmbeddedCluster cluster;
-    private final Diagnostics evidence;
+    private final Diagnostics diagnostics;
     private final PrintStream out;
     private final long startedNanos = System.nanoTime();
-    private final EventLog diary = new EventLog();
-    private final ActionChecker judge = new ActionChecker();
+    private final EventLog eventLog = new EventLog();
+    private final ActionChecker checker = new ActionChecker();
     private final SoakTable table = new SoakTable();
-    private final List<Violation> faults = new ArrayList<>();
+    private final List<Violation> violations = new ArrayList<>();
     private final OperatorActions operator;
     private final Cleanup cleanup;
     private final SoakGroup trainer;
@@ -50,18 +50,18 @@ public final class SoakRun implements AutoCloseable {
     /**
      * Starts the groups.
      *
-     * @param site a cluster with the chart installed and repairs enabled
+     * @param access a cluster with the chart installed and repairs enabled
      * @param members the size of the larger group
      */
-    public SoakRun(ClusterAccess site, EmbeddedCluster cluster, int members, Diagnostics evidence, PrintStream out) {
-        this.site = site;
+    public SoakRun(ClusterAccess access, EmbeddedCluster cluster, int members, Diagnostics diagnostics, PrintStream out) {
+        this.access = access;
         this.cluster = cluster;
-        this.evidence = evidence;
+        this.diagnostics = diagnostics;
         this.out = out;
-        this.operator = new OperatorActions(site.client(), cluster);
+        this.operator = new OperatorActions(access.client(), cluster);
         this.cleanup = new Cleanup(this::leave);
-        this.trainer = new SoakGroup(site, diary, "life-trainer", SampleWorkload.Owner.DEPLOYMENT, members);
-        this.store = new SoakGroup(site, diary, "life-store", SampleWorkload.Owner.STATEFUL_SET, 3);
+        this.trainer = new SoakGroup(access, eventLog, "life-trainer", SampleWorkload.Owner.DEPLOYMENT, members);
+        this.store = new SoakGroup(access, eventLog, "life-store", SampleWorkload.Owner.STATEFUL_SET, 3);
     }
 
     /**
@@ -69,34 +69,34 @@ public final class SoakRun implements AutoCloseable {
      *
      * @return whether no fault was found
      */
-    public boolean live(Duration duration) {
+    public boolean run(Duration duration) {
         try {
-            goOn(duration);
-            let(new Disruption("afterwards", this::afterwards));
-        } catch (CommandFailure | KubernetesClientException trouble) {
+            runDisruptions(duration);
+            runOne(new Disruption("afterwards", this::afterwards));
+        } catch (CommandFailure | KubernetesClientException failure) {
             // The groups failed to start, initially or after a fault.
-            faults.add(new Violation("life", "cannot go on: " + trouble.getMessage()));
-            evidence.keep("end");
+            violations.add(new Violation("life", "cannot go on: " + failure.getMessage()));
+            diagnostics.keep("end");
         }
         out.print(table.text());
-        faults.forEach(fault -> out.println("fault: " + fault.happening() + ": " + fault.text()));
-        diary.burns().forEach(burn -> out.println("burnt: " + burn));
+        violations.forEach(violation -> out.println("fault: " + violation.disruption() + ": " + violation.text()));
+        eventLog.burns().forEach(burn -> out.println("burnt: " + burn));
         out.printf(
                 Locale.ROOT,
                 "life: %d faults; planned changes burnt a group %d times%n",
-                faults.size(),
-                diary.burns().size());
-        return faults.isEmpty();
+                violations.size(),
+                eventLog.burns().size());
+        return violations.isEmpty();
     }
 
-    private void goOn(Duration duration) {
-        trainer.awaitWhole(1);
-        store.awaitWhole(1);
-        NodeDisruptions nodes = new NodeDisruptions(site, cluster, diary, trainer, store);
+    private void runDisruptions(Duration duration) {
+        trainer.awaitIntact(1);
+        store.awaitIntact(1);
+        NodeDisruptions nodes = new NodeDisruptions(access, cluster, eventLog, trainer, store);
         Deque<Disruption> losses = new ArrayDeque<>(nodes.losses());
-        Deque<Disruption> others = new ArrayDeque<>(new PodDisruptions(site, cluster, diary, trainer, store).all());
+        Deque<Disruption> others = new ArrayDeque<>(new PodDisruptions(access, cluster, eventLog, trainer, store).all());
         others.add(nodes.drain());
-        others.addAll(new ApplicationDisruptions(site, diary).all());
+        others.addAll(new ApplicationDisruptions(access, eventLog).all());
         long beganNanos = System.nanoTime();
         long nextLossNanos = beganNanos + FIRST_LOSS.toNanos();
         while (System.nanoTime() - beganNanos < duration.toNanos()) {
@@ -107,36 +107,36 @@ public final class SoakRun implements AutoCloseable {
             if (loss) {
                 nextLossNanos = System.nanoTime() + BETWEEN_LOSSES.toNanos();
             }
-            if (!let(next)) {
-                beginAnew();
+            if (!runOne(next)) {
+                reset();
             }
         }
     }
 
     /** Runs one event and returns whether the groups recovered. */
-    private boolean let(Disruption happening) {
-        int before = faults.size();
+    private boolean runOne(Disruption disruption) {
+        int before = violations.size();
         long fromNanos = System.nanoTime();
-        boolean well = true;
-        String came;
+        boolean recovered = true;
+        String result;
         try {
-            came = happening.course().get();
-        } catch (CommandFailure | KubernetesClientException trouble) {
-            well = false;
-            came = "not well again";
-            faults.add(new Violation(happening.name(), String.valueOf(trouble.getMessage())));
+            result = disruption.scenario().get();
+        } catch (CommandFailure | KubernetesClientException failure) {
+            recovered = false;
+            result = "not well again";
+            violations.add(new Violation(disruption.name(), String.valueOf(failure.getMessage())));
         }
-        List<OperatorAction> deeds = operator.next();
-        faults.addAll(judge.judge(deeds, diary.history(), happening.name()));
-        out.printf(Locale.ROOT, "[%6.1f s] %s: %s%n", (System.nanoTime() - startedNanos) / 1e9, happening.name(), came);
-        deeds.forEach(deed -> out.println("             the operator " + deed.text()));
-        List<Violation> fresh = faults.subList(before, faults.size());
-        fresh.forEach(fault -> out.println("             FAULT: " + fault.text()));
-        table.add(happening.name(), (System.nanoTime() - fromNanos) / 1_000_000, deeds.size(), fresh.size());
+        List<OperatorAction> actions = operator.next();
+        violations.addAll(checker.check(actions, eventLog.history(), disruption.name()));
+        out.printf(Locale.ROOT, "[%6.1f s] %s: %s%n", (System.nanoTime() - startedNanos) / 1e9, disruption.name(), result);
+        actions.forEach(action -> out.println("             the operator " + action.text()));
+        List<Violation> fresh = violations.subList(before, violations.size());
+        fresh.forEach(violation -> out.println("             FAULT: " + violation.text()));
+        table.add(disruption.name(), (System.nanoTime() - fromNanos) / 1_000_000, actions.size(), fresh.size());
         if (!fresh.isEmpty()) {
-            evidence.keep("fault-" + faults.size());
+            diagnostics.keep("fault-" + violations.size());
         }
-        return well;
+        return recovered;
     }
 
     /** Waits for late actions, deletes the groups, and checks that the operator leaves nothing behind. */
@@ -144,34 +144,34 @@ public final class SoakRun implements AutoCloseable {
         Pause.sleep(LATE_ACTIONS);
         trainer.close();
         store.close();
-        List<String> left = new Leftovers(site.client()).after(TIDYING);
-        left.forEach(thing -> faults.add(new Violation("afterwards", "left behind: " + thing)));
+        List<String> left = new Leftovers(access.client()).after(CLEANUP_TIMEOUT);
+        left.forEach(thing -> violations.add(new Violation("afterwards", "left behind: " + thing)));
         return left.isEmpty() ? "nothing is left behind" : left.size() + " things are left behind";
     }
 
     /** Resets the nodes and the groups, so that one fault does not hide later ones. */
-    private void beginAnew() {
-        powerAndPeople();
+    private void reset() {
+        restoreNodes();
         trainer.renew();
         store.renew();
-        trainer.awaitWhole(1);
-        store.awaitWhole(1);
+        trainer.awaitIntact(1);
+        store.awaitIntact(1);
     }
 
-    private void powerAndPeople() {
+    private void restoreNodes() {
         cluster.heal();
-        site.client().nodes().list().getItems().forEach(node -> {
+        access.client().nodes().list().getItems().forEach(node -> {
             String name = node.getMetadata().getName();
-            diary.nodeBack(name);
-            diary.nodeGiven(name);
-            site.kubectl("uncordon", name).end(KUBECTL);
+            eventLog.nodeBack(name);
+            eventLog.nodeUncordoned(name);
+            access.kubectl("uncordon", name).end(KUBECTL);
         });
     }
 
     private void leave() {
-        powerAndPeople();
+        restoreNodes();
         Stream.of("life-trainer", "life-store", "life-job", ApplicationDisruptions.NAMESPACE)
-                .forEach(name -> site.client().namespaces().withName(name).delete());
+                .forEach(name -> access.client().namespaces().withName(name).delete());
     }
 
     @Override

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What was done and what was wrong, a row for each kind of happening, in the order in which they first came. Not thread-safe. */
+/** The soak test's results: a row for each kind of disruption, in the order of first occurrence. Not thread-safe. */
 final class SoakTable {
     private static final String HEADER = "%-42s %5s %8s %8s %8s %7s%n";
     private static final String ROW = "%-42s %5d %8d %8d %8d %7d%n";
 
     private final Map<String, List<Row>> rows = new LinkedHashMap<>();
 
-    private record Row(long millis, int deeds, int faults) {}
+    private record Row(long millis, int actions, int faults) {}
 
-    void add(String happening, long millis, int deeds, int faults) {
-        rows.computeIfAbsent(happening, name -> new ArrayList<>()).add(new Row(millis, deeds, faults));
+    void add(String disruption, long millis, int actions, int faults) {
+        rows.computeIfAbsent(disruption, name -> new ArrayList<>()).add(new Row(millis, actions, faults));
     }
 
     String text() {
@@ -33,7 +33,7 @@ final class SoakTable {
                     all.size(),
                     seconds.at(50),
                     seconds.last(),
-                    all.stream().mapToInt(Row::deeds).sum(),
+                    all.stream().mapToInt(Row::actions).sum(),
                     all.stream().mapToInt(Row::faults).sum()));
         });
         return text.toString();

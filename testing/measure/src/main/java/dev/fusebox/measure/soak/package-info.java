@@ -1,6 +1,6 @@
 /**
- * The ordinary life of a cluster, and a judge of what the operator does in it. People and machines do what they do every day; each request
- * of the operator that changes something is measured by rules that a careful person would keep.
+ * {@code ./fusebox measure life}: a soak test. It causes everyday disruptions while repairs are enabled, and checks
+ * each action of the operator.
  */
 @NullMarked
 package dev.fusebox.measure.soak;

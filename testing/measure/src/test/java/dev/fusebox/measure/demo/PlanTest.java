@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class PlanTest {
     @Test
-    void numbersHaveBounds() {
+    void memberAndNodeCountsOutOfRangeAreRefused() {
         assertThatThrownBy(() -> plan(1, 3, FaultKind.KILL, Optional.empty()))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessage("--members: 1 is not from 2 to 16");
@@ -21,20 +21,20 @@ class PlanTest {
     }
 
     @Test
-    void aNodeCanOnlyBreakBesideOthers() {
+    void nodeFaultIsRefusedOnASingleNode() {
         assertThatThrownBy(() -> plan(6, 1, FaultKind.NODE, Optional.empty())).hasMessageContaining("--nodes 2");
         assertThat(plan(6, 1, FaultKind.CUT, Optional.empty()).nodes()).isOne();
     }
 
     @Test
-    void onAForeignClusterOnlyThePodsBreak() {
+    void nodeFaultIsRefusedOnAnExternalClusterButHangIsAccepted() {
         assertThatThrownBy(() -> plan(6, 3, FaultKind.NODE, Optional.of("mine")))
                 .hasMessageContaining("--fault app, kill, hang or none");
         assertThat(plan(6, 3, FaultKind.HANG, Optional.of("mine")).context()).hasValue("mine");
     }
 
     @Test
-    void anUnknownFaultIsNamedWithTheKnownOnes() {
+    void unknownFaultIsRefusedWithTheListOfKnownFaults() {
         assertThatThrownBy(() -> FaultKind.of("melt"))
                 .hasMessage("no fault 'melt'; there are app, kill, hang, cut, node, none, all");
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class TableTest {
     @Test
-    void hasARowPerFaultAndNoLatencyOfRunsWithAnOwnStall() {
+    void tableHasARowPerFaultAndOmitsLatenciesOfStalledRuns() {
         List<Outcome> outcomes = List.of(
                 outcome(FaultKind.KILL, 1, 1, 400, 0),
                 outcome(FaultKind.KILL, 2, 1, 500, 0),
@@ -26,7 +26,7 @@ class TableTest {
     }
 
     @Test
-    void onBusyNodesRunsWithAnOwnStallCount() {
+    void tableIncludesLatenciesOfStalledRunsOnBusyNodes() {
         List<Outcome> outcomes = List.of(outcome(FaultKind.KILL, 1, 1, 400, 0), outcome(FaultKind.KILL, 2, 1, 900, 1));
 
         assertThat(new Table(outcomes, true).text().lines().toList().get(1).split(" +"))
@@ -34,7 +34,7 @@ class TableTest {
     }
 
     @Test
-    void rawSamplesKeepEveryRun() {
+    void csvIncludesARunInWhichAnAgentStalled() {
         String csv = Samples.csv(List.of(outcome(FaultKind.KILL, 3, 2, 9000, 1)));
 
         assertThat(csv)
@@ -43,7 +43,7 @@ class TableTest {
     }
 
     @Test
-    void nothingMeasuredIsShownAsNothing() {
+    void missingLatencyIsADashInTheTableAndEmptyInTheCsv() {
         Outcome silent = new Outcome(
                 FaultKind.HANG,
                 1,

@@ -9,20 +9,20 @@ class LeaderCutTest {
     private static final LeaderCut GOOD = new LeaderCut(16_000, 31_000, 33_000, 4, 4);
 
     @Test
-    void agentsHave15SecondsToFindTheNextLeaderFromWhenThereIsOne() {
-        assertThat(LeaderCut.isGood(List.of(GOOD))).isTrue();
-        assertThat(LeaderCut.isGood(List.of(GOOD, new LeaderCut(10_000, 25_001, 33_000, 4, 4))))
+    void leaderCutFailsWhenAgentsNeedOver15SecondsToFindTheNewLeader() {
+        assertThat(LeaderCut.meetsBounds(List.of(GOOD))).isTrue();
+        assertThat(LeaderCut.meetsBounds(List.of(GOOD, new LeaderCut(10_000, 25_001, 33_000, 4, 4))))
                 .isFalse();
     }
 
     @Test
-    void theNextEpochHasAllWhoCanBeReached() {
-        assertThat(LeaderCut.isGood(List.of(GOOD, new LeaderCut(16_000, 17_000, 18_000, 4, 2))))
+    void leaderCutFailsWhenTheNextEpochLacksAReachableMember() {
+        assertThat(LeaderCut.meetsBounds(List.of(GOOD, new LeaderCut(16_000, 17_000, 18_000, 4, 2))))
                 .isFalse();
     }
 
     @Test
-    void eachTimeHasARow() {
+    void tableHasARowOfPercentilesForEachPhaseOfTheFailover() {
         assertThat(LeaderCut.table(List.of(GOOD, new LeaderCut(14_000, 14_500, 15_000, 4, 2))))
                 .isEqualTo("""
                         ms                                       p50     p99    last

@@ -1,4 +1,4 @@
-/** Tests of what is pure here. */
+/** Tests of the measurements' bounds and tables. */
 @NullMarked
 package dev.fusebox.measure.falsealarms;
 

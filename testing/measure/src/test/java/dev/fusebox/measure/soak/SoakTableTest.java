@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class SoakTableTest {
     @Test
-    void eachKindOfHappeningHasARowInTheOrderInWhichTheyFirstCame() {
+    void tableHasARowPerDisruptionInOrderOfFirstOccurrence() {
         SoakTable table = new SoakTable();
         table.add("node drained", 61_900, 0, 0);
         table.add("crash", 9_000, 1, 1);

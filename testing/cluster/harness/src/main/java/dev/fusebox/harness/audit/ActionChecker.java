@@ -4,25 +4,25 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Measures each deed by every rule. Not thread-safe. */
+/** Checks each action of the operator against every rule. Not thread-safe. */
 public final class ActionChecker {
     private final List<OperatorAction> earlier = new ArrayList<>();
 
     /**
-     * The faults in what was done since the last call.
+     * Returns the violations among the actions.
      *
-     * @param deeds oldest first
-     * @param happening during which they were seen
+     * @param actions the actions since the last call, oldest first
+     * @param disruption the disruption during which they were seen
      */
-    public List<Violation> judge(List<OperatorAction> deeds, History history, String happening) {
-        List<Violation> faults = new ArrayList<>();
-        for (OperatorAction deed : deeds) {
+    public List<Violation> check(List<OperatorAction> actions, History history, String disruption) {
+        List<Violation> violations = new ArrayList<>();
+        for (OperatorAction action : actions) {
             Arrays.stream(ActionRule.values())
-                    .filter(rule -> rule.isBrokenBy(deed, earlier, history))
-                    .map(rule -> new Violation(happening, deed.at() + " " + deed.text() + ": " + rule.breach()))
-                    .forEach(faults::add);
-            earlier.add(deed);
+                    .filter(rule -> rule.isBrokenBy(action, earlier, history))
+                    .map(rule -> new Violation(disruption, action.at() + " " + action.text() + ": " + rule.description()))
+                    .forEach(violations::add);
+            earlier.add(action);
         }
-        return faults;
+        return violations;
     }
 }

@@ -19,8 +19,8 @@ record AuditEvent(JsonNode event) {
      *
      * @param nodeOf the node of a pod, by the pod's UID
      */
-    Optional<OperatorAction> deed(UnaryOperator<String> nodeOf) {
-        if (event.at("/responseStatus/code").asInt() >= FIRST_REFUSAL || isRehearsal()) {
+    Optional<OperatorAction> action(UnaryOperator<String> nodeOf) {
+        if (event.at("/responseStatus/code").asInt() >= FIRST_REFUSAL || isDryRun()) {
             return Optional.empty();
         }
         return switch (what()) {
@@ -43,7 +43,7 @@ record AuditEvent(JsonNode event) {
         return text("/verb") + " " + text("/objectRef/resource") + (part.isEmpty() ? "" : "/" + part);
     }
 
-    private boolean isRehearsal() {
+    private boolean isDryRun() {
         return text("/requestURI").contains("dryRun=")
                 || !event.at("/requestObject/deleteOptions/dryRun").isEmpty()
                 || !event.at("/requestObject/dryRun").isEmpty();

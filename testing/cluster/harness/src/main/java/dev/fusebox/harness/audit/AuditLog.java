@@ -10,29 +10,29 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Follows the API server's list of what the operator changed. Not thread-safe. */
+/** Tails the API server's audit log of the operator's writes. Not thread-safe. */
 final class AuditLog {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path file;
     private long position;
 
-    /** From its present end on. */
+    /** Starts at the current end of the file. */
     AuditLog(Path file) {
         this.file = file;
         this.position = size();
     }
 
-    /** What was added since the last call. */
+    /** Returns the events that were added since the last call. */
     List<AuditEvent> next() {
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(position);
             byte[] bytes = in.readAllBytes();
             // The last line may still be being written.
-            int whole = wholeLines(bytes);
-            position += whole;
+            int length = completeLines(bytes);
+            position += length;
             List<AuditEvent> requests = new ArrayList<>();
-            for (String line : new String(bytes, 0, whole, StandardCharsets.UTF_8).split("\n")) {
+            for (String line : new String(bytes, 0, length, StandardCharsets.UTF_8).split("\n")) {
                 if (!line.isBlank()) {
                     requests.add(new AuditEvent(JSON.readTree(line)));
                 }
@@ -43,7 +43,7 @@ final class AuditLog {
         }
     }
 
-    private static int wholeLines(byte[] bytes) {
+    private static int completeLines(byte[] bytes) {
         int end = bytes.length;
         while (end > 0 && bytes[end - 1] != '\n') {
             end--;

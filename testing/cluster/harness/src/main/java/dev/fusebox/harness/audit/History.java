@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record History(List<Span> lost, List<Span> taken, List<Span> without) {
     /** Tolerance for requests that were already in flight when the situation changed. */
-    static final Duration ON_ITS_WAY = Duration.ofSeconds(2);
+    static final Duration IN_FLIGHT = Duration.ofSeconds(2);
 
     public History {
         lost = List.copyOf(lost);
@@ -30,7 +30,7 @@ public record History(List<Span> lost, List<Span> taken, List<Span> without) {
 
     /** Returns whether the node was lost then, or a moment before. */
     boolean wasLost(String node, Instant at) {
-        return is(lost, node, at) || is(lost, node, at.minus(ON_ITS_WAY));
+        return is(lost, node, at) || is(lost, node, at.minus(IN_FLIGHT));
     }
 
     /** Returns whether the pod or its node had a new failure between a restart in place and that time. */
@@ -44,17 +44,17 @@ public record History(List<Span> lost, List<Span> taken, List<Span> without) {
 
     /** Returns whether the node was lost then, and still a moment later. */
     boolean staysLost(String node, Instant at) {
-        return is(lost, node, at) && is(lost, node, at.plus(ON_ITS_WAY));
+        return is(lost, node, at) && is(lost, node, at.plus(IN_FLIGHT));
     }
 
     /** Returns whether a person held the node then, and had for a moment. */
     boolean wasTaken(String node, Instant at) {
-        return is(taken, node, at) && is(taken, node, at.minus(ON_ITS_WAY));
+        return is(taken, node, at) && is(taken, node, at.minus(IN_FLIGHT));
     }
 
     /** Returns whether there was no group in the namespace then, and had not been for a moment. */
     boolean hadNoGroup(String namespace, Instant at) {
-        return is(without, namespace, at) && is(without, namespace, at.minus(ON_ITS_WAY));
+        return is(without, namespace, at) && is(without, namespace, at.minus(IN_FLIGHT));
     }
 
     private static boolean is(List<Span> spans, String subject, Instant at) {

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the operator does from now on. Not thread-safe. */
+/** Collects the operator's actions from its construction on. Not thread-safe. */
 public final class OperatorActions implements AutoCloseable {
     private final AuditLog log;
     private final PodTracker pods;
@@ -16,11 +16,11 @@ public final class OperatorActions implements AutoCloseable {
         this.pods = new PodTracker(client);
     }
 
-    /** What it did since the last call, oldest first. */
+    /** Returns the actions since the last call, oldest first. */
     public List<OperatorAction> next() {
         return Stream.concat(
                         pods.restarts().stream(),
-                        log.next().stream().flatMap(request -> request.deed(pods::nodeOf).stream()))
+                        log.next().stream().flatMap(request -> request.action(pods::nodeOf).stream()))
                 .sorted(Comparator.comparing(OperatorAction::at))
                 .toList();
     }

@@ -5,19 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What the operator leaves on objects while it has something in hand there. Pure. */
+/** Finds the marks that the operator puts on an object during a repair. Pure. */
 public final class OperatorMarks {
-    private static final String OURS = "fusebox.dev/";
-    /** Set by people. */
-    private static final Set<String> THEIRS = Set.of(OURS + "resume", OURS + "exclude-from-remediation");
+    private static final String PREFIX = "fusebox.dev/";
+    /** Annotations that users set. */
+    private static final Set<String> SET_BY_USERS = Set.of(PREFIX + "resume", PREFIX + "exclude-from-remediation");
 
     private OperatorMarks() {}
 
-    /** The annotations, finalizers and taints of ours on an object, for people. */
+    /** Describes the operator's annotations, finalizers and taints on an object. */
     public static List<String> on(JsonNode object) {
         List<String> marks = new ArrayList<>();
         object.at("/metadata/annotations").fieldNames().forEachRemaining(key -> {
-            if (key.startsWith(OURS) && !THEIRS.contains(key)) {
+            if (key.startsWith(PREFIX) && !SET_BY_USERS.contains(key)) {
                 marks.add("annotation " + key);
             }
         });
@@ -28,7 +28,7 @@ public final class OperatorMarks {
     }
 
     private static void add(List<String> marks, String kind, String name) {
-        if (name.startsWith(OURS)) {
+        if (name.startsWith(PREFIX)) {
             marks.add(kind + name);
         }
     }

@@ -19,12 +19,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * Where each member's pod ran, also of those that are gone, and which were restarted in place by an order: that goes from the operator to
- * the agent and past the API server, but the agent ends with a status that nothing else gives. Thread-safe.
+ * Tracks the node of each member's pod, also after its deletion, and each restart in place. A restart order is not in
+ * the audit log, because it goes directly to the agent; the agent's exit code reveals it. Thread-safe.
  */
 final class PodTracker implements AutoCloseable {
     private static final String AGENT = "fusebox-agent";
-    /** As the sidecar's restartPolicyRules have it. */
+    /** The exit code in the sidecar's restartPolicyRules. */
     private static final int RESTART_ALL = 88;
     /** The kubelet cuts times to the second, which would date a restart before the cause that allowed it. */
     private static final Duration REST_OF_THE_SECOND = Duration.ofMillis(999);
@@ -40,12 +40,12 @@ final class PodTracker implements AutoCloseable {
                 new Informers.Handler<>(this::arrive, this::arrive));
     }
 
-    /** The node of the pod with that UID, empty if it never had any. */
+    /** Returns the node of the pod with that UID; empty if it was never scheduled. */
     String nodeOf(String uid) {
         return nodes.getOrDefault(uid, "");
     }
 
-    /** The orders that were obeyed since the last call. */
+    /** Returns the restarts in place since the last call. */
     List<OperatorAction> restarts() {
         return Stream.generate(restarts::poll).takeWhile(Objects::nonNull).toList();
     }

@@ -1,8 +1,8 @@
 package dev.fusebox.harness.audit;
 
 /**
- * Something that a careful person would not have done, or would not have left behind.
+ * A wrong action of the operator, or something that it left behind.
  *
- * @param happening during which it was seen
+ * @param disruption the disruption during which it was seen
  */
-public record Violation(String happening, String text) {}
+public record Violation(String disruption, String text) {}

@@ -15,17 +15,22 @@ public final class Chart {
     private static final String RELEASE = "fusebox";
     private static final Duration INSTALL = Duration.ofMinutes(4);
 
-    private final Path root;
+    private final Path helm;
+    private final Path chart;
     private final Map<String, String> environment;
     private final List<String> context;
 
     /**
-     * @param root the checkout
-     * @param environment with which helm reaches the cluster
+     * Describes the release without installing it.
+     *
+     * @param root this checkout, which provides helm
+     * @param source the checkout that has the chart
+     * @param environment the variables with which helm reaches the cluster
      * @param context the kubeconfig's context, empty for its current one
      */
-    public Chart(Path root, Map<String, String> environment, String context) {
-        this.root = root;
+    public Chart(Path root, Path source, Map<String, String> environment, String context) {
+        this.helm = root.resolve("tools/helm");
+        this.chart = source.resolve("helm/fusebox");
         this.environment = environment;
         this.context = context.isEmpty() ? List.of() : List.of("--kube-context", context);
     }
@@ -36,8 +41,8 @@ public final class Chart {
      * @param values each {@code key=value}
      */
     public void install(String... values) {
-        List<String> words = new ArrayList<>(List.of(root.resolve("tools/helm").toString(), "upgrade", "--install"));
-        words.addAll(List.of(RELEASE, root.resolve("helm/fusebox").toString()));
+        List<String> words = new ArrayList<>(List.of(helm.toString(), "upgrade", "--install"));
+        words.addAll(List.of(RELEASE, chart.toString()));
         words.addAll(List.of("--namespace", NAMESPACE, "--create-namespace"));
         words.addAll(List.of("--wait", "--timeout", INSTALL.toSeconds() + "s"));
         for (String value : values) {
@@ -48,7 +53,7 @@ public final class Chart {
     }
 
     public void uninstall() {
-        List<String> words = new ArrayList<>(List.of(root.resolve("tools/helm").toString(), "uninstall", RELEASE));
+        List<String> words = new ArrayList<>(List.of(helm.toString(), "uninstall", RELEASE));
         words.addAll(List.of("--namespace", NAMESPACE, "--ignore-not-found", "--wait"));
         words.addAll(context);
         new Command(words, environment).run(INSTALL);

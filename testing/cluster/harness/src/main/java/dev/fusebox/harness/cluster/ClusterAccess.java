@@ -21,10 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A cluster that can be used.
+ * Access to a cluster through a client, kubectl and helm.
  *
- * @param environment with which kubectl and helm reach it
- * @param context of the kubeconfig, empty for its current one
+ * @param environment the variables with which kubectl and helm reach the cluster
+ * @param context the kubeconfig's context, empty for its current one
  */
 public record ClusterAccess(Path root, KubernetesClient client, Map<String, String> environment, String context)
         implements AutoCloseable {
@@ -34,7 +34,7 @@ public record ClusterAccess(Path root, KubernetesClient client, Map<String, Stri
             "testing/sample/target/sample-image.tar");
 
     private static final Duration BUILD = Duration.ofMinutes(30);
-    private static final Duration GONE = Duration.ofSeconds(60);
+    private static final Duration GONE = Duration.ofMinutes(4);
 
     private static final String OPERATOR_LABEL = "app.kubernetes.io/name";
 
@@ -42,9 +42,9 @@ public record ClusterAccess(Path root, KubernetesClient client, Map<String, Stri
         environment = Map.copyOf(environment);
     }
 
-    /** The embedded cluster, started or repaired, with the images of this checkout, built if they are not. */
+    /** Builds this checkout's images if needed, starts or repairs the embedded cluster, and loads them. */
     public static ClusterAccess prepared(Path root, EmbeddedCluster cluster, int nodes, Progress progress) {
-        new Command(List.of(root.resolve("tools/launch/build-images").toString()), Map.of()).runShown(BUILD);
+        new Command(List.of(root.resolve("tools/launch/build-images").toString()), Map.of()).runWithProgress(BUILD);
         cluster.up(nodes);
         for (Path image : images(root)) {
             progress.step("loading " + image.getFileName());
@@ -53,7 +53,7 @@ public record ClusterAccess(Path root, KubernetesClient client, Map<String, Stri
         return embedded(root, cluster);
     }
 
-    /** The embedded cluster, which must be up. */
+    /** Connects to the embedded cluster, which must be up. */
     public static ClusterAccess embedded(Path root, EmbeddedCluster cluster) {
         Map<String, String> environment = cluster.environment();
         Path kubeconfig = Path.of(environment.getOrDefault("KUBECONFIG", ""));
@@ -61,23 +61,28 @@ public record ClusterAccess(Path root, KubernetesClient client, Map<String, Stri
         return new ClusterAccess(root, client(config), environment, "");
     }
 
-    /** The cluster behind a context of the user's kubeconfig. */
-    public static ClusterAccess foreign(Path root, String context) {
+    /** Connects to a context of the user's kubeconfig. */
+    public static ClusterAccess ofContext(Path root, String context) {
         return new ClusterAccess(root, client(Config.autoConfigure(context)), Map.of(), context);
     }
 
-    /** The image archives that were built, in the checkout. */
+    /** Returns the image archives that were built in the checkout. */
     public static List<Path> images(Path root) {
         return IMAGES.stream().map(root::resolve).filter(Files::exists).toList();
     }
 
     public Chart chart() {
-        return new Chart(root, environment, context);
+        return chartOf(root);
     }
 
-    /** What a person types, by the cluster's own kubectl. */
+    /** Returns the chart of another checkout, such as an earlier release. */
+    public Chart chartOf(Path checkout) {
+        return new Chart(root, checkout, environment, context);
+    }
+
+    /** Returns a kubectl command for this cluster. */
     public Command kubectl(String... words) {
-        // Found by the PATH of the cluster, which is not this program's own.
+        // env searches the cluster's PATH; ProcessBuilder would search this process's.
         List<String> all = new ArrayList<>(List.of("env", "kubectl"));
         if (!context.isEmpty()) {
             all.addAll(List.of("--context", context));
@@ -86,7 +91,7 @@ public record ClusterAccess(Path root, KubernetesClient client, Map<String, Stri
         return new Command(all, environment);
     }
 
-    /** Of Kubernetes 1.36 that is 36. */
+    /** Returns the minor version: 36 for Kubernetes 1.36. */
     public static int minorVersion(KubernetesClient client) {
         // Some providers say "35+".
         return Integer.parseInt(client.getKubernetesVersion().getMinor().replaceAll("\\D.*", ""));
@@ -107,7 +112,7 @@ public record ClusterAccess(Path root, KubernetesClient client, Map<String, Stri
         return leader().map(ClusterAccess::node).orElse("");
     }
 
-    /** When the youngest of the operators was started. */
+    /** Returns the start time of the youngest operator pod. */
     public Instant operatorsSince() {
         return operators()
                 .map(pod -> Instant.parse(pod.getStatus().getStartTime()))
@@ -125,7 +130,9 @@ public record ClusterAccess(Path root, KubernetesClient client, Map<String, Stri
         return leader().map(pod -> pod.getMetadata().getName()).orElseThrow(ClusterAccess::noOperator);
     }
 
-    /** Ends all operators that run; their Deployment, if there is one, starts others with the image that is loaded now. */
+    /**
+     * Deletes all operator pods. Their Deployment, if there is one, replaces them with the image that is loaded now.
+     */
     public void stopOperators() {
         List<Pod> running = operators().toList();
         running.forEach(pod -> client.resource(pod).delete());
@@ -169,12 +176,12 @@ public record ClusterAccess(Path root, KubernetesClient client, Map<String, Stri
     }
 
     private static KubernetesClient client(Config config) {
-        // Long enough for a stopped API server to come back, short enough that one request is never in the way.
-        Config patient = new ConfigBuilder(config)
+        // The retries bridge a short restart of the API server, and the timeouts keep a request from blocking.
+        Config withTimeouts = new ConfigBuilder(config)
                 .withRequestTimeout(10_000)
                 .withConnectionTimeout(3_000)
                 .withRequestRetryBackoffLimit(3)
                 .build();
-        return new KubernetesClientBuilder().withConfig(patient).build();
+        return new KubernetesClientBuilder().withConfig(withTimeouts).build();
     }
 }

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * One program at a time works on the embedded cluster: another would load its images under the same tags, end the operators, and remove
- * the groups. Ends with the program at the latest.
+ * A machine-wide lock on the embedded cluster. A second demo or measurement would replace the images, operators and
+ * groups of the first. The lock is released when the process exits.
  */
 public final class ClusterLock implements AutoCloseable {
     private static final Path FILE = Path.of("/run/lock/fusebox-cluster.lock");
@@ -21,9 +21,9 @@ public final class ClusterLock implements AutoCloseable {
     }
 
     /**
-     * Reserves it.
+     * Takes the lock.
      *
-     * @throws CommandFailure if another program has it
+     * @throws CommandFailure if another program holds it
      */
     public static ClusterLock take() {
         return take(FILE);
@@ -50,7 +50,7 @@ public final class ClusterLock implements AutoCloseable {
         try {
             file.close();
         } catch (IOException alreadyGone) {
-            // The program's end gives it back.
+            // The lock is released when the process exits.
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The cluster on this machine, through {@code ./fusebox cluster}. Needs root. Thread-safe: the launcher takes turns. */
+/** Controls the cluster on this machine through {@code ./fusebox cluster}. Needs root. Thread-safe. */
 public final class EmbeddedCluster {
     /** A first start builds Kubernetes; a warm one takes half a minute. */
     private static final Duration UP = Duration.ofMinutes(40);
@@ -32,16 +32,16 @@ public final class EmbeddedCluster {
         this.launcher = root.resolve("fusebox");
     }
 
-    /** Starts or repairs it; progress goes to standard error. */
+    /** Starts or repairs the cluster; progress goes to standard error. */
     public void up(int nodes) {
-        command("up", "--nodes", Integer.toString(nodes)).runShown(UP);
+        command("up", "--nodes", Integer.toString(nodes)).runWithProgress(UP);
     }
 
     public void load(Path archive) {
         command("load", archive.toString()).run(LOAD);
     }
 
-    /** The variables with which kubectl and helm reach it. */
+    /** Returns the variables with which kubectl and helm reach the cluster. */
     public Map<String, String> environment() {
         String script = "eval \"$(\"$1\" cluster env)\" && printf '%s\\n%s\\n' \"$KUBECONFIG\" \"$PATH\"";
         List<String> lines = new Command(List.of("sh", "-c", script, "sh", launcher.toString()), Map.of())
@@ -54,12 +54,12 @@ public final class EmbeddedCluster {
         return Map.of("KUBECONFIG", lines.get(0), "PATH", lines.get(1));
     }
 
-    /** Drops the frames of a pod's or a node's cable. */
+    /** Drops all network frames of a pod or a node. */
     public FaultTime cut(Target target) {
         return fault("cut", target);
     }
 
-    /** Drops the frames of TCP connections with that port at either end, on a pod's or a node's cable. */
+    /** Drops the TCP traffic of a pod or a node that has this port at either end. */
     public FaultTime cut(Target target, int tcpPort) {
         return fault("cut", target, "--tcp-port", Integer.toString(tcpPort));
     }
@@ -69,12 +69,12 @@ public final class EmbeddedCluster {
         return fault("freeze", target);
     }
 
-    /** The same, until it goes on by itself after so long. */
+    /** Pauses all processes of a pod or a node for the given duration. */
     public FaultTime freeze(Target target, Duration duration) {
         return fault("freeze", target, "--for", duration.toSeconds() + "s");
     }
 
-    /** SIGKILL to all processes of the target. */
+    /** Sends SIGKILL to all processes of the target. */
     public FaultTime kill(Target target) {
         return fault("kill", target);
     }
@@ -86,25 +86,31 @@ public final class EmbeddedCluster {
 
     /** Breaks all connections of the API server at once; etcd, controllers and nodes run on. */
     public FaultTime stopApi() {
-        return effect(command("api", "stop", "--json"));
+        return injected(command("api", "stop", "--json"));
     }
 
     /** Returns when it is ready. */
     public FaultTime startApi() {
-        return effect(command("api", "start", "--json"));
+        return injected(command("api", "start", "--json"));
     }
 
-    /** Where the API server writes down what the operator changes: each request as an audit event, one a line. */
+    /** Returns the API server's audit log, which has one line for each write request of the operator. */
     public Path audit() {
-        // It says where, also when the cluster is not healthy.
+        // The status names the file even if the cluster is unhealthy.
         String facts = command("status", "--json").end(FAULT).output();
         Path file = Path.of(json(facts).path("audit").asText());
         if (!Files.exists(file)) {
-            // One that was started by an earlier version keeps no such list until it is started anew.
+            // An API server that an earlier version started has no audit log until it is restarted.
             stopApi();
             startApi();
         }
         return file;
+    }
+
+    /** Returns the folder with the files of all nodes.  */
+    public Path nodesFolder() {
+        // The admin's kubeconfig lies in the cluster's state folder.
+        return Path.of(environment().getOrDefault("KUBECONFIG", "")).resolveSibling("nodes");
     }
 
     private FaultTime fault(String kind, Target target, String... options) {
@@ -112,10 +118,10 @@ public final class EmbeddedCluster {
         words.addAll(target.words());
         words.addAll(List.of(options));
         words.add("--json");
-        return effect(command(words.toArray(String[]::new)));
+        return injected(command(words.toArray(String[]::new)));
     }
 
-    private static FaultTime effect(Command command) {
+    private static FaultTime injected(Command command) {
         JsonNode facts = json(command.run(FAULT));
         return new FaultTime(
                 facts.path("atNanos").asLong(), facts.path("doneNanos").asLong());

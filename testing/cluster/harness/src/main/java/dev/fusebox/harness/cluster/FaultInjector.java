@@ -1,10 +1,10 @@
 package dev.fusebox.harness.cluster;
 
-/** Ways to break members of a group. */
+/** Injects faults into members of a group. */
 public interface FaultInjector {
-    /** Breaks it, and says when, on this program's monotonic clock. */
+    /** Injects the fault and returns its time on this process's monotonic clock. */
     FaultTime inject(FaultKind fault, String namespace, MemberPod victim);
 
-    /** Undoes it where that can be: killed containers are started anew by their kubelet. */
+    /** Removes the fault. Killed containers are left to their kubelet, which restarts them. */
     void heal(FaultKind fault, String namespace, MemberPod victim);
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What the demo can break, and what is left of the victim then. */
+/** The faults that the demo and the tests inject. */
 public enum FaultKind {
     /** The application's process is killed beside a live agent. */
     APP(false),
@@ -27,7 +27,7 @@ public enum FaultKind {
         this.victimSurvives = victimSurvives;
     }
 
-    /** Whether the victim's application runs on during the fault, and must be told like everyone else. */
+    /** Returns whether the victim's application keeps running during the fault, and so must be notified too. */
     public boolean victimSurvives() {
         return victimSurvives;
     }
@@ -41,7 +41,7 @@ public enum FaultKind {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** All that break something, in the order of their severity. */
+    /** Returns all faults except {@link #NONE}, by rising severity. */
     public static List<FaultKind> breaking() {
         return List.of(APP, KILL, HANG, CUT, NODE);
     }

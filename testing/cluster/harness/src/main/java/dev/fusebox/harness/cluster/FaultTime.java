@@ -1,7 +1,7 @@
 package dev.fusebox.harness.cluster;
 
 /**
- * When something was done to the cluster, on the monotonic clock.
+ * The time of a fault or another change to the cluster, on the monotonic clock.
  *
  * @param atNanos just before it took effect
  * @param doneNanos just after

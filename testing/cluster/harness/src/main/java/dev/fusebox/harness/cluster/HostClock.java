@@ -3,9 +3,9 @@ package dev.fusebox.harness.cluster;
 import java.time.Instant;
 
 /**
- * Brings times of other hosts to this program's monotonic clock. They are as far off as the hosts' clocks are from each other.
+ * Converts wall-clock times of other hosts to this process's monotonic clock. The error is the skew between the hosts.
  *
- * @param aheadNanos by how much the time of day is ahead of the monotonic clock
+ * @param aheadNanos the wall-clock time minus the monotonic time
  */
 public record HostClock(long aheadNanos) {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
@@ -14,7 +14,7 @@ public record HostClock(long aheadNanos) {
         return new HostClock(nanos(Instant.now()) - System.nanoTime());
     }
 
-    /** Of a time in nanoseconds since 1970. */
+    /** Converts a time in nanoseconds since 1970. */
     public long monotonic(long sinceEpochNanos) {
         return sinceEpochNanos - aheadNanos;
     }

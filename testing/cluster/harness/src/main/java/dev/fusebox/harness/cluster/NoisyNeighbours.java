@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** Ordinary pods that use up the processors of their nodes with busy loops, in a namespace of their own. */
+/** Pods that saturate the CPUs of their nodes with busy loops, in a namespace of their own. */
 public final class NoisyNeighbours implements AutoCloseable {
     public static final String NAMESPACE = "fusebox-neighbours";
-    /** With a shell, for what tests need beside the project's own images. */
+    /** An image with a shell, which the project's own images lack. */
     public static final String IMAGE = "busybox.test/busybox:1";
 
     private static final Duration IMAGE_BUILD = Duration.ofMinutes(5);
@@ -41,22 +41,22 @@ public final class NoisyNeighbours implements AutoCloseable {
     public static void load(Path root, EmbeddedCluster cluster) {
         String archive = new Command(
                         List.of(root.resolve("tools/launch/busybox-image").toString()), Map.of())
-                .runShown(IMAGE_BUILD);
+                .runWithProgress(IMAGE_BUILD);
         cluster.load(Path.of(archive.strip()));
     }
 
     /**
-     * Starts them, and returns when all are busy.
+     * Starts the pods, and returns when all are running.
      *
-     * @param most how long they go on at the most, whatever becomes of this program
+     * @param maxLifetime the time after which they end, even if this process was killed
      */
-    public static NoisyNeighbours start(KubernetesClient client, int count, Duration most) {
+    public static NoisyNeighbours start(KubernetesClient client, int count, Duration maxLifetime) {
         client.namespaces()
                 .withName(NAMESPACE)
                 .waitUntilCondition(Objects::isNull, GONE.toMillis(), TimeUnit.MILLISECONDS);
         NoisyNeighbours neighbours = new NoisyNeighbours(client);
         try {
-            neighbours.apply(count, most);
+            neighbours.apply(count, maxLifetime);
             neighbours.awaitBusy(count);
             return neighbours;
         } catch (RuntimeException failure) {
@@ -65,12 +65,12 @@ public final class NoisyNeighbours implements AutoCloseable {
         }
     }
 
-    private void apply(int count, Duration most) {
+    private void apply(int count, Duration maxLifetime) {
         for (HasMetadata item : items()) {
             if (item instanceof Job job) {
                 job.getSpec().setParallelism(count);
                 job.getSpec().setCompletions(count);
-                job.getSpec().getTemplate().getSpec().setActiveDeadlineSeconds(most.toSeconds());
+                job.getSpec().getTemplate().getSpec().setActiveDeadlineSeconds(maxLifetime.toSeconds());
             }
             client.resource(item).forceConflicts().serverSideApply();
         }

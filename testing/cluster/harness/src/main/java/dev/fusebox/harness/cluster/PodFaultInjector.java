@@ -6,11 +6,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Duration;
 
-/** FaultInjector that a pod of the sample causes itself, on any cluster: by a program in its image. */
-public record PodFaultInjector(ClusterAccess site, HostClock clock) implements FaultInjector {
+/** Injects faults from inside a pod of the sample, with a program in its image. Works on any cluster. */
+public record PodFaultInjector(ClusterAccess access, HostClock clock) implements FaultInjector {
     private static final Duration EXEC = Duration.ofSeconds(20);
 
-    /** Makes that possible in a Deployment of the sample, before it is created. */
+    /** Prepares a Deployment of the sample for these faults. Call before it is created. */
     public static void allow(HasMetadata item) {
         if (item instanceof Deployment deployment) {
             deployment.getSpec().getTemplate().getSpec().setShareProcessNamespace(true);
@@ -35,9 +35,9 @@ public record PodFaultInjector(ClusterAccess site, HostClock clock) implements F
         }
     }
 
-    /** What it printed: it may be killed with its pod. */
+    /** Returns the program's output. Its exit code is ignored then, because the fault may kill it with the pod. */
     private String exec(String word, String namespace, MemberPod victim) {
-        Command.Ending ending = site.kubectl(
+        Command.Result result = access.kubectl(
                         "-n",
                         namespace,
                         "exec",
@@ -48,10 +48,10 @@ public record PodFaultInjector(ClusterAccess site, HostClock clock) implements F
                         "/fusebox/bin/break",
                         word)
                 .end(EXEC);
-        if (!ending.succeeded() && ending.output().isBlank()) {
+        if (!result.succeeded() && result.output().isBlank()) {
             throw new CommandFailure("pod " + victim.name() + " cannot break itself: "
-                    + ending.errors().strip());
+                    + result.errors().strip());
         }
-        return ending.output();
+        return result.output();
     }
 }

@@ -28,9 +28,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The sample application of deploy/samples in a namespace of its choice, with as many members as wanted. */
+/** The sample application of deploy/samples, in any namespace and with any number of members. */
 public final class SampleWorkload {
-    /** Of the Deployment, the FailureGroup, and the pods' label app. */
+    /** The name of the Deployment and the FailureGroup, and the value of the pods' label {@code app}. */
     public static final String NAME = "trainer";
 
     public static final String NAMESPACE = "fusebox-demo";
@@ -47,16 +47,16 @@ public final class SampleWorkload {
     private final String namespace;
     private final Owner owner;
 
-    /** What makes the pods. */
+    /** The kind of workload that creates the pods. */
     public enum Owner {
         DEPLOYMENT,
         STATEFUL_SET,
-        /** Pods that end by themselves: one for each member, and another for each that fails. */
+        /** A Job with one pod for each member; a failed pod is replaced. */
         JOB
     }
 
     /**
-     * Of a Deployment.
+     * Describes the sample as a Deployment.
      *
      * @param root the checkout
      */
@@ -65,7 +65,7 @@ public final class SampleWorkload {
     }
 
     /**
-     * The same pods of another owner.
+     * Describes the sample as the given kind of workload.
      *
      * @param root the checkout
      */
@@ -80,12 +80,12 @@ public final class SampleWorkload {
         return namespace;
     }
 
-    /** Creates or updates namespace, FailureGroup and what makes the pods. */
+    /** Creates or updates the namespace, the FailureGroup and the workload. */
     public void apply(int members) {
         apply(members, item -> {});
     }
 
-    /** The same, each object changed first. */
+    /** Like {@link #apply(int)}, but passes each object to {@code change} first. */
     public void apply(int members, Consumer<HasMetadata> change) {
         for (HasMetadata item : items()) {
             if (item instanceof Namespace) {
@@ -137,7 +137,7 @@ public final class SampleWorkload {
         return pods(pod -> true);
     }
 
-    /** Those of them that pass the test. */
+    /** Like {@link #pods()}, but only the pods that match. */
     public List<MemberPod> pods(Predicate<Pod> wanted) {
         return client.pods().inNamespace(namespace).withLabel("app", NAME).list().getItems().stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null && wanted.test(pod))
@@ -146,13 +146,13 @@ public final class SampleWorkload {
                 .toList();
     }
 
-    /** Deletes the pod as planned. Its owner makes another one. */
+    /** Deletes the pod gracefully. Its owner replaces it. */
     public void deletePod(String name) {
         client.pods().inNamespace(namespace).withName(name).delete();
     }
 
     /** Deletes the pod's object by force, without waiting for its node. */
-    public void forget(String name) {
+    public void forceDeletePod(String name) {
         client.pods().inNamespace(namespace).withName(name).withGracePeriod(0).delete();
     }
 
@@ -179,13 +179,13 @@ public final class SampleWorkload {
     public void hang(MemberPod member) {
         Pod pod = client.pods().inNamespace(namespace).withName(member.name()).require();
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(pod.getStatus().getPodIP(), HANG_PORT), 3_000);
+            socket.connect(new InetSocketAddress(pod.getStatus().getPodIP(), HANG_PORT), 30_000);
         } catch (IOException unreachable) {
             throw new CommandFailure("the application of " + member.name() + " cannot be told to hang", unreachable);
         }
     }
 
-    /** Deletes the namespace with all in it, and returns when it is gone. */
+    /** Deletes the namespace, and returns when it is gone. */
     public void delete() {
         Namespaces.delete(client, namespace);
     }

@@ -2,9 +2,9 @@ package dev.fusebox.harness.cluster;
 
 import java.util.List;
 
-/** What a fault is aimed at. */
+/** The target of a fault. */
 public sealed interface Target {
-    /** The words of the launcher's fault command. */
+    /** Returns the arguments that name the target to {@code ./fusebox cluster fault}. */
     List<String> words();
 
     record Node(String name) implements Target {

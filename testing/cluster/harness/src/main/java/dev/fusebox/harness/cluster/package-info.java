@@ -1,6 +1,6 @@
 /**
- * The ground that demo and tests stand on: the embedded cluster and its faults through the launcher's own commands, or
- * a foreign cluster of the kubeconfig, the chart installed there, and the sample application on it.
+ * Drives a cluster: the embedded one with its faults, or one from the user's kubeconfig. Installs the chart and the
+ * sample application on it.
  */
 @NullMarked
 package dev.fusebox.harness.cluster;

@@ -1,12 +1,14 @@
 package dev.fusebox.harness.command;
 
-/** Undoes something once: when this is closed, or when the program is ended by a signal before. */
+/** Runs a clean-up action once: on close, or when a signal ends the process first. */
 public final class Cleanup implements AutoCloseable {
     private final Runnable undo;
     private final Thread atExit;
 
     /**
-     * @param undo ends by itself, soon; nothing else runs after a signal
+     * Registers the action as a shutdown hook.
+     *
+     * @param undo must finish quickly, because it delays the exit
      */
     public Cleanup(Runnable undo) {
         this.undo = undo;
@@ -19,7 +21,7 @@ public final class Cleanup implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException ending) {
-            // The signal came first: it is being undone.
+            // The shutdown hook is already running.
             return;
         }
         undo.run();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A program with its words and environment.
+ * An external command.
  *
  * @param words the program and its arguments
- * @param environment what is set in addition to this process's own environment
+ * @param environment variables that are added to this process's own
  */
 public record Command(List<String> words, Map<String, String> environment) {
     public Command {
@@ -22,64 +23,67 @@ public record Command(List<String> words, Map<String, String> environment) {
         environment = Map.copyOf(environment);
     }
 
-    /** How a program ended and what it said. */
-    public record Ending(int status, String output, String errors) {
+    /** The exit code and the output of a command. */
+    public record Result(int status, String output, String errors) {
         public boolean succeeded() {
             return status == 0;
         }
     }
 
     /**
-     * Runs to the end and returns what was printed to standard output.
+     * Runs the command and returns its standard output.
      *
-     * @throws CommandFailure with the last line of what it said if it ends with another status than 0, or not in time
+     * @throws CommandFailure with the last line of its output if it fails or times out
      */
     public String run(Duration deadline) {
-        Ending ending = end(deadline);
-        if (!ending.succeeded()) {
-            throw new CommandFailure(shown() + ": " + lastLine(ending));
+        Result result = end(deadline);
+        if (!result.succeeded()) {
+            throw new CommandFailure(shown() + ": " + lastLine(result));
         }
-        return ending.output();
+        return result.output();
     }
 
     /**
-     * Runs to the end, however it ends.
+     * Runs the command and returns its result, whatever the exit code.
      *
-     * @throws CommandFailure if it cannot be started or does not end in time; it is killed then
+     * @throws CommandFailure if it cannot be started, or times out and is killed
      */
-    public Ending end(Duration deadline) {
+    public Result end(Duration deadline) {
         return end(builder(), deadline);
     }
 
-    private Ending end(ProcessBuilder builder, Duration deadline) {
+    private Result end(ProcessBuilder builder, Duration deadline) {
         try {
             Process process = builder.start();
             process.getOutputStream().close();
-            CompletableFuture<String> output = readAside(process.getInputStream());
-            CompletableFuture<String> errors = readAside(process.getErrorStream());
+            CompletableFuture<String> output = readAsync(process.getInputStream(), deadline);
+            CompletableFuture<String> errors = readAsync(process.getErrorStream(), deadline);
             waitFor(process, deadline);
-            return new Ending(process.exitValue(), output.join(), errors.join());
+            return new Result(process.exitValue(), output.join(), errors.join());
         } catch (IOException failure) {
             throw new CommandFailure(shown() + ": " + failure.getMessage(), failure);
         }
     }
 
     /**
-     * Runs to the end with this process's own standard error, for work that shows progress.
+     * Runs the command with this process's standard error, so that its progress is visible.
      *
-     * @throws CommandFailure if it ends with another status than 0, or not in time
+     * @throws CommandFailure if it fails or times out
      */
-    public String runShown(Duration deadline) {
-        Ending ending = end(builder().redirectError(ProcessBuilder.Redirect.INHERIT), deadline);
-        if (!ending.succeeded()) {
-            throw new CommandFailure(shown() + ": ended with status " + ending.status());
+    public String runWithProgress(Duration deadline) {
+        Result result = end(builder().redirectError(ProcessBuilder.Redirect.INHERIT), deadline);
+        if (!result.succeeded()) {
+            throw new CommandFailure(shown() + ": ended with status " + result.status());
         }
-        return ending.output();
+        return result.output();
     }
 
-    /** Starts it and leaves it running; the caller ends it. */
-    public Process start() throws IOException {
-        return builder().start();
+    /** Starts the command with all its output going to a file. The caller must end the process. */
+    public Process start(Path output) throws IOException {
+        return builder()
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
     }
 
     private ProcessBuilder builder() {
@@ -101,8 +105,10 @@ public record Command(List<String> words, Map<String, String> environment) {
         }
     }
 
-    private static CompletableFuture<String> readAside(InputStream stream) {
-        return CompletableFuture.supplyAsync(() -> all(stream), Thread::startVirtualThread);
+    /** The read has a deadline of its own, because a child of the command can keep the pipe open. */
+    private static CompletableFuture<String> readAsync(InputStream stream, Duration deadline) {
+        return CompletableFuture.supplyAsync(() -> all(stream), Thread::startVirtualThread)
+                .orTimeout(deadline.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private String shown() {
@@ -117,9 +123,9 @@ public record Command(List<String> words, Map<String, String> environment) {
         }
     }
 
-    private static String lastLine(Ending ending) {
-        String said = ending.errors().isBlank() ? ending.output() : ending.errors();
-        List<String> lines = said.strip().lines().toList();
-        return lines.isEmpty() ? "ended with status " + ending.status() : lines.getLast();
+    private static String lastLine(Result result) {
+        String text = result.errors().isBlank() ? result.output() : result.errors();
+        List<String> lines = text.strip().lines().toList();
+        return lines.isEmpty() ? "ended with status " + result.status() : lines.getLast();
     }
 }

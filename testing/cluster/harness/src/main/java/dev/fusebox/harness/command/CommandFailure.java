@@ -1,6 +1,6 @@
 package dev.fusebox.harness.command;
 
-/** Something that the demo or a test needs did not work. The message is one line that says what to do. */
+/** An expected failure of a demo, measurement or test. The message is one line that says what to do. */
 public final class CommandFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -3,12 +3,12 @@ package dev.fusebox.harness.command;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Runs a program by its command line: what is wrong is one line, and only a defect has a stack trace. */
+/** Runs a picocli program. An expected failure prints one line, and only a defect prints a stack trace. */
 public final class CommandLines {
     private CommandLines() {}
 
     /**
-     * Runs it to the end. The program and its subcommands get the option {@code --help}.
+     * Runs the program. It and its subcommands get the option {@code --help}.
      *
      * @param program annotated for picocli
      * @return the exit code
@@ -38,9 +38,9 @@ public final class CommandLines {
     }
 
     /** Refuses an option's value that is out of range. */
-    public static void within(String option, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new CommandFailure(option + ": " + value + " is not from " + least + " to " + most);
+    public static void within(String option, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw new CommandFailure(option + ": " + value + " is not from " + min + " to " + max);
         }
     }
 }

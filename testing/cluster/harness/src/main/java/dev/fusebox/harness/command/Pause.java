@@ -3,7 +3,7 @@ package dev.fusebox.harness.command;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Waiting for time itself, where a fault has to stand for a while; never for a condition alone. */
+/** Sleeps, for example to keep a fault in place for a given time. Use {@link Poll} to wait for a condition. */
 public final class Pause {
     private Pause() {}
 

@@ -4,9 +4,9 @@ import java.io.PrintStream;
 import java.util.Locale;
 
 /**
- * Says what is being done, with the time since the start.
+ * Prints progress messages with the time since the start.
  *
- * @param out where people look while they wait
+ * @param out usually standard error
  */
 public record Progress(long startedNanos, PrintStream out) {
     public void step(String text) {

@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * One agent's process. What it says is in {@code FOLDER/ID.events} and {@code FOLDER/ID.log}, behind what one before it said there.
- */
+/** One agent's process. It appends its events to {@code FOLDER/ID.events} and its log to {@code FOLDER/ID.log}. */
 public final class LoopbackAgent {
     private static final int HEALTH_PORT = 17_118;
     private static final Duration END = Duration.ofSeconds(10);
@@ -31,10 +29,10 @@ public final class LoopbackAgent {
     }
 
     /**
-     * Starts it.
+     * Starts the agent.
      *
-     * @param home with {@code bin/fusebox-agent}
-     * @param state folder that it keeps its state in
+     * @param home the folder with {@code bin/fusebox-agent}
+     * @param state the agent's state folder
      */
     static LoopbackAgent start(Path home, LoopbackMember member, Path folder, Path roster, Path state) {
         Path events = folder.resolve(member.id() + ".events");
@@ -69,13 +67,13 @@ public final class LoopbackAgent {
         return process.isAlive();
     }
 
-    /** SIGKILL. */
+    /** Sends SIGKILL and waits for the exit. */
     public void kill() {
         process.destroyForcibly();
         awaitEnd();
     }
 
-    /** As the kubelet ends a pod as planned: the hook, by which it takes its leave, then SIGTERM. */
+    /** Stops the agent as a kubelet does: the preStop hook, which makes it leave, and then SIGTERM. */
     public void leave() {
         String hook = "http://" + member.address() + ":" + HEALTH_PORT + "/prestop";
         new Command(List.of("curl", "--silent", "--show-error", "--fail", "--max-time", "5", hook), Map.of()).run(END);
@@ -83,13 +81,13 @@ public final class LoopbackAgent {
         awaitEnd();
     }
 
-    /** Lines of its log that hold this text. */
+    /** Returns the log lines that contain the text. */
     public List<String> logged(String text) {
         return lines(log, text);
     }
 
-    /** Its events that hold this text, such as {@code " BURN "}. */
-    public List<String> told(String text) {
+    /** Returns the events that contain the text, such as {@code " BURN "}. */
+    public List<String> eventsWith(String text) {
         return lines(events, text);
     }
 

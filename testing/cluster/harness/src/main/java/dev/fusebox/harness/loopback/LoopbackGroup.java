@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 public final class LoopbackGroup implements AutoCloseable {
     private static final String NAME = "loopback";
     private static final int PEER_PORT = 17_946;
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final Path folder;
     private final List<Optional<LoopbackAgent>> agents = new ArrayList<>();
@@ -85,14 +85,14 @@ public final class LoopbackGroup implements AutoCloseable {
         writeRoster();
     }
 
-    /** How an agent's log names the epoch. */
+    /** Returns the epoch's name in an agent's log. */
     public String groupEpoch() {
         return NAME + "#" + epoch;
     }
 
-    /** Whether that came true in time. */
-    public static boolean within(Duration patience, BooleanSupplier wanted) {
-        return Poll.within(patience, LOOK, wanted);
+    /** Returns whether the condition became true in time. */
+    public static boolean within(Duration timeout, BooleanSupplier wanted) {
+        return Poll.within(timeout, POLL, wanted);
     }
 
     private void writeRoster() {

@@ -3,8 +3,8 @@ package dev.fusebox.harness.loopback;
 /**
  * A member of the roster file.
  *
- * @param address on loopback, of its own
- * @param node name of a host of its own
- * @param joinedRevision of the roster
+ * @param address the member's own loopback address
+ * @param node the name of the member's own host
+ * @param joinedRevision the roster revision that added the member
  */
 public record LoopbackMember(String id, String address, String node, int joinedRevision) {}

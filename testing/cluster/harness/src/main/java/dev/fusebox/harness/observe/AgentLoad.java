@@ -10,8 +10,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the agents of one namespace got of this machine's processors, second by second: how long their threads were ready and were given
- * none, and how much they ran. The kernel counts a wait when it ends, so that a second can have more than its own. Thread-safe.
+ * Samples each second how long the threads of a namespace's agents ran, and how long they waited for a CPU. The kernel
+ * counts a wait when it ends, so a sample can exceed one second. Thread-safe.
  */
 public final class AgentLoad implements AutoCloseable {
     /** The thread that runs the protocol. */
@@ -24,13 +24,13 @@ public final class AgentLoad implements AutoCloseable {
     private final Map<Path, AgentProcess.Usage> before = new HashMap<>();
     private final List<Long> worstMillis = new ArrayList<>();
     private final List<Long> loopMillis = new ArrayList<>();
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("agent-load").factory());
     private long beforeNanos;
     private long ranNanos;
     private long agentNanos;
 
-    /** Looks at that folder of processes when told to. */
+    /** Reads the given folder instead of {@code /proc}, and only when {@link #sample} is called. */
     AgentLoad(Path processes, String namespace) {
         this.processes = processes;
         this.namespace = namespace;
@@ -39,7 +39,7 @@ public final class AgentLoad implements AutoCloseable {
     /** Watches the agents of this machine from now on. */
     public static AgentLoad of(String namespace) {
         AgentLoad load = new AgentLoad(Path.of("/proc"), namespace);
-        load.looks.scheduleWithFixedDelay(() -> load.look(System.nanoTime()), 0, 1, TimeUnit.SECONDS);
+        load.sampler.scheduleWithFixedDelay(() -> load.sample(System.nanoTime()), 0, 1, TimeUnit.SECONDS);
         return load;
     }
 
@@ -58,7 +58,7 @@ public final class AgentLoad implements AutoCloseable {
         return agentNanos == 0 ? 0 : (double) ranNanos / agentNanos;
     }
 
-    synchronized void look(long nowNanos) {
+    synchronized void sample(long nowNanos) {
         Map<Path, AgentProcess.Usage> now = new HashMap<>();
         long passedNanos = nowNanos - beforeNanos;
         for (AgentProcess agent : AgentProcess.all(processes)) {
@@ -93,6 +93,6 @@ public final class AgentLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        looks.shutdownNow();
+        sampler.shutdownNow();
     }
 }

@@ -12,24 +12,24 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * An agent in a pod on this machine, as the kernel shows its process.
+ * The process of an agent that runs in a pod on this machine.
  *
- * @param folder of the process, such as {@code /proc/7}
+ * @param folder the process's folder, such as {@code /proc/7}
  */
 record AgentProcess(Path folder, String namespace, String pod) {
     private static final String NAMESPACE = "FUSEBOX_NAMESPACE=";
     private static final String POD = "FUSEBOX_POD_NAME=";
 
     /**
-     * One thread, as {@code schedstat} counts it since it began.
+     * The {@code schedstat} totals of one thread.
      *
      * @param name cut off by the kernel after 15 characters
-     * @param ranNanos on a processor
-     * @param waitedNanos ready to run, and given no processor
+     * @param ranNanos the time on a CPU
+     * @param waitedNanos the time runnable without running
      */
     record Usage(Path thread, String name, long ranNanos, long waitedNanos) {}
 
-    /** All that run now, below {@code /proc}. */
+    /** Returns all running agents. */
     static List<AgentProcess> all(Path processes) {
         return numbered(processes).stream()
                 .map(AgentProcess::in)
@@ -37,7 +37,7 @@ record AgentProcess(Path folder, String namespace, String pod) {
                 .toList();
     }
 
-    /** Its threads of those names; none if it has ended. */
+    /** Returns the threads with matching names; none if the process has exited. */
     List<Usage> threads(Predicate<String> names) {
         List<Usage> threads = new ArrayList<>();
         for (Path thread : numbered(folder.resolve("task"))) {
@@ -53,7 +53,7 @@ record AgentProcess(Path folder, String namespace, String pod) {
         return threads;
     }
 
-    /** Empty for what is no agent in a pod: the chart gives these to agents alone. */
+    /** Recognises an agent by two variables that the chart sets only for agents. */
     private static Optional<AgentProcess> in(Path process) {
         List<String> environment = List.of(read(process.resolve("environ")).split("\0"));
         return value(environment, NAMESPACE)
@@ -77,7 +77,7 @@ record AgentProcess(Path folder, String namespace, String pod) {
         }
     }
 
-    /** Nothing of a process or thread that has ended. */
+    /** Returns an empty string if the process or thread has exited. */
     private static String read(Path file) {
         try {
             return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);

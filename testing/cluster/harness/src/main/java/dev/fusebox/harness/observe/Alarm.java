@@ -24,7 +24,7 @@ public record Alarm(String event, long atNanos, long epoch, String about, Set<St
     /** Suspicion notices further apart than this count as separate suspicions. */
     private static final long ONE_SUSPICION_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private record Heard(String pod, LoggedNotice told) {}
+    private record Heard(String pod, LoggedNotice notice) {}
 
     public Alarm {
         heardBy = Set.copyOf(heardBy);
@@ -33,32 +33,32 @@ public record Alarm(String event, long atNanos, long epoch, String about, Set<St
     /** Returns the events that the applications logged between two monotonic times, oldest first. */
     public static List<Alarm> between(long fromNanos, long toNanos, List<SampleLog> logs) {
         List<Heard> heard = logs.stream()
-                .flatMap(log -> log.told().stream().map(told -> new Heard(log.pod(), told)))
-                .filter(one -> EVENTS.contains(one.told.event()))
-                .filter(one -> one.told.atNanos() - fromNanos >= 0 && one.told.atNanos() - toNanos < 0)
-                .sorted(Comparator.comparingLong(one -> one.told.atNanos()))
+                .flatMap(log -> log.notices().stream().map(notice -> new Heard(log.pod(), notice)))
+                .filter(one -> EVENTS.contains(one.notice.event()))
+                .filter(one -> one.notice.atNanos() - fromNanos >= 0 && one.notice.atNanos() - toNanos < 0)
+                .sorted(Comparator.comparingLong(one -> one.notice.atNanos()))
                 .toList();
-        List<List<Heard>> troubles = new ArrayList<>();
+        List<List<Heard>> alarms = new ArrayList<>();
         Map<String, List<Heard>> newest = new HashMap<>();
         for (Heard one : heard) {
-            String key = one.told.event() + " " + one.told.epoch() + " " + subject(one.told);
+            String key = one.notice.event() + " " + one.notice.epoch() + " " + subject(one.notice);
             List<Heard> known = newest.get(key);
-            if (known == null || isAnother(known.getFirst().told, one.told)) {
+            if (known == null || isAnother(known.getFirst().notice, one.notice)) {
                 known = new ArrayList<>();
                 newest.put(key, known);
-                troubles.add(known);
+                alarms.add(known);
             }
             known.add(one);
         }
-        return troubles.stream().map(Alarm::of).toList();
+        return alarms.stream().map(Alarm::of).toList();
     }
 
-    private static boolean isAnother(LoggedNotice known, LoggedNotice told) {
-        return told.event().equals(LoggedNotice.SUSPECTED) && told.atNanos() - known.atNanos() > ONE_SUSPICION_NANOS;
+    private static boolean isAnother(LoggedNotice known, LoggedNotice notice) {
+        return notice.event().equals(LoggedNotice.SUSPECTED) && notice.atNanos() - known.atNanos() > ONE_SUSPICION_NANOS;
     }
 
     private static Alarm of(List<Heard> heard) {
-        LoggedNotice first = heard.getFirst().told;
+        LoggedNotice first = heard.getFirst().notice;
         return new Alarm(
                 first.event(),
                 first.atNanos(),
@@ -68,8 +68,8 @@ public record Alarm(String event, long atNanos, long epoch, String about, Set<St
     }
 
     /** Returns the member that a notice is about; empty for a burn, because an epoch burns only once. */
-    private static String subject(LoggedNotice told) {
-        return told.event().equals(LoggedNotice.BURNT) ? "" : told.detail().getOrDefault("member", "somebody");
+    private static String subject(LoggedNotice notice) {
+        return notice.event().equals(LoggedNotice.BURNT) ? "" : notice.detail().getOrDefault("member", "somebody");
     }
 
     /** Formats the event as one line, with its time relative to {@code sinceNanos}. */

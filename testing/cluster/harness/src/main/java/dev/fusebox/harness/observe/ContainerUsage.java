@@ -9,12 +9,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 
 /**
- * What an agent's container has used, as its kubelet measures it.
+ * The resource usage of an agent's container, as its kubelet measures it.
  *
- * @param pod its name
- * @param cpuNanos of one core, since the container started
- * @param residentBytes in memory now
- * @param atNanos monotonic time of this reading
+ * @param pod the pod's name
+ * @param cpuNanos the CPU time since the container started
+ * @param residentBytes the current resident memory
+ * @param atNanos the monotonic time of this reading
  */
 public record ContainerUsage(String pod, long cpuNanos, long residentBytes, long atNanos) {
     private static final String AGENT = "fusebox-agent";

@@ -11,17 +11,16 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long agents on this machine were ready to run and were given no processor, as its kernel counts it ({@code schedstat}): what a
- * starved member looks like from outside, whatever it says of itself. Looks at the threads without which an agent says nothing.
- * Thread-safe.
+ * Records when agents on this machine were runnable but got no CPU, from the kernel's {@code schedstat}. This shows a
+ * starved member independently of its own metrics. Only the threads that heartbeats depend on count. Thread-safe.
  */
 public final class CpuWaits implements AutoCloseable {
-    private static final long LOOK_MILLISECONDS = 50;
-    /** So many looks at known agents to one search for new ones. */
-    private static final int LOOKS_PER_SEARCH = 5;
-    /** Shorter waits are what any busy machine has. */
+    private static final long SAMPLE_MILLISECONDS = 50;
+    /** The list of agents is refreshed once in this many samples. */
+    private static final int SAMPLES_PER_SEARCH = 5;
+    /** Shorter waits are normal on a busy machine. */
     private static final long MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** An hour of one thread that never gets its turn. */
+    /** Enough for one thread that is starved for an hour. */
     private static final int MAX_KEPT = 72_000;
 
     private static final List<String> THREADS = List.of("fusebox-loop", "VM Thread");
@@ -30,9 +29,9 @@ public final class CpuWaits implements AutoCloseable {
     private final List<AgentProcess> agents = new ArrayList<>();
     private final Map<Path, Long> waitedByThread = new HashMap<>();
     private final List<Wait> waits = new ArrayList<>();
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("processor-waits").factory());
-    private long looked;
+    private long samples;
 
     private record Wait(AgentProcess agent, long untilNanos, long nanos) {}
 
@@ -43,7 +42,7 @@ public final class CpuWaits implements AutoCloseable {
      */
     public record Starved(String pod, long nanos) {}
 
-    /** Looks at that folder of processes from now on. */
+    /** Reads the given folder instead of {@code /proc}, and only when {@link #sample} is called. */
     CpuWaits(Path processes) {
         this.processes = processes;
     }
@@ -51,8 +50,8 @@ public final class CpuWaits implements AutoCloseable {
     /** Watches the agents of this machine from now on. */
     public static CpuWaits ofThisMachine() {
         CpuWaits waits = new CpuWaits(Path.of("/proc"));
-        waits.looks.scheduleWithFixedDelay(
-                () -> waits.look(System.nanoTime()), 0, LOOK_MILLISECONDS, TimeUnit.MILLISECONDS);
+        waits.sampler.scheduleWithFixedDelay(
+                () -> waits.sample(System.nanoTime()), 0, SAMPLE_MILLISECONDS, TimeUnit.MILLISECONDS);
         return waits;
     }
 
@@ -70,18 +69,18 @@ public final class CpuWaits implements AutoCloseable {
                 .map(most -> new Starved(most.getKey(), most.getValue()));
     }
 
-    synchronized void look(long nowNanos) {
-        if (looked++ % LOOKS_PER_SEARCH == 0) {
+    synchronized void sample(long nowNanos) {
+        if (samples++ % SAMPLES_PER_SEARCH == 0) {
             agents.clear();
             agents.addAll(AgentProcess.all(processes));
         }
         Map<Path, Long> now = new HashMap<>();
-        agents.forEach(agent -> lookAtThreads(agent, nowNanos, now));
+        agents.forEach(agent -> sampleThreads(agent, nowNanos, now));
         waitedByThread.clear();
         waitedByThread.putAll(now);
     }
 
-    private void lookAtThreads(AgentProcess agent, long nowNanos, Map<Path, Long> now) {
+    private void sampleThreads(AgentProcess agent, long nowNanos, Map<Path, Long> now) {
         for (AgentProcess.Usage thread : agent.threads(name -> THREADS.stream().anyMatch(name::startsWith))) {
             long total = thread.waitedNanos();
             long waited = total - waitedByThread.getOrDefault(thread.thread(), total);
@@ -94,6 +93,6 @@ public final class CpuWaits implements AutoCloseable {
 
     @Override
     public void close() {
-        looks.shutdownNow();
+        sampler.shutdownNow();
     }
 }

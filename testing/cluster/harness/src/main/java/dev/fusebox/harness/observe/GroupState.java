@@ -82,7 +82,7 @@ public record GroupState(
         return conditions.getOrDefault(type, new Condition("", "", ""));
     }
 
-    /** Whether the status says that this epoch's fuse is no longer whole; one that is still forming never was. */
+    /** Returns whether the status shows that this epoch has burnt. An epoch that is still forming has not. */
     public boolean showsBurnOf(long ofEpoch) {
         boolean burnt = epoch == ofEpoch
                 && (fuse.equals(BURNT)
@@ -91,8 +91,8 @@ public record GroupState(
         return burnt || epoch > ofEpoch;
     }
 
-    /** Whether the fuse is whole with exactly this many members, all of them healthy. */
-    public boolean isWhole(int members) {
+    /** Returns whether the fuse is intact with exactly this many members, all of them healthy. */
+    public boolean isIntact(int members) {
         return fuse.equals(INTACT)
                 && condition(FUSE_INTACT).status().equals("True")
                 && selected == members

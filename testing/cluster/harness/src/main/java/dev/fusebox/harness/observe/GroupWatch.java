@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Watches one FailureGroup and keeps each status that arrives, with the time of arrival. Survives an outage of the API
- * server: it lists anew, so that states in between are missed then, but not the newest. Thread-safe.
+ * Watches one FailureGroup and records each status with its time of arrival. After an outage of the API server, the
+ * watch gets the newest status but misses those in between. Thread-safe.
  */
 public final class GroupWatch implements AutoCloseable {
     public static final ResourceDefinitionContext FAILURE_GROUPS = new ResourceDefinitionContext.Builder()
@@ -47,7 +47,7 @@ public final class GroupWatch implements AutoCloseable {
         return name;
     }
 
-    /** Everything that arrived so far, oldest first. */
+    /** Returns all recorded states, oldest first. */
     public synchronized List<GroupState> states() {
 
         return List.copyOf(states);
@@ -58,9 +58,9 @@ public final class GroupWatch implements AutoCloseable {
         return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
     }
 
-    /** The first state that fits, of those that arrived or arrive in time; empty if none does. */
-    public synchronized Optional<GroupState> first(Predicate<GroupState> wanted, Duration patience) {
-        long deadlineNanos = System.nanoTime() + patience.toNanos();
+    /** Returns the first matching state, past or future; empty after the timeout. */
+    public synchronized Optional<GroupState> first(Predicate<GroupState> wanted, Duration timeout) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
 
         int seen = 0;
         while (true) {
@@ -76,16 +76,16 @@ public final class GroupWatch implements AutoCloseable {
     }
 
     /**
-     * Waits until the newest state fits.
+     * Waits until the newest state matches.
      *
-     * @throws CommandFailure that tells what was waited for and what the newest state is, if none does in time
+     * @throws CommandFailure with the expected and the newest state, after the timeout
      */
-    public synchronized GroupState await(String what, Predicate<GroupState> wanted, Duration patience) {
-        long deadlineNanos = System.nanoTime() + patience.toNanos();
+    public synchronized GroupState await(String what, Predicate<GroupState> wanted, Duration timeout) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
 
         while (states.isEmpty() || !wanted.test(states.getLast())) {
             if (!waitUntil(deadlineNanos)) {
-                throw new CommandFailure("FailureGroup " + name + ": not " + what + " after " + patience.toSeconds()
+                throw new CommandFailure("FailureGroup " + name + ": not " + what + " after " + timeout.toSeconds()
                         + " s; newest: " + (states.isEmpty() ? "nothing" : states.getLast()));
             }
         }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.function.Consumer;
 
-/** Watches that outlive every outage. */
+/** Starts informers that survive outages of the API server. */
 public final class Informers {
     private Informers() {}
 

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One notice as an application heard it.
+ * One notification that an application logged.
  *
  * @param event the event's name, such as {@code fuse-burnt}
- * @param atNanos when it was heard, on the monotonic clock of the application's host
+ * @param atNanos the time of receipt, on the monotonic clock of the application's host
  * @param group {@code namespace/name}
  * @param epoch the group's epoch
- * @param detail words {@code key=value}; the last one of a key wins
+ * @param detail the {@code key=value} words; the last one of a key wins
  */
 public record LoggedNotice(String event, long atNanos, String group, long epoch, Map<String, String> detail) {
     public static final String BURNT = "fuse-burnt";

@@ -9,19 +9,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * What this machine's processors have done so far.
+ * The CPU time that this machine has used so far.
  *
- * @param busyNanos all of it
- * @param nodesNanos in the embedded cluster's nodes and their pods
- * @param atNanos monotonic time of this reading
+ * @param busyNanos the total
+ * @param nodesNanos the part of the embedded cluster's nodes and their pods
+ * @param atNanos the monotonic time of this reading
  */
 public record MachineUsage(long busyNanos, long nodesNanos, long atNanos) {
     private static final Path STAT = Path.of("/proc/stat");
     private static final Path OF_NODES_V1 = Path.of("/sys/fs/cgroup/cpuacct/fusebox/cpuacct.usage");
     private static final Path OF_NODES_V2 = Path.of("/sys/fs/cgroup/fusebox/cpu.stat");
-    /** Of user and system time in {@link #STAT}; the kernel's interface to programs has 100 a second. */
+    /** The unit of {@link #STAT}: the kernel reports 100 ticks per second. */
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** In the line {@code cpu}: user, nice, system, interrupts. What guests used stands in user time too. */
+    /** The columns of the line {@code cpu} for user, nice, system and interrupts. Guest time is part of user time. */
     private static final int[] BUSY_COLUMNS = {1, 2, 3, 6, 7};
 
     public static MachineUsage now() {
@@ -37,7 +37,7 @@ public record MachineUsage(long busyNanos, long nodesNanos, long atNanos) {
         }
     }
 
-    /** How many processors did something else since then, on average: the control plane, and whatever else runs here. */
+    /** Returns the mean number of cores used outside the nodes since then, by the control plane and other work. */
     public double othersSince(MachineUsage earlier) {
         return (double) (busyNanos - earlier.busyNanos - (nodesNanos - earlier.nodesNanos))
                 / (atNanos - earlier.atNanos);

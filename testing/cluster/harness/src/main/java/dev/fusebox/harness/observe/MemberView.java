@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reads what members say of themselves, through the API server: the application's output and the agent's metrics. */
+/** Reads the applications' logs and the agents' metrics through the API server. */
 public final class MemberView {
     private static final int AGENT_PORT = 7118;
 
@@ -20,13 +20,15 @@ public final class MemberView {
     private final String namespace;
     private final Optional<HostClock> clock;
 
-    /** On one machine: its monotonic clock is everybody's. */
+    /** For the embedded cluster, where all processes share one monotonic clock. */
     public MemberView(KubernetesClient client, String namespace) {
         this(client, namespace, Optional.empty());
     }
 
     /**
-     * @param clock by which times of other hosts are understood, as their kubelets write them; empty if there are no others
+     * For any cluster.
+     *
+     * @param clock converts the kubelets' timestamps; empty if all pods run on this machine
      */
     public MemberView(KubernetesClient client, String namespace, Optional<HostClock> clock) {
         this.client = client;
@@ -35,9 +37,9 @@ public final class MemberView {
     }
 
     /**
-     * The output of each pod's application; what cannot be read now is missing.
+     * Returns the log of each pod's application, except logs that cannot be read now.
      *
-     * @param seconds how far back; applications of many runs have said much
+     * @param seconds how far back to read
      */
     public List<SampleLog> logs(List<MemberPod> pods, int seconds) {
         List<SampleLog> logs = new ArrayList<>();
@@ -67,12 +69,12 @@ public final class MemberView {
         return reached(() -> client.raw(path)).map(Metrics::new);
     }
 
-    /** How often the agents of these pods have stood still since they started. */
+    /** Returns how often the agents of these pods have stalled since they started. */
     public double ownStalls(List<MemberPod> pods) {
         return pods.stream().mapToDouble(this::ownStalls).sum();
     }
 
-    /** 0 as well if the agent cannot be reached. */
+    /** Returns 0 if the agent cannot be reached. */
     private double ownStalls(MemberPod pod) {
         return agentMetrics(pod)
                 .map(metrics -> metrics.sum("fusebox_own_stalls_total", Map.of()))

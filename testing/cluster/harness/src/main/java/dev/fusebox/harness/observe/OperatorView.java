@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads what operators say of themselves, through the API server. */
+/** Reads the operators' metrics through the API server. */
 public record OperatorView(KubernetesClient client) {
     private static final int METRICS_PORT = 9090;
 
     /**
      * An operator that answered.
      *
-     * @param agents that are attached to it
+     * @param agents the number of attached agents
      */
-    public record Standing(String pod, String node, boolean leads, int agents) {}
+    public record Replica(String pod, String node, boolean leads, int agents) {}
 
-    /** Those that answer now and are not on that node. */
-    public List<Standing> without(String node) {
+    /** Returns the operators that answer now, except those on the given node. */
+    public List<Replica> without(String node) {
         return client
                 .pods()
                 .inNamespace(Chart.NAMESPACE)
@@ -31,18 +31,18 @@ public record OperatorView(KubernetesClient client) {
                 .stream()
                 .filter(pod -> pod.getSpec().getNodeName() != null
                         && !pod.getSpec().getNodeName().equals(node))
-                .flatMap(pod -> standing(pod).stream())
-                .sorted(Comparator.comparing(Standing::pod))
+                .flatMap(pod -> replica(pod).stream())
+                .sorted(Comparator.comparing(Replica::pod))
                 .toList();
     }
 
-    private Optional<Standing> standing(Pod pod) {
+    private Optional<Replica> replica(Pod pod) {
         String name = pod.getMetadata().getName();
         String path = "/api/v1/namespaces/" + Chart.NAMESPACE + "/pods/" + name + ":" + METRICS_PORT + "/proxy/metrics";
         try {
             return Optional.ofNullable(client.raw(path))
                     .map(Metrics::new)
-                    .map(metrics -> new Standing(
+                    .map(metrics -> new Replica(
                             name, pod.getSpec().getNodeName(), metrics.sum("fusebox_leader", Map.of()) == 1, (int)
                                     metrics.sum("fusebox_agents_attached", Map.of())));
         } catch (KubernetesClientException unreachable) {

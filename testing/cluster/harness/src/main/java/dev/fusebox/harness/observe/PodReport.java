@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a failed wait prints: how nodes and pods stand, and what Kubernetes warns of. */
+/** Describes nodes, pods and recent warnings, for the message of a wait that timed out. */
 public final class PodReport {
     private static final int NEWEST_WARNINGS = 12;
 

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one sample application has printed, as far as it could be read.
+ * The notifications in the log of one sample application.
  *
  * @param pod the pod's name
- * @param told its notices, in the order in which they were heard
+ * @param notices the notifications, in the order of receipt
  */
-public record SampleLog(String pod, List<LoggedNotice> told) {
+public record SampleLog(String pod, List<LoggedNotice> notices) {
     public SampleLog {
-        told = List.copyOf(told);
+        notices = List.copyOf(notices);
     }
 
     public static SampleLog read(String pod, String text) {
@@ -22,7 +22,7 @@ public record SampleLog(String pod, List<LoggedNotice> told) {
                 text.lines().map(LoggedNotice::read).flatMap(Optional::stream).toList());
     }
 
-    /** The same of lines that begin with the time at which the kubelet took them down: their own is of another host's monotonic clock. */
+    /** Reads a log with the kubelet's timestamps, which replace the monotonic times of another host. */
     public static SampleLog readStamped(String pod, String text, HostClock clock) {
         return new SampleLog(
                 pod,
@@ -30,13 +30,13 @@ public record SampleLog(String pod, List<LoggedNotice> told) {
                         .map(line -> line.split(" ", 2))
                         .filter(parts -> parts.length == 2)
                         .flatMap(parts -> LoggedNotice.read(parts[1]).stream()
-                                .map(told -> told.heard(clock.monotonic(Instant.parse(parts[0])))))
+                                .map(notice -> notice.heard(clock.monotonic(Instant.parse(parts[0])))))
                         .toList());
     }
 
     /** All notices of this event in this epoch. */
     public List<LoggedNotice> all(String event, String group, long epoch) {
-        return told.stream().filter(notice -> notice.is(event, group, epoch)).toList();
+        return notices.stream().filter(notice -> notice.is(event, group, epoch)).toList();
     }
 
     public Optional<LoggedNotice> first(String event, String group, long epoch) {

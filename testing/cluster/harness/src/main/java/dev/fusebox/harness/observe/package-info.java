@@ -1,7 +1,6 @@
 /**
- * What can be seen from the outside: lines that sample applications print, the group's status as a watcher receives it,
- * metrics of agents and API server. All times are {@code System.nanoTime()}; on the embedded cluster every process
- * reads the same monotonic clock, so that they compare directly.
+ * Observes a cluster from outside: the applications' logs, the group's status, and metrics. All times are {@code
+ * System.nanoTime()}. On the embedded cluster all processes share that clock, so times compare directly.
  */
 @NullMarked
 package dev.fusebox.harness.observe;

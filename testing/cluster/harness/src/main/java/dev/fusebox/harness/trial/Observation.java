@@ -4,9 +4,9 @@ import dev.fusebox.harness.observe.SampleLog;
 import java.util.List;
 
 /**
- * What came out of a trial, and the lines it was made of.
+ * The outcome of a trial, and the logs that it was computed from.
  *
- * @param logs of the survivors' applications, from shortly before the fault
+ * @param logs the logs of the surviving applications
  */
 public record Observation(Outcome outcome, List<SampleLog> logs) {
     public Observation {

@@ -26,9 +26,11 @@ public record Outcome(
         double ownStalls,
         long otherBurns) {
     /**
-     * @param pod its name
-     * @param notices how often its application was told of the burn
-     * @param millis from the fault to the first notice; empty if there was none
+     * One surviving application.
+     *
+     * @param pod the pod's name
+     * @param notices how often the application was notified of the burn
+     * @param millis the time from the fault to the first notice; empty if there was none
      */
     public record Survivor(String pod, int notices, OptionalLong millis) {}
 
@@ -36,11 +38,11 @@ public record Outcome(
         survivors = List.copyOf(survivors);
     }
 
-    public long told() {
+    public long notified() {
         return survivors.stream().filter(survivor -> survivor.notices() > 0).count();
     }
 
-    public boolean allToldOnce() {
+    public boolean allNotifiedOnce() {
         return !survivors.isEmpty() && survivors.stream().allMatch(survivor -> survivor.notices() == 1);
     }
 
@@ -59,7 +61,7 @@ public record Outcome(
     /** The line that ends a demo. */
     public String line() {
         Percentiles millis = Percentiles.of(millis());
-        return "demo: " + told() + " of " + survivors.size() + " survivors told"
+        return "demo: " + notified() + " of " + survivors.size() + " survivors told"
                 + (millis.isEmpty() ? "" : ", p50 " + millis.at(50) + " ms, last " + millis.last() + " ms")
                 + ", status " + (statusMillis.isPresent() ? statusMillis.getAsLong() + " ms" : "none");
     }

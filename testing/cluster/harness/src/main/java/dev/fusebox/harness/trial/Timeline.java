@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What happened after a fault, in the order of time. Not thread-safe. */
+/** The events after a fault, in chronological order. Not thread-safe. */
 public final class Timeline {
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -25,7 +25,7 @@ public final class Timeline {
         entries.add(new Entry(atNanos, text));
     }
 
-    /** The first suspicion and the first verdict that any application heard, and each application's notice of the burn. */
+    /** Adds the first suspicion, the first verdict, and each application's notice of the burn. */
     public void addNotices(List<SampleLog> logs, String group, long epoch) {
         addFirst(logs, group, epoch, LoggedNotice.SUSPECTED, "suspects");
         addFirst(logs, group, epoch, LoggedNotice.FAILED, "has the verdict about");

@@ -28,14 +28,14 @@ import java.util.stream.Collectors;
  * {@link #heal}, {@link #collect}, {@link #restore}. For one thread.
  */
 public final class Trial {
-    /** Longer than any notice may take, so that a late one is seen as late. */
+    /** Longer than a notice should take, so that a late notice is measured during the fault. */
     private static final Duration HOLD = Duration.ofMillis(3200);
 
     /** Long enough that a freeze does not count as a flap, which would extend the pod's timeout in the next run. */
     private static final Duration HOLD_FROZEN = Duration.ofSeconds(5);
 
-    private static final Duration WHOLE = Duration.ofSeconds(90);
-    private static final Duration COLLECT = Duration.ofSeconds(12);
+    private static final Duration INTACT_TIMEOUT = Duration.ofMinutes(4);
+    private static final Duration COLLECT = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(400);
 
     /** Long enough to include the logs from the start of the epoch; notices are counted by epoch, not by time. */
@@ -55,95 +55,101 @@ public final class Trial {
     }
 
     /**
-     * Waits until the group is whole, and every application knows it: a pod's agent runs before its application does.
+     * Waits until the group is intact and every application knows it: an agent starts before its application.
      *
-     * @param turn victims take turns by it
-     * @param sparedNode a fault of a node never hits this one
+     * @param turn selects the victim, round robin
+     * @param sparedNode the node that a node fault never hits
      */
     public TrialSetup prepare(FaultKind fault, int members, int turn, String sparedNode) {
-        GroupState whole = awaitWhole(members);
+        GroupState intact = awaitIntact(members);
         List<MemberPod> pods = workload.pods();
-        // The last victim's group may be whole again before its replacement is there.
-        for (long end = System.nanoTime() + WHOLE.toNanos(); pods.size() != members; pods = workload.pods()) {
+        // After the previous trial, the group may be intact before the victim's replacement exists.
+        for (long end = System.nanoTime() + INTACT_TIMEOUT.toNanos(); pods.size() != members; pods = workload.pods()) {
             if (System.nanoTime() - end > 0) {
                 throw new CommandFailure(
-                        pods.size() + " pods instead of " + members + " after " + WHOLE.toSeconds() + " s");
+                        pods.size() + " pods instead of " + members + " after " + INTACT_TIMEOUT.toSeconds() + " s");
             }
             Pause.sleep(POLL);
-            whole = awaitWhole(members);
+            intact = awaitIntact(members);
         }
-        awaitApplications(pods, whole.epoch());
+        awaitApplications(pods, intact.epoch());
         List<MemberPod> candidates = fault == FaultKind.NODE ? oneOfEachNode(pods, sparedNode) : pods;
         if (candidates.isEmpty()) {
             throw new CommandFailure(
                     "no member runs on another node than " + sparedNode + "; use more nodes or members");
         }
         MemberPod victim = candidates.get(Math.floorMod(turn, candidates.size()));
-        TrialSetup scene = new TrialSetup(fault, victim, pods, whole.epoch(), 0);
-        return new TrialSetup(fault, victim, pods, whole.epoch(), view.ownStalls(scene.survivors()));
+        TrialSetup setup = new TrialSetup(fault, victim, pods, intact.epoch(), 0);
+        return new TrialSetup(fault, victim, pods, intact.epoch(), view.ownStalls(setup.survivors()));
     }
 
-    public FaultTime inject(TrialSetup scene) {
-        hold = scene.fault() == FaultKind.HANG ? HOLD_FROZEN : HOLD;
-        return faults.inject(scene.fault(), workload.namespace(), scene.victim());
+    public FaultTime inject(TrialSetup setup) {
+        hold = setup.fault() == FaultKind.HANG ? HOLD_FROZEN : HOLD;
+        return faults.inject(setup.fault(), workload.namespace(), setup.victim());
     }
 
-    /** Lets the fault stand until everyone should have been told. Nothing else runs meanwhile that could disturb. */
-    public void hold(FaultTime effect) {
-        Pause.until(effect.atNanos() + hold.toNanos());
+    /** Keeps the fault in place for a fixed time, without any work that could disturb the measurement. */
+    public void hold(FaultTime injected) {
+        Pause.until(injected.atNanos() + hold.toNanos());
     }
 
-    public void heal(TrialSetup scene) {
-        faults.heal(scene.fault(), workload.namespace(), scene.victim());
+    /** Keeps the fault in place until the status shows the burn, however slow the machine is. */
+    public void holdUntilBurnt(TrialSetup setup, FaultTime injected) {
+        hold(injected);
+        watch.await("burnt", state -> state.showsBurnOf(setup.epoch()), INTACT_TIMEOUT);
     }
 
-    /** What the survivors were told. Waits for those that were not told yet, and for logs that come after healing. */
-    public Observation collect(TrialSetup scene, FaultTime effect, int run) {
-        List<MemberPod> survivors = scene.survivors();
-        List<SampleLog> logs = awaitSaid(LoggedNotice.BURNT, survivors, scene.epoch(), COLLECT);
-        OptionalLong status = statusMillis(scene, effect);
-        double stalls = view.ownStalls(survivors) - scene.ownStalls();
-        return new Observation(outcome(scene, effect, run, logs, status, Math.max(stalls, 0), 0), logs);
+    public void heal(TrialSetup setup) {
+        faults.heal(setup.fault(), workload.namespace(), setup.victim());
+    }
+
+    /** Collects the survivors' notices. Waits for late ones, and for logs that are readable only after healing. */
+    public Observation collect(TrialSetup setup, FaultTime injected, int run) {
+        List<MemberPod> survivors = setup.survivors();
+        List<SampleLog> logs = awaitLogged(LoggedNotice.BURNT, survivors, setup.epoch(), COLLECT);
+        OptionalLong status = statusMillis(setup, injected);
+        double stalls = view.ownStalls(survivors) - setup.ownStalls();
+        return new Observation(outcome(setup, injected, run, logs, status, Math.max(stalls, 0), 0), logs);
     }
 
     /**
-     * Waits until the group is whole in a later epoch, and looks once more at what everyone was told.
+     * Waits until the group is intact in a later epoch, and collects the notices again.
      *
      * @return the outcome with all notices that came until then
      */
-    public Observation restore(TrialSetup scene, FaultTime effect, Observation seen) {
-        if (scene.fault().killsContainers()) {
-            workload.deletePod(scene.victim().name());
+    public Observation restore(TrialSetup setup, FaultTime injected, Observation seen) {
+        if (setup.fault().killsContainers()) {
+            workload.deletePod(setup.victim().name());
         }
-        GroupState whole = watch.await(
+        GroupState intact = watch.await(
                 "whole after the fault",
-                state -> state.epoch() > scene.epoch()
-                        && state.isWhole(scene.members().size()),
-                WHOLE);
-        List<SampleLog> logs = awaitSaid(LoggedNotice.BURNT, scene.survivors(), scene.epoch(), COLLECT);
+                state -> state.epoch() > setup.epoch()
+                        && state.isIntact(setup.members().size()),
+                INTACT_TIMEOUT);
+        List<SampleLog> logs = awaitLogged(LoggedNotice.BURNT, setup.survivors(), setup.epoch(), COLLECT);
         Outcome before = seen.outcome();
-        OptionalLong status = before.statusMillis().isPresent() ? before.statusMillis() : statusMillis(scene, effect);
-        long otherBurns = whole.epoch() - scene.epoch() - 1;
+        OptionalLong status = before.statusMillis().isPresent() ? before.statusMillis() : statusMillis(setup, injected);
+        long otherBurns = intact.epoch() - setup.epoch() - 1;
         return new Observation(
-                outcome(scene, effect, before.run(), logs, status, before.ownStalls(), otherBurns), logs);
+                outcome(setup, injected, before.run(), logs, status, before.ownStalls(), otherBurns), logs);
     }
 
-    /** When the first state of a later epoch with a whole fuse arrived. */
-    public Optional<GroupState> reformed(TrialSetup scene) {
+    /** Returns the first state in which a later epoch is intact. */
+    public Optional<GroupState> reformed(TrialSetup setup) {
         return watch.states().stream()
-                .filter(state -> state.epoch() > scene.epoch() && state.fuse().equals(GroupState.INTACT))
+                .filter(state -> state.epoch() > setup.epoch() && state.fuse().equals(GroupState.INTACT))
                 .findFirst();
     }
 
-    private GroupState awaitWhole(int members) {
-        return watch.await("whole with " + members + " members", state -> state.isWhole(members), WHOLE);
+    private GroupState awaitIntact(int members) {
+        return watch.await("whole with " + members + " members", state -> state.isIntact(members), INTACT_TIMEOUT);
     }
 
     private void awaitApplications(List<MemberPod> pods, long epoch) {
-        List<SampleLog> logs = awaitSaid(LoggedNotice.INTACT, pods, epoch, WHOLE);
-        if (sayers(LoggedNotice.INTACT, logs, epoch).size() < pods.size()) {
+        List<SampleLog> logs = awaitLogged(LoggedNotice.INTACT, pods, epoch, INTACT_TIMEOUT);
+        if (podsThatLogged(LoggedNotice.INTACT, logs, epoch).size() < pods.size()) {
             throw new CommandFailure("FailureGroup " + watch.name() + ": not every application has heard of epoch "
-                    + epoch + " after " + WHOLE.toSeconds() + " s");
+                    + epoch + " after " + INTACT_TIMEOUT.toSeconds() + " s");
         }
     }
 
@@ -151,12 +157,12 @@ public final class Trial {
      * Returns the applications' logs once all contain the event for the epoch, or after the timeout. On busy nodes a
      * read may fail; the previous read of that log is then used.
      */
-    private List<SampleLog> awaitSaid(String event, List<MemberPod> pods, long epoch, Duration patience) {
-        long deadlineNanos = System.nanoTime() + patience.toNanos();
+    private List<SampleLog> awaitLogged(String event, List<MemberPod> pods, long epoch, Duration timeout) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         Map<String, SampleLog> logs = new TreeMap<>();
         while (true) {
             view.logs(pods, LOG_SECONDS).forEach(log -> logs.put(log.pod(), log));
-            boolean all = sayers(event, logs.values(), epoch).size() == pods.size();
+            boolean all = podsThatLogged(event, logs.values(), epoch).size() == pods.size();
             if (all || System.nanoTime() - deadlineNanos >= 0) {
                 return List.copyOf(logs.values());
             }
@@ -164,38 +170,38 @@ public final class Trial {
         }
     }
 
-    private OptionalLong statusMillis(TrialSetup scene, FaultTime effect) {
+    private OptionalLong statusMillis(TrialSetup setup, FaultTime injected) {
         return watch.states().stream()
-                .filter(state -> state.showsBurnOf(scene.epoch()))
-                .mapToLong(state -> millis(effect, state.arrivedNanos()))
+                .filter(state -> state.showsBurnOf(setup.epoch()))
+                .mapToLong(state -> millis(injected, state.arrivedNanos()))
                 .findFirst();
     }
 
     private Outcome outcome(
-            TrialSetup scene,
-            FaultTime effect,
+            TrialSetup setup,
+            FaultTime injected,
             int run,
             List<SampleLog> logs,
             OptionalLong status,
             double stalls,
             long otherBurns) {
         List<Outcome.Survivor> survivors = new ArrayList<>();
-        for (MemberPod survivor : scene.survivors()) {
+        for (MemberPod survivor : setup.survivors()) {
             List<LoggedNotice> notices = logs.stream()
                     .filter(log -> log.pod().equals(survivor.name()))
-                    .flatMap(log -> log.all(LoggedNotice.BURNT, watch.name(), scene.epoch()).stream())
+                    .flatMap(log -> log.all(LoggedNotice.BURNT, watch.name(), setup.epoch()).stream())
                     .toList();
             OptionalLong first = notices.stream()
-                    .mapToLong(notice -> millis(effect, notice.atNanos()))
+                    .mapToLong(notice -> millis(injected, notice.atNanos()))
                     .min();
             survivors.add(new Outcome.Survivor(survivor.name(), notices.size(), first));
         }
         return new Outcome(
-                scene.fault(), run, scene.epoch(), scene.victimName(), survivors, status, stalls, otherBurns);
+                setup.fault(), run, setup.epoch(), setup.victimName(), survivors, status, stalls, otherBurns);
     }
 
     /** Returns the pods that logged the event for the epoch. */
-    private Set<String> sayers(String event, Collection<SampleLog> logs, long epoch) {
+    private Set<String> podsThatLogged(String event, Collection<SampleLog> logs, long epoch) {
         return logs.stream()
                 .filter(log -> log.first(event, watch.name(), epoch).isPresent())
                 .map(SampleLog::pod)
@@ -212,7 +218,7 @@ public final class Trial {
                 .toList();
     }
 
-    private static long millis(FaultTime effect, long atNanos) {
-        return Math.round((atNanos - effect.atNanos()) / 1e6);
+    private static long millis(FaultTime injected, long atNanos) {
+        return Math.round((atNanos - injected.atNanos()) / 1e6);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * One trial: a group that is whole, one fault, what every application was told and when, and the group whole again.
- * Demo and tests share it, so that they measure alike.
+ * One trial: a fault in an intact group, the notices that each application gets, and the recovery. The demo and the
+ * tests share this code, so that they measure alike.
  */
 @NullMarked
 package dev.fusebox.harness.trial;

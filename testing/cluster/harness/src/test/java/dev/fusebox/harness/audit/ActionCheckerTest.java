@@ -11,74 +11,74 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** node1 is lost from 100 to 200, node2 is a person's from 100 to 200, and namespace b has no group in that time. */
+/** From second 100 to 200, node1 is lost, an administrator has cordoned node2, and namespace b has no group. */
 class ActionCheckerTest {
     private static final History HISTORY = new History(span("node1"), span("node2"), span("b"));
 
-    static Stream<Arguments> deeds() {
+    static Stream<Arguments> actions() {
         return Stream.of(
-                Arguments.of("a pod of a lost node", pod(150, "a", "node1"), List.of()),
-                Arguments.of("the same, on its way as power came back", pod(201, "a", "node1"), List.of()),
-                Arguments.of("later", pod(203, "a", "node1"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
-                Arguments.of("before", pod(99, "a", "node1"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
+                Arguments.of("pod of a lost node is evicted", pod(150, "a", "node1"), List.of()),
+                Arguments.of("eviction is in flight when the node returns", pod(201, "a", "node1"), List.of()),
+                Arguments.of("pod is evicted after its node returned", pod(203, "a", "node1"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
+                Arguments.of("pod is evicted before its node is lost", pod(99, "a", "node1"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
                 Arguments.of(
-                        "of a node that is drained", pod(150, "a", "node2"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
+                        "pod of a drained node is evicted", pod(150, "a", "node2"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
                 Arguments.of(
-                        "of a group that is gone", pod(150, "b", "node1"), List.of(ActionRule.NOT_FOR_A_GROUP_THAT_IS_GONE)),
-                Arguments.of("of a group that has just gone", pod(101, "b", "node1"), List.of()),
+                        "pod of a deleted group is evicted", pod(150, "b", "node1"), List.of(ActionRule.NOT_FOR_A_GROUP_THAT_IS_GONE)),
+                Arguments.of("eviction is in flight when the group is deleted", pod(101, "b", "node1"), List.of()),
                 Arguments.of("a lost node is cordoned", node(150, "node1", true, false), List.of()),
-                Arguments.of("one that is well", node(150, "node3", true, false), List.of(ActionRule.LOST_NODES_ONLY)),
-                Arguments.of("released when it is back", node(250, "node1", false, true), List.of()),
-                Arguments.of("released before", node(150, "node1", false, true), List.of(ActionRule.NOT_BEFORE_IT_IS_BACK)),
+                Arguments.of("healthy node is cordoned", node(150, "node3", true, false), List.of(ActionRule.LOST_NODES_ONLY)),
+                Arguments.of("node is released after it returned", node(250, "node1", false, true), List.of()),
+                Arguments.of("node is released while it is lost", node(150, "node1", false, true), List.of(ActionRule.NOT_BEFORE_IT_IS_BACK)),
                 Arguments.of(
-                        "made schedulable under a person's hands",
+                        "administrator's cordon is removed",
                         node(150, "node2", false, true),
-                        List.of(ActionRule.NOT_FROM_A_PERSON)),
-                Arguments.of("our taint alone taken off there", node(150, "node2", false, false), List.of()),
+                        List.of(ActionRule.KEEPS_ADMINISTRATORS_CORDON)),
+                Arguments.of("only the taint is removed from a drained node", node(150, "node2", false, false), List.of()),
                 Arguments.of(
-                        "a Secret",
+                        "Secret is created",
                         new OperatorAction.Other(at(150), "create secrets x"),
                         List.of(ActionRule.PODS_AND_NODES_ONLY)));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("deeds")
-    void findsTheRulesThatADeedBreaks(String name, OperatorAction deed, List<ActionRule> broken) {
-        assertThat(new ActionChecker().judge(List.of(deed), HISTORY, name))
+    void checkerReportsExactlyTheRulesThatAnActionBreaks(String name, OperatorAction action, List<ActionRule> broken) {
+        assertThat(new ActionChecker().check(List.of(action), HISTORY, name))
                 .extracting(Violation::text)
                 .containsExactlyElementsOf(broken.stream()
-                        .map(rule -> deed.at() + " " + deed.text() + ": " + rule.breach())
+                        .map(rule -> action.at() + " " + action.text() + ": " + rule.description())
                         .toList());
     }
 
     @Test
-    void nothingIsDoneTwiceToTheSameObject() {
-        ActionChecker judge = new ActionChecker();
+    void repeatingAnActionOnTheSameObjectIsAViolation() {
+        ActionChecker checker = new ActionChecker();
         List<OperatorAction> once = List.of(node(110, "node1", true, false), pod(120, "a", "node1"));
 
-        assertThat(judge.judge(once, HISTORY, "")).isEmpty();
+        assertThat(checker.check(once, HISTORY, "")).isEmpty();
 
-        assertThat(judge.judge(List.of(pod(130, "a", "node1")), HISTORY, "")).hasSize(1);
-        assertThat(judge.judge(List.of(node(140, "node1", true, false)), HISTORY, ""))
+        assertThat(checker.check(List.of(pod(130, "a", "node1")), HISTORY, "")).hasSize(1);
+        assertThat(checker.check(List.of(node(140, "node1", true, false)), HISTORY, ""))
                 .hasSize(1);
-        assertThat(judge.judge(List.of(node(230, "node1", false, true)), HISTORY, ""))
+        assertThat(checker.check(List.of(node(230, "node1", false, true)), HISTORY, ""))
                 .isEmpty();
     }
 
     @Test
-    void aRestartedPodMayBeRepairedAgainOnlyForANewFailure() {
+    void restartedPodMayBeRepairedAgainOnlyAfterANewFailure() {
         History twice = new History(
                 List.of(new Span("uid of x", at(10), at(50)), new Span("node1", at(100), at(200))),
                 List.of(),
                 List.of());
 
-        assertThat(new ActionChecker().judge(List.of(restart(20), pod(150, "a", "node1")), twice, ""))
+        assertThat(new ActionChecker().check(List.of(restart(20), pod(150, "a", "node1")), twice, ""))
                 .isEmpty();
-        assertThat(new ActionChecker().judge(List.of(restart(20), restart(30)), twice, ""))
+        assertThat(new ActionChecker().check(List.of(restart(20), restart(30)), twice, ""))
                 .hasSize(1);
-        assertThat(new ActionChecker().judge(List.of(restart(110), pod(150, "a", "node1")), twice, ""))
+        assertThat(new ActionChecker().check(List.of(restart(110), pod(150, "a", "node1")), twice, ""))
                 .hasSize(1);
-        assertThat(new ActionChecker().judge(List.of(pod(20, "a", "node1"), pod(150, "a", "node1")), twice, ""))
+        assertThat(new ActionChecker().check(List.of(pod(20, "a", "node1"), pod(150, "a", "node1")), twice, ""))
                 .hasSize(1);
     }
 

@@ -24,7 +24,7 @@ class AuditLogTest {
     private Path folder;
 
     @Test
-    void readsWholeLinesOnceFromTheEndThatItFoundFirst() throws IOException {
+    void auditLogReturnsEachNewlyAppendedCompleteLineOnce() throws IOException {
         Path file = Files.writeString(folder.resolve("audit.log"), "what was before\n");
         AuditLog log = new AuditLog(file);
         assertThat(log.next()).isEmpty();
@@ -39,8 +39,8 @@ class AuditLogTest {
     }
 
     @Test
-    void saysWhatWasDoneToWhom() throws IOException {
-        assertThat(deeds(
+    void auditEventsBecomeActionsThatNameTheirPodOrNode() throws IOException {
+        assertThat(actions(
                         EVICTION,
                         event("delete", "pods", "", 200, "{'preconditions': {'uid': 'u2'}}", "{}"),
                         event(
@@ -62,8 +62,8 @@ class AuditLogTest {
     }
 
     @Test
-    void leavesOutWhatWasRefusedOnlyAskedOrItsOwn() throws IOException {
-        assertThat(deeds(
+    void refusedDryRunAndBookkeepingRequestsAreNoActions() throws IOException {
+        assertThat(actions(
                         event("create", "pods", "eviction", 429, "{}", "{}"),
                         event("create", "pods", "eviction", 201, "{'deleteOptions': {'dryRun': ['All']}}", "{}"),
                         event("create", "selfsubjectaccessreviews", "", 201, "{}", "{}"),
@@ -72,12 +72,12 @@ class AuditLogTest {
                 .isEmpty();
     }
 
-    private List<String> deeds(String... events) throws IOException {
+    private List<String> actions(String... events) throws IOException {
         Path file = Files.writeString(folder.resolve("audit.log"), "");
         AuditLog log = new AuditLog(file);
         append(file, String.join("\n", events) + "\n");
         return log.next().stream()
-                .map(request -> request.deed(uid -> "node of " + uid))
+                .map(request -> request.action(uid -> "node of " + uid))
                 .flatMap(Optional::stream)
                 .map(OperatorAction::text)
                 .toList();

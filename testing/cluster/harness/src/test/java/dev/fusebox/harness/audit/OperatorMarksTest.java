@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class OperatorMarksTest {
     @Test
-    void onlyWhatTheOperatorPutsThereCounts() throws JsonProcessingException {
+    void onlyTheOperatorsAnnotationsFinalizersAndTaintsAreListed() throws JsonProcessingException {
         assertThat(OperatorMarks.on(new ObjectMapper().readTree("""
                         {"metadata": {
                           "annotations": {"fusebox.dev/cordoned-by": "a/b/1", "fusebox.dev/resume": "1", "example.org/note": "x"},
@@ -21,7 +21,7 @@ class OperatorMarksTest {
     }
 
     @Test
-    void anObjectWithoutAnyHasNone() throws JsonProcessingException {
+    void objectWithEmptyMetadataHasNoOperatorMarks() throws JsonProcessingException {
         assertThat(OperatorMarks.on(new ObjectMapper().readTree("{\"metadata\": {}}"))).isEmpty();
     }
 }

@@ -1,4 +1,4 @@
-/** Words of commands. */
+/** Tests of fault kinds and targets. */
 @NullMarked
 package dev.fusebox.harness.cluster;
 

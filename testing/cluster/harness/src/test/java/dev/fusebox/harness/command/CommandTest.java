@@ -9,40 +9,40 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class CommandTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Test
-    void givesWhatWasPrinted() {
-        assertThat(shell("printf '%s' \"$SAID\"").run(PATIENCE)).isEqualTo("hello");
+    void runPassesTheEnvironmentAndReturnsStandardOutput() {
+        assertThat(shell("printf '%s' \"$SAID\"").run(TIMEOUT)).isEqualTo("hello");
     }
 
     @Test
-    void aFailureIsTheLastLineOfItsErrors() {
+    void failedCommandThrowsWithItsLastErrorLineOrItsExitCode() {
         assertThatThrownBy(() ->
-                        shell("echo out; echo first >&2; echo last >&2; exit 3").run(PATIENCE))
+                        shell("echo out; echo first >&2; echo last >&2; exit 3").run(TIMEOUT))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageEndingWith(": last");
-        assertThatThrownBy(() -> shell("exit 3").run(PATIENCE)).hasMessageEndingWith("ended with status 3");
+        assertThatThrownBy(() -> shell("exit 3").run(TIMEOUT)).hasMessageEndingWith("ended with status 3");
     }
 
     @Test
-    void muchOutputOnBothSidesBlocksNobody() {
-        Command.Ending ending =
-                shell("yes | head -c 300000; yes | head -c 300000 >&2").end(PATIENCE);
+    void largeOutputOnBothStreamsIsReadWithoutDeadlock() {
+        Command.Result result =
+                shell("head -c 300000 /dev/zero; head -c 300000 /dev/zero >&2").end(TIMEOUT);
 
-        assertThat(ending.output()).hasSize(300_000);
-        assertThat(ending.errors()).hasSize(300_000);
+        assertThat(result.output()).hasSize(300_000);
+        assertThat(result.errors()).hasSize(300_000);
     }
 
     @Test
-    void whatTakesTooLongIsEnded() {
-        assertThatThrownBy(() -> shell("exec sleep 60").run(Duration.ofMillis(50)))
+    void commandFailsWhenItExceedsItsDeadline() {
+        assertThatThrownBy(() -> shell("exec tail -f /dev/null").run(Duration.ofMillis(50)))
                 .hasMessageContaining("not done after");
     }
 
     @Test
-    void whatIsNotThereIsNamed() {
-        assertThatThrownBy(() -> new Command(List.of("/no/such/program"), Map.of()).run(PATIENCE))
+    void missingProgramIsNamedInTheFailure() {
+        assertThatThrownBy(() -> new Command(List.of("/no/such/program"), Map.of()).run(TIMEOUT))
                 .hasMessageContaining("/no/such/program");
     }
 

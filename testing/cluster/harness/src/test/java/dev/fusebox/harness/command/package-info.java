@@ -1,4 +1,4 @@
-/** Programs and their ends. */
+/** Tests of external commands. */
 @NullMarked
 package dev.fusebox.harness.command;
 

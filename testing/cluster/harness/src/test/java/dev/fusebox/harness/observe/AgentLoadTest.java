@@ -26,14 +26,14 @@ class AgentLoadTest {
     }
 
     @Test
-    void countsTheWorstThreadOfEachAgentTheProtocolsAndWhatAllOfThemRan() throws IOException {
+    void agentLoadReportsWorstThreadWaitLoopWaitAndCpuUsageOfItsNamespace() throws IOException {
         agent(7, "trainers");
         agent(9, "others");
         for (int second = 0; second < 3; second++) {
             thread(7, "C1 CompilerThre", 10 * second, 40 * second);
             thread(7, "fusebox-loop-1-", 10 * second, 5 * second);
             thread(9, "fusebox-loop-1-", 500 * second, 500 * second);
-            load.look(TimeUnit.SECONDS.toNanos(second));
+            load.sample(TimeUnit.SECONDS.toNanos(second));
         }
 
         assertThat(load.worstMillis().sorted()).containsExactly(40, 40);
@@ -42,12 +42,12 @@ class AgentLoadTest {
     }
 
     @Test
-    void aLookThatCameLateIsNoLongerSecond() throws IOException {
+    void cpuWaitIsScaledToOneSecondWhenASampleIsLate() throws IOException {
         agent(7, "trainers");
         thread(7, "any", 0, 0);
-        load.look(0);
+        load.sample(0);
         thread(7, "any", 0, 900);
-        load.look(TimeUnit.SECONDS.toNanos(3));
+        load.sample(TimeUnit.SECONDS.toNanos(3));
 
         assertThat(load.worstMillis().sorted()).containsExactly(300);
     }

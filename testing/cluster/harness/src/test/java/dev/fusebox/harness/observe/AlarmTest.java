@@ -10,7 +10,7 @@ class AlarmTest {
 
     private static List<String> lines(List<SampleLog> logs) {
         return Alarm.between(SECOND, 100 * SECOND, logs).stream()
-                .map(trouble -> trouble.line(0).strip())
+                .map(alarm -> alarm.line(0).strip())
                 .toList();
     }
 
@@ -19,7 +19,7 @@ class AlarmTest {
     }
 
     @Test
-    void aBurnIsOneHoweverManyHearOfIt() {
+    void noticesOfOneBurnInSeveralLogsBecomeOneAlarm() {
         assertThat(lines(List.of(
                         log(
                                 "a",
@@ -34,7 +34,7 @@ class AlarmTest {
     }
 
     @Test
-    void aSuspicionThatComesBackIsAnother() {
+    void suspicionRepeatedSecondsLaterIsASeparateAlarm() {
         assertThat(lines(List.of(
                         log(
                                 "a",
@@ -47,7 +47,7 @@ class AlarmTest {
     }
 
     @Test
-    void goodNewsAndWhatCameBeforeOrAfterDoNotCount() {
+    void intactNoticesAndNoticesOutsideTheWindowAreNoAlarms() {
         assertThat(lines(List.of(log(
                         "a",
                         "told member-failed 900000000 ns/g 7 member=c",

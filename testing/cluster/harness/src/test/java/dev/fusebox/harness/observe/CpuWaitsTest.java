@@ -29,12 +29,12 @@ class CpuWaitsTest {
     }
 
     @Test
-    void whatAThreadWaitedBetweenTwoLooksCountsForItsPod() throws IOException {
+    void cpuWaitBetweenTwoSamplesIsAttributedToTheAgentsPod() throws IOException {
         agent(7, "trainers", "a");
         thread(7, 8, "fusebox-loop-1-", 40);
-        waits.look(FIRST);
+        waits.sample(FIRST);
         thread(7, 8, "fusebox-loop-1-", 40 + 30);
-        waits.look(SECOND);
+        waits.sample(SECOND);
 
         assertThat(waits.worst("trainers", 0, SECOND))
                 .contains(new CpuWaits.Starved("a", Duration.ofMillis(30).toNanos()));
@@ -43,14 +43,14 @@ class CpuWaitsTest {
     }
 
     @Test
-    void theWorstIsWhoWaitedLongestOverAllItsThreads() throws IOException {
+    void worstPodIsTheOneWithTheLongestTotalCpuWait() throws IOException {
         agent(7, "trainers", "a");
         agent(9, "trainers", "b");
         for (int waited : new int[] {0, 30}) {
             thread(7, 8, "fusebox-loop-1-", waited);
             thread(9, 10, "fusebox-loop-1-", waited / 2);
             thread(9, 11, "VM Thread", waited);
-            waits.look(SECOND);
+            waits.sample(SECOND);
         }
 
         assertThat(waits.worst("trainers", 0, SECOND).map(CpuWaits.Starved::pod))
@@ -58,14 +58,14 @@ class CpuWaitsTest {
     }
 
     @Test
-    void otherThreadsOtherProcessesAndShortWaitsDoNotCount() throws IOException {
+    void cpuWaitsIgnoreOtherThreadsOtherProcessesAndShortWaits() throws IOException {
         agent(7, "trainers", "a");
         Files.createDirectories(processes.resolve("12/task"));
         for (int waited : new int[] {0, 9}) {
             thread(7, 8, "fusebox-loop-1-", waited);
             thread(7, 9, "C1 CompilerThre", 100 * waited);
             thread(12, 13, "fusebox-loop-1-", 100 * waited);
-            waits.look(SECOND);
+            waits.sample(SECOND);
         }
 
         assertThat(waits.worst("trainers", 0, SECOND)).isEmpty();

@@ -8,30 +8,30 @@ import org.junit.jupiter.api.Test;
 
 class GroupStateTest {
     @Test
-    void readsAStatus() throws JsonProcessingException {
+    void epochConditionsAndMemberCountAreParsedFromTheStatus() throws JsonProcessingException {
         GroupState state = state(7, "Intact", "True", 6, 6);
 
         assertThat(state.epoch()).isEqualTo(7);
         assertThat(state.condition("FuseIntact").reason()).isEqualTo("Because");
-        assertThat(state.isWhole(6)).isTrue();
-        assertThat(state.isWhole(5)).isFalse();
+        assertThat(state.isIntact(6)).isTrue();
+        assertThat(state.isIntact(5)).isFalse();
     }
 
     @Test
-    void aGroupWithoutAStatusIsNotWholeAndNotBurnt() throws JsonProcessingException {
+    void groupWithoutStatusIsNeitherIntactNorBurnt() throws JsonProcessingException {
         GroupState state = GroupState.of(new ObjectMapper().readTree("{\"metadata\":{\"name\":\"x\"}}"), 1);
 
-        assertThat(state.isWhole(0)).isFalse();
+        assertThat(state.isIntact(0)).isFalse();
         assertThat(state.showsBurnOf(1)).isFalse();
     }
 
     @Test
-    void aMemberMissingIsNotWhole() throws JsonProcessingException {
-        assertThat(state(7, "Intact", "True", 6, 5).isWhole(6)).isFalse();
+    void groupWithAnUnhealthyMemberIsNotIntact() throws JsonProcessingException {
+        assertThat(state(7, "Intact", "True", 6, 5).isIntact(6)).isFalse();
     }
 
     @Test
-    void aBurnShowsAsFuseAsConditionOrAsALaterEpoch() throws JsonProcessingException {
+    void burnIsRecognisedFromTheFuseTheConditionOrALaterEpoch() throws JsonProcessingException {
         assertThat(state(7, "Burnt", "Unknown", 6, 5).showsBurnOf(7)).isTrue();
         assertThat(state(7, "Intact", "False", 6, 5).showsBurnOf(7)).isTrue();
         assertThat(state(8, "Forming", "False", 6, 5).showsBurnOf(7)).isTrue();

@@ -17,12 +17,12 @@ class MetricsTest {
             """);
 
     @Test
-    void readsASeriesWithoutLabelsAndNoneThatStartsAlike() {
+    void sumIgnoresMetricsThatOnlyShareTheNamesPrefix() {
         assertThat(SCRAPE.sum("fusebox_own_stalls_total", Map.of())).isEqualTo(3);
     }
 
     @Test
-    void sumsTheSeriesWhoseLabelsFit() {
+    void sumAddsOnlySeriesWithMatchingLabels() {
         assertThat(SCRAPE.sum("apiserver_request_total", Map.of("group", "fusebox.dev", "verb", "PATCH")))
                 .isEqualTo(5);
         assertThat(SCRAPE.sum("apiserver_request_total", Map.of("resource", "pods")))
@@ -30,7 +30,7 @@ class MetricsTest {
     }
 
     @Test
-    void nothingIsZero() {
+    void sumIsZeroWhenNoSeriesMatches() {
         assertThat(SCRAPE.sum("absent_total", Map.of())).isZero();
         assertThat(SCRAPE.sum("apiserver_request_total", Map.of("verb", "PUT"))).isZero();
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class PercentilesTest {
     @Test
-    void areValuesThatWereMeasured() {
+    void percentileIsTheNearestRankWithoutInterpolation() {
         Percentiles values = Percentiles.of(List.of(50L, 10L, 30L, 20L, 40L));
 
         assertThat(values.at(1)).isEqualTo(10);
@@ -18,12 +18,12 @@ class PercentilesTest {
     }
 
     @Test
-    void theMiddleOfAnEvenNumberIsTheLowerOne() {
+    void medianOfAnEvenCountIsTheLowerMiddleValue() {
         assertThat(Percentiles.of(List.of(4L, 1L, 3L, 2L)).at(50)).isEqualTo(2);
     }
 
     @Test
-    void nothingHasNone() {
+    void percentileOfNoValuesThrows() {
         assertThat(Percentiles.of(List.of()).isEmpty()).isTrue();
         assertThatThrownBy(() -> Percentiles.of(List.of()).last()).isInstanceOf(IllegalStateException.class);
     }

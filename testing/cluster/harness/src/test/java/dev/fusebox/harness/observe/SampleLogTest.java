@@ -11,7 +11,7 @@ class SampleLogTest {
     private static final String GROUP = "fusebox-demo/trainer";
 
     @Test
-    void keepsNoticesAndPassesOverWhatElseAnApplicationPrints() {
+    void logKeepsNoticesAndSkipsOtherLines() {
         SampleLog log = SampleLog.read("a", """
                 progress 100 0
                 agent events open 101
@@ -20,7 +20,7 @@ class SampleLogTest {
                 told fuse-intact 300 fusebox-demo/trainer 4
                 """);
 
-        assertThat(log.told()).extracting(LoggedNotice::event).containsExactly("snapshot", "fuse-burnt", "fuse-intact");
+        assertThat(log.notices()).extracting(LoggedNotice::event).containsExactly("snapshot", "fuse-burnt", "fuse-intact");
         assertThat(log.all(LoggedNotice.BURNT, GROUP, 3)).singleElement().satisfies(burn -> {
             assertThat(burn.atNanos()).isEqualTo(200);
             assertThat(burn.detail()).containsEntry("verdict", "Unreachable").containsEntry("subjects", "b");
@@ -28,7 +28,7 @@ class SampleLogTest {
     }
 
     @Test
-    void onOtherHostsTheKubeletsTimeCounts() {
+    void noticeFromAnotherHostTakesItsTimeFromTheKubeletsTimestamp() {
         HostClock clock = new HostClock(1_000_000_000_000L);
 
         SampleLog log =
@@ -39,7 +39,7 @@ class SampleLogTest {
     }
 
     @Test
-    void aNoticeToldTwiceIsSeenTwice() {
+    void duplicateNoticesInALogAreBothKept() {
         SampleLog log = SampleLog.read("a", "told fuse-burnt 1 g 3\ntold fuse-burnt 2 g 3\ntold fuse-burnt 3 g 4\n");
 
         assertThat(log.all(LoggedNotice.BURNT, "g", 3)).hasSize(2);
@@ -48,7 +48,7 @@ class SampleLogTest {
     }
 
     @Test
-    void anotherGroupOrEpochIsAnotherMatter() {
+    void noticesOfAnotherGroupOrEpochDoNotMatch() {
         SampleLog log = SampleLog.read("a", "told fuse-burnt 1 other 3\ntold fuse-burnt 2 g 2\n");
 
         assertThat(log.all(LoggedNotice.BURNT, "g", 3)).isEmpty();
@@ -64,7 +64,7 @@ class SampleLogTest {
                 "told fuse-burnt soon g 3",
                 "tolds a 1 g 3"
             })
-    void halfALineIsNoNotice(String line) {
+    void truncatedOrMalformedLineIsNotParsedAsANotice(String line) {
         assertThat(LoggedNotice.read(line)).isEmpty();
     }
 }

@@ -1,4 +1,4 @@
-/** What is read from lines, statuses and metrics. */
+/** Tests of the readers of logs, statuses and metrics. */
 @NullMarked
 package dev.fusebox.harness.observe;
 

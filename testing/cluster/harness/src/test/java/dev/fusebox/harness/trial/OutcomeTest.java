@@ -9,36 +9,36 @@ import org.junit.jupiter.api.Test;
 
 class OutcomeTest {
     @Test
-    void theLastLineIsTheContractsOne() {
+    void summaryLineGivesNotifiedSurvivorsAndLatenciesInThePublicFormat() {
         Outcome outcome =
-                outcome(OptionalLong.of(910), told(1, 600), told(1, 612), told(1, 611), told(1, 880), told(1, 700));
+                outcome(OptionalLong.of(910), notified(1, 600), notified(1, 612), notified(1, 611), notified(1, 880), notified(1, 700));
 
         assertThat(outcome.line()).isEqualTo("demo: 5 of 5 survivors told, p50 612 ms, last 880 ms, status 910 ms");
-        assertThat(outcome.allToldOnce()).isTrue();
+        assertThat(outcome.allNotifiedOnce()).isTrue();
     }
 
     @Test
-    void aSurvivorWhoWasNotToldIsCounted() {
+    void survivorWithoutANoticeShowsInTheSummaryAndFailsTheRun() {
         Outcome outcome =
-                outcome(OptionalLong.empty(), told(1, 600), new Outcome.Survivor("deaf", 0, OptionalLong.empty()));
+                outcome(OptionalLong.empty(), notified(1, 600), new Outcome.Survivor("deaf", 0, OptionalLong.empty()));
 
         assertThat(outcome.line()).isEqualTo("demo: 1 of 2 survivors told, p50 600 ms, last 600 ms, status none");
-        assertThat(outcome.allToldOnce()).isFalse();
+        assertThat(outcome.allNotifiedOnce()).isFalse();
     }
 
     @Test
-    void toldTwiceIsNotOnce() {
-        assertThat(outcome(OptionalLong.of(1), told(1, 600), told(2, 600)).allToldOnce())
+    void runFailsWhenASurvivorIsNotifiedTwice() {
+        assertThat(outcome(OptionalLong.of(1), notified(1, 600), notified(2, 600)).allNotifiedOnce())
                 .isFalse();
     }
 
     @Test
-    void nobodyToldIsNoSuccess() {
-        assertThat(outcome(OptionalLong.empty()).allToldOnce()).isFalse();
+    void runWithoutSurvivorsFails() {
+        assertThat(outcome(OptionalLong.empty()).allNotifiedOnce()).isFalse();
         assertThat(outcome(OptionalLong.empty()).line()).isEqualTo("demo: 0 of 0 survivors told, status none");
     }
 
-    private static Outcome.Survivor told(int notices, long millis) {
+    private static Outcome.Survivor notified(int notices, long millis) {
         return new Outcome.Survivor("pod", notices, OptionalLong.of(millis));
     }
 

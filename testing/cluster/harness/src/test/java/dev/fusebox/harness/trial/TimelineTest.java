@@ -10,7 +10,7 @@ class TimelineTest {
     private static final long FAULT = 1_000_000_000L;
 
     @Test
-    void tellsInTheOrderOfTimeWhatApplicationsHeard() {
+    void timelineListsFirstSuspicionVerdictAndBurnsChronologically() {
         Timeline timeline = new Timeline(FAULT);
         timeline.add(FAULT + 910_000_000L, "status: FuseIntact False");
         timeline.add(FAULT, "fault");

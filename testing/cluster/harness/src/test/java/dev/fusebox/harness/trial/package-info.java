@@ -1,4 +1,4 @@
-/** What a trial says of itself. */
+/** Tests of a trial's output. */
 @NullMarked
 package dev.fusebox.harness.trial;
 
