@@ -22,11 +22,11 @@ class NodeState:
     reported: float
 
 
-def get(path: str) -> tuple[int, str]:
+def get(path: str, address: str = HOST_ADDRESS, port: int = 6443) -> tuple[int, str]:
     """Status and body; status 0 when nothing answers."""
     context = ssl.create_default_context(cafile=str(PKI / "ca.crt"))
     context.load_cert_chain(PKI / "admin.crt", PKI / "admin.key")
-    connection = http.client.HTTPSConnection(HOST_ADDRESS, 6443, timeout=SECONDS, context=context)
+    connection = http.client.HTTPSConnection(address, port, timeout=SECONDS, context=context)
     try:
         connection.request("GET", path)
         response = connection.getresponse()

@@ -1,4 +1,4 @@
-"""etcd, API server, controller manager and scheduler: processes on the host, bound to the bridge's address or to loopback."""
+"""etcd, API server, controller manager and scheduler: host processes, on the bridge's address or on loopback."""
 
 import json
 from pathlib import Path
@@ -11,7 +11,7 @@ _ETCD_CLIENT = f"http://{ETCD_ADDRESS}:2379"
 _ETCD_PEER = f"http://{ETCD_ADDRESS}:2380"
 API_START_SECONDS = 90
 
-# All that the operator changes, with what it asked for and what came of it; not its Leases, events and statuses, which are many.
+# Logs the operator's writes with request and response, except its frequent Leases, events and statuses.
 _AUDIT_POLICY = {
     "apiVersion": "audit.k8s.io/v1",
     "kind": "Policy",
@@ -36,16 +36,40 @@ _AUDIT_POLICY = {
 }
 
 
+def etcd_arguments(client_url: str, peer_url: str) -> list[str]:
+    return [
+        f"--data-dir={STATE}/etcd",
+        f"--listen-client-urls={client_url}",
+        f"--advertise-client-urls={client_url}",
+        f"--listen-peer-urls={peer_url}",
+        f"--initial-advertise-peer-urls={peer_url}",
+        f"--initial-cluster=default={peer_url}",
+        "--unsafe-no-fsync",  # the data dies with the cluster anyway
+    ]
+
+
+def api_server_arguments(etcd_url: str, address: str) -> list[str]:
+    """The arguments that an API server needs with or without nodes."""
+    return [
+        f"--etcd-servers={etcd_url}",
+        f"--bind-address={address}",
+        f"--advertise-address={address}",
+        f"--service-cluster-ip-range={SERVICE_NETWORK}",
+        f"--tls-cert-file={PKI}/apiserver.crt",
+        f"--tls-private-key-file={PKI}/apiserver.key",
+        f"--client-ca-file={PKI}/ca.crt",
+        f"--service-account-key-file={PKI}/service-account.pub",
+        f"--service-account-signing-key-file={PKI}/service-account.key",
+        "--service-account-issuer=https://kubernetes.default.svc",
+        "--authorization-mode=Node,RBAC",
+        "--allow-privileged=true",
+    ]
+
+
 def start_etcd(binaries: Binaries) -> None:
     processes.start(
         binaries.program("etcd"),
-        f"--data-dir={STATE}/etcd",
-        f"--listen-client-urls={_ETCD_CLIENT}",
-        f"--advertise-client-urls={_ETCD_CLIENT}",
-        f"--listen-peer-urls={_ETCD_PEER}",
-        f"--initial-advertise-peer-urls={_ETCD_PEER}",
-        f"--initial-cluster=default={_ETCD_PEER}",
-        "--unsafe-no-fsync",  # the data dies with the cluster anyway
+        *etcd_arguments(_ETCD_CLIENT, _ETCD_PEER),
         log="etcd",
         launcher=cgroups.in_control_plane(),
     )
@@ -57,26 +81,15 @@ def start_api_server(binaries: Binaries) -> None:
     policy.write_text(json.dumps(_AUDIT_POLICY, indent=1))
     processes.start(
         binaries.program("kube-apiserver"),
-        f"--etcd-servers={_ETCD_CLIENT}",
-        f"--bind-address={HOST_ADDRESS}",
-        f"--advertise-address={HOST_ADDRESS}",
-        f"--service-cluster-ip-range={SERVICE_NETWORK}",
-        f"--tls-cert-file={PKI}/apiserver.crt",
-        f"--tls-private-key-file={PKI}/apiserver.key",
-        f"--client-ca-file={PKI}/ca.crt",
+        *api_server_arguments(_ETCD_CLIENT, HOST_ADDRESS),
         f"--kubelet-certificate-authority={PKI}/ca.crt",
         f"--kubelet-client-certificate={PKI}/kubelet-client.crt",
         f"--kubelet-client-key={PKI}/kubelet-client.key",
         "--kubelet-preferred-address-types=InternalIP",
-        f"--service-account-key-file={PKI}/service-account.pub",
-        f"--service-account-signing-key-file={PKI}/service-account.key",
-        "--service-account-issuer=https://kubernetes.default.svc",
-        "--authorization-mode=Node,RBAC",
         "--enable-admission-plugins=NodeRestriction",
-        "--allow-privileged=true",
         f"--audit-policy-file={policy}",
         f"--audit-log-path={AUDIT}",
-        # The host has no kube-proxy: webhooks and aggregated APIs are reached at their pods, not at their service's address.
+        # The host has no kube-proxy, so webhooks and aggregated APIs are reached at their pods' addresses.
         "--enable-aggregator-routing=true",
         log="kube-apiserver",
         launcher=cgroups.in_control_plane(),

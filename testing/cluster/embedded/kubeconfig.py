@@ -7,13 +7,13 @@ from . import pki
 from .layout import API_URL
 
 
-def write(path: Path, identity: str) -> None:
+def write(path: Path, identity: str, server: str = API_URL) -> None:
     """A kubeconfig (JSON is YAML) whose user is the given certificate of the PKI."""
     config = {
         "apiVersion": "v1",
         "kind": "Config",
         "clusters": [
-            {"name": "fusebox", "cluster": {"server": API_URL, "certificate-authority-data": pki.encoded("ca.crt")}}
+            {"name": "fusebox", "cluster": {"server": server, "certificate-authority-data": pki.encoded("ca.crt")}}
         ],
         "users": [
             {

@@ -21,18 +21,20 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         usageHelpAutoWidth = true,
         description = {
-            "Runs two operators with a real API server and a swarm of agents' streams, and measures what the operator costs while nothing"
-                    + " happens, how late a burn is on the API server, and how soon all agents are back after a change of the leader.",
-            "Each agent has a connection of its own and is the agent's own client, without detection behind it. Everything listens on"
-                    + " loopback, except that operators take agents, scrapes and probes on all addresses, as always. Nothing of the"
-                    + " embedded cluster is used but its programs. Exit code 0: all bounds were met; 1: one was not."
+            "Runs two operators with a real API server and a swarm of agents' streams, and"
+                        + " measures what the operator costs while nothing happens, how late a burn is on the"
+                        + " API server, and how soon all agents are back after a change of the leader.",
+            "Each agent has a connection of its own and is the agent's own client, without"
+                        + " detection behind it. Everything listens on loopback, except that operators take"
+                        + " agents, scrapes and probes on all addresses, as always. Nothing of the embedded"
+                        + " cluster is used but its programs. Exit code 0: all bounds were met; 1: one was not."
         })
 public final class Main implements Callable<Integer> {
     /**
      * Silenced, because each of a thousand agents logs when it attaches. This reference keeps the logger, and so its
      * level, from being garbage-collected.
      */
-    private static final Logger OF_AGENTS = Logger.getLogger("dev.fusebox.agent");
+    private static final Logger AGENT_LOG = Logger.getLogger("dev.fusebox.agent");
 
     private static final long CLEAN_UP_SECONDS = 60;
 
@@ -82,14 +84,14 @@ public final class Main implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "0",
             description = "pods of others that the API server has as well (0)")
-    private int strangers;
+    private int unrelatedPods;
 
     @Option(
             names = "--stranger-changes",
             paramLabel = "N",
             defaultValue = "0",
             description = "changes per second of pods of others, while the idle operator is measured (0)")
-    private int strangerChanges;
+    private int unrelatedChanges;
 
     @Option(
             names = "--lose-member",
@@ -137,9 +139,6 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--root", required = true, hidden = true)
     private Path root = Path.of("");
 
-    @Option(names = "--programs", required = true, hidden = true)
-    private Path programs = Path.of("");
-
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
@@ -148,7 +147,7 @@ public final class Main implements Callable<Integer> {
 
     /** Runs the command. */
     public static void main(String[] arguments) {
-        OF_AGENTS.setLevel(Level.OFF);
+        AGENT_LOG.setLevel(Level.OFF);
         CommandLine line = new CommandLine(new Main())
                 .setParameterExceptionHandler((wrong, words) -> {
                     System.err.println(
@@ -190,7 +189,7 @@ public final class Main implements Callable<Integer> {
         if (replaced > groupSize) {
             throw new IllegalArgumentException("--replace must not exceed --group-size");
         }
-        if (strangerChanges > 0 && strangers < 1) {
+        if (unrelatedChanges > 0 && unrelatedPods < 1) {
             throw new IllegalArgumentException("--stranger-changes needs --strangers");
         }
         if (memberLosses + zoneLosses > 0 && groupSize < 4) {
@@ -206,11 +205,10 @@ public final class Main implements Callable<Integer> {
                 new Run.Plan(
                         layout,
                         root,
-                        programs,
                         Duration.ofSeconds(settleSeconds),
                         Duration.ofSeconds(steadySeconds),
-                        strangers,
-                        strangerChanges,
+                        unrelatedPods,
+                        unrelatedChanges,
                         memberLosses,
                         zoneLosses,
                         replaced,

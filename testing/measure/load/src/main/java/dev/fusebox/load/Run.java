@@ -39,9 +39,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One run from an empty machine to the figures, and back. */
+/** One run of the load test: set-up, measurements and clean-up. */
 final class Run {
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration INTACT_LIMIT = Duration.ofSeconds(300);
 
     /** At most a hundred agents start per second, as in a cluster of many nodes. */
@@ -51,30 +51,28 @@ final class Run {
     private final Lines lines;
 
     /**
-     * What to do.
+     * The parameters of a run.
      *
      * @param root the checkout
-     * @param programs folder with etcd and kube-apiserver
-     * @param settle from the last group's becoming intact to the measurement
+     * @param settle the time from the last group becoming intact to the measurement
      * @param steady how long the idle operator is measured
-     * @param strangers pods of others
-     * @param strangerChanges changes of such pods per second, while the idle operator is measured
+     * @param unrelatedPods the number of pods that no group selects
+     * @param unrelatedChanges the changes of such pods per second, while the idle operator is measured
      * @param memberLosses how often one member is lost
      * @param zoneLosses how often a third of the nodes is lost
-     * @param replaced pods to replace in a rolling update
-     * @param burns fuses to burn
-     * @param takeover whether leaders are ended
+     * @param replaced the number of pods to replace in a rolling update
+     * @param burns the number of fuses to burn
+     * @param takeover whether leaders are stopped
      * @param tls whether agents have certificates
-     * @param seed of everything random in the swarm
+     * @param seed the seed of all randomness
      */
     record Plan(
             Layout layout,
             Path root,
-            Path programs,
             Duration settle,
             Duration steady,
-            int strangers,
-            int strangerChanges,
+            int unrelatedPods,
+            int unrelatedChanges,
             int memberLosses,
             int zoneLosses,
             int replaced,
@@ -108,15 +106,15 @@ final class Run {
     private List<Bound> in(Path work) {
         Layout layout = plan.layout();
         lines.say("starting etcd and an API server");
-        try (ControlPlane plane = new ControlPlane(plan.programs(), work);
+        try (ControlPlane plane = new ControlPlane(plan.root(), work);
                 KubernetesClient client = plane.client();
                 Operators operators = new Operators(plan.root(), work, plane, client, plan.tls(), layout.agents())) {
             lines.say("making " + layout.nodes() + " nodes, " + layout.agents() + " pods and " + layout.groups()
                     + " groups in " + layout.namespaces() + " namespaces");
             List<List<Member>> members = new Population(client, layout, plan.tls()).make();
-            if (plan.strangers() > 0) {
-                lines.say("making " + plan.strangers() + " pods of others");
-                Strangers.make(client, plan.strangers());
+            if (plan.unrelatedPods() > 0) {
+                lines.say("making " + plan.unrelatedPods() + " pods of others");
+                Strangers.make(client, plan.unrelatedPods());
             }
             try (Kubelets kubelets = new Kubelets(client, layout);
                     StatusWatch watch = new StatusWatch(client);
@@ -160,7 +158,7 @@ final class Run {
         operators.all().forEach(OperatorReplica::mustRun);
         if (plan.steady().isPositive()) {
             lines.say("measuring the idle operators for " + plan.steady().toSeconds() + " s");
-            try (Strangers changing = new Strangers(client, plan.strangers(), plan.strangerChanges())) {
+            try (Strangers changing = new Strangers(client, plan.unrelatedPods(), plan.unrelatedChanges())) {
                 bounds.addAll(steady.measure(operators.complete(), operators.all(), plan.steady(), lines));
                 lines.say("pods of others changed " + changing.changesPerSecond() + " times per second");
             }
@@ -215,7 +213,7 @@ final class Run {
                         + " groups are intact after " + INTACT_LIMIT.toSeconds() + " s");
             }
             operators.all().forEach(OperatorReplica::mustRun);
-            Pause.sleep(LOOK);
+            Pause.sleep(POLL);
         }
     }
 

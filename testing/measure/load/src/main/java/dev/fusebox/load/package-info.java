@@ -1,4 +1,7 @@
-/** A swarm of agents in one process, over real gRPC, against real operators and a real API server: what they cost, and how late they are. */
+/**
+ * {@code ./fusebox measure swarm}: the cost and the latency of real operators and a real API server, under thousands of
+ * simulated agents in one process.
+ */
 @NullMarked
 package dev.fusebox.load;
 

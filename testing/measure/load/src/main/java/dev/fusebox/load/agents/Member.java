@@ -1,7 +1,7 @@
 package dev.fusebox.load.agents;
 
 /**
- * A pod that an agent stands in.
+ * The pod of a simulated agent.
  *
  * @param uid its UID on the API server
  */

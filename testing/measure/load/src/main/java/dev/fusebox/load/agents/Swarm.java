@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 public final class Swarm implements AutoCloseable {
     private static final int THREADS = 2;
 
-    // As the agent's own channels have it.
+    // The same limit as in the real agent.
     private static final int MAX_MESSAGE_BYTES = 256 * 1024;
     static final int CONNECT_TIMEOUT_MILLISECONDS = 3_000;
     private static final int KEEP_ALIVE_SECONDS = 20;
@@ -78,7 +78,9 @@ public final class Swarm implements AutoCloseable {
         }
     }
 
-    /** Lets the group reach a verdict about one of its members and burn, if it is intact; see {@link SwarmGroup#burn}. */
+    /**
+     * Lets the group reach a verdict about one of its members and burn, if it is intact; see {@link SwarmGroup#burn}.
+     */
     public void burn(String group, int subject, ObjLongConsumer<GroupEpoch> burning) {
         group(group).burn(subject, burning);
     }

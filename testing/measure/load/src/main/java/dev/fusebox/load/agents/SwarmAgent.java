@@ -130,7 +130,7 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
         return fuse == FuseState.INTACT;
     }
 
-    /** Heard the other for the first time in this epoch. */
+    /** Reports that another member was heard for the first time in this epoch. */
     void joined(MemberId other) {
         roster.ifPresent(r -> tell(new Notice.MemberJoined(r.groupEpoch(), other)));
     }
@@ -161,7 +161,7 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
         }
     }
 
-    /** Everyone is there. */
+    /** Reports that all members were heard. */
     void becomeIntact() {
         if (fuse == FuseState.FORMING) {
             fuse = FuseState.INTACT;
@@ -262,7 +262,7 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
 
     @Override
     public void rules(PodRules rules) {
-        // It restarts nothing.
+        // A simulated agent restarts nothing.
     }
 
     @Override
@@ -296,7 +296,7 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
             case Input.RosterReceived received -> take(received.roster());
             case Input.GroupRemoved removed -> removed(removed.group());
             default -> {
-                // Facts are for those that detect.
+                // A simulated agent has no detector that could use facts.
             }
         }
     }

@@ -14,7 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
 
-/** The agents of one group, on one event loop: what their protocol would agree on, they see at once. Public methods are thread-safe. */
+/**
+ * The agents of one group, on one event loop. They agree at once, without the peer protocol. Public methods are
+ * thread-safe.
+ */
 public final class SwarmGroup {
     /** From the first vote to the verdict. */
     private static final int SUSPICION_MILLISECONDS = 250;
@@ -67,7 +70,7 @@ public final class SwarmGroup {
     }
 
     /** Returns whether exactly that many agents are intact with a roster of that size. */
-    public boolean isWhole(int members) {
+    public boolean isIntact(int members) {
         return CompletableFuture.supplyAsync(
                         () -> agents.values().stream()
                                         .filter(SwarmAgent::intact)
@@ -117,7 +120,8 @@ public final class SwarmGroup {
     }
 
     /**
-     * Suspects that member, and burns the fuse of the epoch in force a while later. Does nothing if the fuse is not intact. From any thread.
+     * Suspects that member, and burns the fuse of the epoch in force a while later. Does nothing if the fuse is not
+     * intact. From any thread.
      *
      * @param subject the member's place in the group
      * @param burning takes the epoch and {@link System#nanoTime()} of the verdict, before the first agent tells of it

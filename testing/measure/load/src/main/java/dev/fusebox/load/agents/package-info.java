@@ -1,6 +1,6 @@
 /**
- * Agents without detection: the agent's own stream to the operator with its messages, pace and reconnects, and a group that forms and burns
- * when told to.
+ * Simulated agents: the real stream to the operator, with its messages, pacing and reconnects, but without failure
+ * detection. A group forms at once, and burns on demand.
  */
 @NullMarked
 package dev.fusebox.load.agents;

@@ -27,7 +27,7 @@ final class Cgroup implements AutoCloseable {
         this.folders = folders;
     }
 
-    /** Makes it, if this user may. */
+    /** Creates the cgroup; empty if this user may not. */
     static Optional<Cgroup> make(String name, int limitMebibytes) {
         boolean unified = Files.exists(ROOT.resolve("cgroup.controllers"));
         Map<String, Path> folders = new LinkedHashMap<>();
@@ -51,12 +51,12 @@ final class Cgroup implements AutoCloseable {
         }
     }
 
-    /** Writing 0 into each of these moves the writer in. */
-    List<Path> doors() {
+    /** Returns the files into which a process writes 0 to join the cgroup. */
+    List<Path> joinFiles() {
         return folders.values().stream().map(f -> f.resolve("cgroup.procs")).toList();
     }
 
-    /** Processor time used so far, by all of it. */
+    /** Returns the CPU time of all its processes so far. */
     long cpuNanos() throws IOException {
         if (unified) {
             return 1_000 * field(folder("").resolve("cpu.stat"), "usage_usec");

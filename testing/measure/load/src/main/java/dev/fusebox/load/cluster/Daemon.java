@@ -10,9 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A program that runs until it is ended, and dies with this process. To be started on the main thread, which outlives all. */
+/**
+ * A background process that dies with this process. Start it on the main thread: the kernel kills it when the starting
+ * thread ends.
+ */
 final class Daemon implements AutoCloseable {
-    private static final List<String> DIES_WITH_US = List.of("setpriv", "--pdeathsig", "KILL", "--");
+    private static final List<String> KILLED_WITH_PARENT = List.of("setpriv", "--pdeathsig", "KILL", "--");
     private static final String JOIN =
             "for door in $JOIN; do echo 0 >\"$door\" || exit 1; done; unset JOIN; exec \"$@\"";
     private static final int TERM_SECONDS = 20;
@@ -30,23 +33,23 @@ final class Daemon implements AutoCloseable {
     }
 
     /**
-     * Starts it.
+     * Starts the process.
      *
-     * @param log takes what it prints
-     * @param cgroup where it runs, from its first instruction on
+     * @param log the file for its output
+     * @param cgroup the cgroup that it joins before the program starts
      */
     static Daemon start(
             String name, List<String> words, Map<String, String> environment, Path log, Optional<Cgroup> cgroup) {
-        List<String> all = new ArrayList<>(DIES_WITH_US);
-        List<String> doors =
-                cgroup.map(c -> c.doors().stream().map(Path::toString).toList()).orElse(List.of());
+        List<String> all = new ArrayList<>(KILLED_WITH_PARENT);
+        List<String> joinFiles =
+                cgroup.map(c -> c.joinFiles().stream().map(Path::toString).toList()).orElse(List.of());
         all.addAll(List.of("sh", "-c", JOIN, name));
         all.addAll(words);
         ProcessBuilder builder = new ProcessBuilder(all)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(environment);
-        builder.environment().put("JOIN", String.join(" ", doors));
+        builder.environment().put("JOIN", String.join(" ", joinFiles));
         try {
             Process process = builder.start();
             process.getOutputStream().close();
@@ -95,7 +98,7 @@ final class Daemon implements AutoCloseable {
         cgroup.ifPresent(Cgroup::close);
     }
 
-    /** Waits also where this thread was interrupted: that is how everything is cleaned up. */
+    /** Waits even if this thread was interrupted, because an interrupt triggers the clean-up. */
     private boolean endsInTime() {
         boolean interrupted = Thread.interrupted();
         try {

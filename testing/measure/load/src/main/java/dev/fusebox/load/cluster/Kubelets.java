@@ -16,7 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What kubelets of healthy nodes write for ever: each renews its Lease every 10 s, and its node's heartbeat every 5 min. */
+/** Simulates healthy kubelets: each renews its Lease every 10 s, and its node's heartbeat every 5 min. */
 public final class Kubelets implements AutoCloseable {
     private static final int RENEW_MILLISECONDS = 10_000;
     private static final int STATUS_MILLISECONDS = 300_000;

@@ -6,18 +6,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * How many of everything there are, and what they are called.
+ * The numbers and names of the simulated objects.
  *
- * @param groups how many
- * @param groupSize members of each
- * @param namespaces over which groups are spread
- * @param nodes over which pods are spread
+ * @param groups the number of groups
+ * @param groupSize the members of each group
+ * @param namespaces the number of namespaces over which groups are spread
+ * @param nodes the number of nodes over which pods are spread
  */
 public record Layout(int groups, int groupSize, int namespaces, int nodes) {
     static final int ZONES = 3;
     private static final int PODS_PER_NODE = 8;
 
-    /** Checks that this can be. */
+    /** Validates the numbers. */
     public Layout {
         if (groups < 1 || groupSize < 2 || namespaces < 1 || namespaces > groups) {
             throw new IllegalArgumentException(

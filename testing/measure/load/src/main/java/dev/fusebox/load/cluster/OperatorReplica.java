@@ -82,17 +82,17 @@ public final class OperatorReplica implements AutoCloseable {
         return daemon.runs();
     }
 
-    /** Whether it says that it is ready. */
+    /** Returns whether its readiness probe passes. */
     boolean ready() {
         return daemon.runs() && get(probesPort, "/readyz").isPresent();
     }
 
-    /** Whether it says that it leads. */
+    /** Returns whether its metrics say that it leads. */
     public boolean leads() {
         return metrics().filter(m -> m.sum("fusebox_leader", Map.of()) == 1).isPresent();
     }
 
-    /** Agents that it counts. */
+    /** Returns the number of attached agents in its metrics. */
     public long attachedAgents() {
         return metrics()
                 .map(m -> (long) m.sum("fusebox_agents_attached", Map.of()))

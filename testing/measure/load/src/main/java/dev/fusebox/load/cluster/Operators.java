@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The replicas, with the rights that the chart gives them: its objects as {@code deploy/fusebox.yaml} has them, and a token that the API
- * server issued for their service account.
+ * The replicas, with the rights that the chart gives them: its objects as {@code deploy/fusebox.yaml} has them, and a
+ * token that the API server issued for their service account.
  */
 public final class Operators implements AutoCloseable {
     static final String NAMESPACE = "fusebox-system";
     private static final String ACCOUNT = "fusebox-operator";
     private static final int REPLICAS = 2;
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
     /** Options of JDK 23 and later. */
@@ -53,7 +53,7 @@ public final class Operators implements AutoCloseable {
             byte[] chart = Files.readAllBytes(root.resolve("deploy/fusebox.yaml"));
             for (HasMetadata object :
                     client.load(new ByteArrayInputStream(chart)).items()) {
-                // The replicas are processes of ours.
+                // The replicas run as local processes instead.
                 if (!object.getKind().equals("Deployment")) {
                     client.resource(object).serverSideApply();
                 }
@@ -103,7 +103,7 @@ public final class Operators implements AutoCloseable {
             if (System.nanoTime() > deadline) {
                 throw new CommandFailure("no two operators are ready; see their logs in " + work);
             }
-            Pause.sleep(LOOK);
+            Pause.sleep(POLL);
         }
     }
 

@@ -26,8 +26,8 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /**
- * The objects of the swarm: nodes, pods that run on them as far as the API server knows, and FailureGroups. Schedulers and kubelets have no
- * part in it; their words are written here.
+ * Creates the nodes, pods and FailureGroups on the API server, with the fields that a scheduler and kubelets would
+ * write.
  */
 public final class Population {
     private static final int AT_ONCE = 16;
@@ -51,7 +51,7 @@ public final class Population {
         this.layout = layout;
     }
 
-    /** Makes all; the members of each group, by the group's number. */
+    /** Creates all objects, and returns the members of each group. */
     public List<List<Member>> make() {
         layout.namespaceNames().forEach(name -> client.resource(new NamespaceBuilder()
                         .withNewMetadata()
@@ -204,8 +204,8 @@ public final class Population {
         return Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    /** Does all of it, some at a time. */
-    static <T> List<T> atOnce(List<Callable<T>> work) {
+    /** Runs the tasks with limited parallelism. */
+    static <T> List<T> inParallel(List<Callable<T>> work) {
         try (ExecutorService workers = Executors.newFixedThreadPool(AT_ONCE)) {
             return all(workers, work);
         }

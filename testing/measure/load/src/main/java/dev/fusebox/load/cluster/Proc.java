@@ -5,9 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What the kernel says about a process. */
+/** Reads a process's resource usage from {@code /proc}. */
 final class Proc {
-    /** Of Linux on every machine that matters. */
+    /** The kernel reports 100 ticks per second. */
     private static final long NANOS_PER_TICK = 10_000_000;
 
     private static final int UTIME_AFTER_NAME = 11;

@@ -8,15 +8,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The operators' Service as kube-proxy carries it out: a connection goes to any replica that is ready, where readiness is asked for as the
- * kubelet does and an end is noticed a second late. Addresses of single replicas pass unchanged. Thread-safe.
+ * Simulates the operators' Service: a connection goes to any ready replica. Readiness is polled, so a stopped replica
+ * is noticed a second late. Addresses of single replicas pass unchanged. Thread-safe.
  */
 public final class Service implements AutoCloseable {
     /** The operator address that agents are configured with. */
     public static final String ADDRESS = "fusebox-operator.fusebox-system.svc:7443";
 
     /** A closed port, which refuses connections like a Service without endpoints. */
-    private static final String NOBODY = "127.0.0.1:1";
+    private static final String CLOSED_PORT = "127.0.0.1:1";
 
     private static final int PERIOD_MILLISECONDS = 1_000;
 
@@ -40,7 +40,7 @@ public final class Service implements AutoCloseable {
             return target;
         }
         List<String> now = endpoints;
-        return now.isEmpty() ? NOBODY : now.get(ThreadLocalRandom.current().nextInt(now.size()));
+        return now.isEmpty() ? CLOSED_PORT : now.get(ThreadLocalRandom.current().nextInt(now.size()));
     }
 
     private void look() {

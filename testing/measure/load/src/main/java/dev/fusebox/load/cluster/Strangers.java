@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** Pods that no group selects, as large as they are in real clusters: about 8 KB each. The operator watches them all the same. */
+/** Pods that no group selects, of a realistic 8 KB each. The operator still has to watch them. */
 public final class Strangers implements AutoCloseable {
     private static final String NAMESPACE = "strangers";
     private static final int VARIABLES = 40;
@@ -70,7 +70,7 @@ public final class Strangers implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    /** Makes so many. */
+    /** Creates that many pods. */
     public static void make(KubernetesClient client, int count) {
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()
@@ -78,7 +78,7 @@ public final class Strangers implements AutoCloseable {
                         .endMetadata()
                         .build())
                 .create();
-        Population.atOnce(IntStream.range(0, count)
+        Population.inParallel(IntStream.range(0, count)
                 .<Callable<String>>mapToObj(number -> () -> make(client, "stranger-" + number))
                 .toList());
     }

@@ -1,4 +1,4 @@
-/** What stands around the swarm: etcd, an API server, operators as processes, and the objects that kubelets would keep. */
+/** The cluster around the swarm: etcd, an API server, operators as processes, and simulated kubelets. */
 @NullMarked
 package dev.fusebox.load.cluster;
 

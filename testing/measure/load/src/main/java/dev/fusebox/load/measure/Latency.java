@@ -18,22 +18,22 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * From the verdict on the agents to the condition on the API server, as a watch sees it. Burns come one after the other at random groups; a
- * group burns again only when it is whole.
+ * Measures the time from the agents' verdict to the condition in a watch. Random groups burn one after the other, and a
+ * group burns again only when it is intact.
  */
 public final class Latency {
     private static final Duration BETWEEN = Duration.ofMillis(500);
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL = Duration.ofMillis(50);
 
-    /** Longer than a burn takes to be seen: until then a group that burns looks whole. */
+    /** Longer than a burn takes to reach the watch, which shows the group as intact until then. */
     private static final Duration REST = Duration.ofSeconds(5);
 
     private static final Duration WHOLE_LIMIT = Duration.ofSeconds(90);
     private static final Duration SEEN_LIMIT = Duration.ofSeconds(30);
     private static final long MILLION = 1_000_000;
 
-    /** Of one group, and of more. */
-    private static final double MOST_ALONE_MILLISECONDS = 300;
+    /** The bounds for one group, and for several. */
+    private static final double MAX_ALONE_MILLISECONDS = 300;
 
     private static final double MOST_MILLISECONDS = 1_000;
 
@@ -52,17 +52,17 @@ public final class Latency {
         this.random = new SplittableRandom(seed);
     }
 
-    /** Burns so often, and gives the 99th percentile against its bound. */
+    /** Burns that many fuses, and returns the 99th percentile with its bound. */
     public Bound measure(int burns, Lines lines) {
         Map<GroupEpoch, Long> verdicts = new ConcurrentHashMap<>();
         StatusWrites before = StatusWrites.read(client);
         Pressure pressure = new Pressure();
         long next = System.nanoTime();
         for (int i = 0; i < burns; i++) {
-            int group = whole();
+            int group = intact();
             swarm.burn(layout.key(group), random.nextInt(layout.groupSize()), verdicts::put);
             next = Math.max(next + BETWEEN.toNanos(), System.nanoTime());
-            // Off the beat of whatever ticks in the operator.
+            // A random offset keeps the burns out of phase with the operator's timers.
             Pause.until(next + random.nextLong(BETWEEN.toNanos() / 2));
             awaitSeen(verdicts, layout.groups() == 1 ? i + 1 : Math.max(0, i - layout.groups() / 2));
         }
@@ -87,7 +87,7 @@ public final class Latency {
                 writes.requests(),
                 writes.meanMilliseconds(),
                 pressure.words()));
-        double most = layout.groups() == 1 ? MOST_ALONE_MILLISECONDS : MOST_MILLISECONDS;
+        double most = layout.groups() == 1 ? MAX_ALONE_MILLISECONDS : MOST_MILLISECONDS;
         return new Bound(
                 "verdict to condition, p99 of " + verdicts.size() + " burns at " + layout.groups() + " groups",
                 milliseconds.size() < verdicts.size() ? Double.POSITIVE_INFINITY : all.at(99),
@@ -95,7 +95,7 @@ public final class Latency {
                 "ms");
     }
 
-    private int whole() {
+    private int intact() {
         long deadline = System.nanoTime() + WHOLE_LIMIT.toNanos();
         while (System.nanoTime() < deadline) {
             int group = random.nextInt(layout.groups());
@@ -105,7 +105,7 @@ public final class Latency {
                 burntAtNanos.put(group, System.nanoTime());
                 return group;
             }
-            Pause.sleep(LOOK);
+            Pause.sleep(POLL);
         }
         throw new CommandFailure("no group is whole after " + WHOLE_LIMIT.toSeconds() + " s");
     }
@@ -113,7 +113,7 @@ public final class Latency {
     private void awaitSeen(Map<GroupEpoch, Long> verdicts, int atLeast) {
         long deadline = System.nanoTime() + SEEN_LIMIT.toNanos();
         while (seen(verdicts) < atLeast && System.nanoTime() < deadline) {
-            Pause.sleep(LOOK);
+            Pause.sleep(POLL);
         }
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** Silences members, measures how soon their groups are intact without them, and brings them back. Used once. */
 public final class NodeLoss {
-    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration EVENT_LOOK = Duration.ofSeconds(3);
     private static final Duration EVENT_LIMIT = Duration.ofSeconds(90);
     private static final Duration LIMIT = Duration.ofSeconds(300);
@@ -150,7 +150,7 @@ public final class NodeLoss {
         await(
                 hits,
                 hit -> watch.intact(hit.key(), hit.size())
-                        && swarm.group(hit.key()).isWhole(hit.size()));
+                        && swarm.group(hit.key()).isIntact(hit.size()));
         lines.say("all members have joined again " + (System.nanoTime() - begun) / MILLION + " ms after their return");
     }
 
@@ -161,7 +161,7 @@ public final class NodeLoss {
             if (System.nanoTime() > deadline) {
                 throw new CommandFailure(waiting.size() + " groups are not whole after " + LIMIT.toSeconds() + " s");
             }
-            Pause.sleep(LOOK);
+            Pause.sleep(POLL);
             leader.mustRun();
             lagSeconds = Math.max(lagSeconds, leader.loopLagSeconds());
             memoryBytes = Math.max(memoryBytes, leader.memoryBytes());

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** For how much of a time something on this machine waited for a processor, by the kernel's pressure stall information. */
+/** Measures the share of time in which a task on this machine waited for a CPU (pressure stall information). */
 final class Pressure {
     private static final Path FILE = Path.of("/proc/pressure/cpu");
     private static final String FIELD = "total=";
@@ -14,7 +14,7 @@ final class Pressure {
     private final long begunNanos = System.nanoTime();
     private final long waitedMicros = waitedMicros();
 
-    /** Since the begin, in words. */
+    /** Describes the pressure since the construction. */
     String words() {
         long now = waitedMicros();
         if (now < 0 || waitedMicros < 0) {

@@ -15,7 +15,7 @@ import java.util.List;
  * all members have its roster, so the operator cannot combine any two.
  */
 public record RollingUpdate(Population population, Swarm swarm, Layout layout) {
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration STEP_LIMIT = Duration.ofSeconds(60);
     private static final double MOST_MEGABYTES = 100;
     private static final int PODS_PER_LINE = 25;
@@ -44,12 +44,12 @@ public record RollingUpdate(Population population, Swarm swarm, Layout layout) {
 
     private static void awaitWhole(SwarmGroup group, int members) {
         long deadline = System.nanoTime() + STEP_LIMIT.toNanos();
-        while (!group.isWhole(members)) {
+        while (!group.isIntact(members)) {
             if (System.nanoTime() > deadline) {
                 throw new CommandFailure(
                         "not all agents have a roster of " + members + " after " + STEP_LIMIT.toSeconds() + " s");
             }
-            Pause.sleep(LOOK);
+            Pause.sleep(POLL);
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 public record StatusWrites(double requests, double seconds) {
     private static final List<String> VERBS = List.of("APPLY", "PATCH", "PUT", "UPDATE", "POST");
 
-    /** As of now. */
+    /** Reads the current totals. */
     public static StatusWrites read(KubernetesClient client) {
         Metrics metrics = new Metrics(client.raw("/metrics"));
         double requests = 0;
@@ -28,12 +28,12 @@ public record StatusWrites(double requests, double seconds) {
         return new StatusWrites(requests, seconds);
     }
 
-    /** What came since. */
+    /** Returns the difference to an earlier reading. */
     StatusWrites since(StatusWrites before) {
         return new StatusWrites(requests - before.requests(), seconds - before.seconds());
     }
 
-    /** In the API server, each. */
+    /** Returns the mean time of a write in the API server. */
     double meanMilliseconds() {
         return requests == 0 ? 0 : 1_000 * seconds / requests;
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What the operators cost while nothing happens. */
+/** Measures the cost of idle operators. */
 public final class Steady {
     private static final double MOST_CPU_PERCENT = 10;
     private static final int MANY_AGENTS = 5_000;

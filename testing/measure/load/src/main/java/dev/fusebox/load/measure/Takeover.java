@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class Takeover {
     private static final double MOST_SECONDS = 60;
     private static final Duration PATIENCE = Duration.ofSeconds(180);
-    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration POLL = Duration.ofMillis(250);
 
     private final KubernetesClient client;
     private final Operators operators;
@@ -36,7 +36,7 @@ public final class Takeover {
         double most = Double.POSITIVE_INFINITY;
         double all = Double.POSITIVE_INFINITY;
         while (all == Double.POSITIVE_INFINITY && System.nanoTime() - begun < PATIENCE.toNanos()) {
-            Pause.sleep(LOOK);
+            Pause.sleep(POLL);
             next = next.or(() -> operators.leader().filter(candidate -> candidate != leader));
             if (next.isEmpty()) {
                 continue;
@@ -50,7 +50,8 @@ public final class Takeover {
         }
         lines.say(String.format(
                 Locale.ROOT,
-                "another leads after %.1f s; half of the agents are there after %.1f s, 99 %% after %.1f s, all after %.1f s; until then %.0f status writes; %s",
+                "another leads after %.1f s; half of the agents are there after %.1f s, 99 %% after"
+                        + " %.1f s, all after %.1f s; until then %.0f status writes; %s",
                 leads,
                 half,
                 most,

@@ -1,4 +1,4 @@
-/** What is measured, and how it is judged. */
+/** The measurements of the load test, and their bounds. */
 @NullMarked
 package dev.fusebox.load.measure;
 

@@ -20,7 +20,7 @@ class SwarmTest {
      * Silenced, because each agent logs when it attaches. This reference keeps the logger, and so its level, from being
      * garbage-collected.
      */
-    private static final Logger OF_AGENTS = Logger.getLogger("dev.fusebox.agent");
+    private static final Logger AGENT_LOG = Logger.getLogger("dev.fusebox.agent");
 
     private static final int AGENTS = 5;
     private static final List<Member> MEMBERS =
@@ -28,21 +28,21 @@ class SwarmTest {
 
     @BeforeAll
     static void quiet() {
-        OF_AGENTS.setLevel(Level.OFF);
+        AGENT_LOG.setLevel(Level.OFF);
     }
 
     @Test
-    void formsAGroupBurnsItAndFormsTheNext() throws Exception {
+    void simulatedAgentsFormAGroupAndFormTheNextEpochAfterABurn() throws Exception {
         Map<GroupEpoch, Long> verdicts = new ConcurrentHashMap<>();
         try (TestingOperator operator = new TestingOperator();
                 Swarm swarm = new Swarm("operator:1", target -> operator.address(), 1)) {
             operator.leads(MEMBERS);
             swarm.add(TestingOperator.KEY, MEMBERS, 100);
-            operator.tells(s -> s.epoch() == 1 && isWhole(s));
+            operator.awaitState(s -> s.epoch() == 1 && isIntact(s));
 
             swarm.burn(TestingOperator.KEY, 2, verdicts::put);
-            GroupState burnt = operator.tells(s -> s.fuse() == Fuse.BURNT);
-            operator.tells(s -> s.epoch() == 2 && isWhole(s));
+            GroupState burnt = operator.awaitState(s -> s.fuse() == Fuse.BURNT);
+            operator.awaitState(s -> s.epoch() == 2 && isIntact(s));
 
             assertThat(burnt.epoch()).isEqualTo(1);
             assertThat(burnt.incidents()).hasSize(1);
@@ -52,15 +52,15 @@ class SwarmTest {
     }
 
     @Test
-    void aVerdictCarriesVotesThatOpenACase() throws Exception {
+    void simulatedBurnOpensACaseWithTheVotesOfAllSurvivors() throws Exception {
         try (TestingOperator operator = new TestingOperator();
                 Swarm swarm = new Swarm("operator:1", target -> operator.address(), 2)) {
             operator.leads(MEMBERS);
             swarm.add(TestingOperator.KEY, MEMBERS, 100);
-            operator.tells(s -> s.epoch() == 1 && isWhole(s));
+            operator.awaitState(s -> s.epoch() == 1 && isIntact(s));
 
             swarm.burn(TestingOperator.KEY, 0, (epoch, nanos) -> {});
-            GroupState withCase = operator.tells(s -> !s.cases().isEmpty());
+            GroupState withCase = operator.awaitState(s -> !s.cases().isEmpty());
 
             assertThat(withCase.cases()).singleElement().satisfies(c -> {
                 assertThat(c.uid()).isEqualTo("uid-0");
@@ -70,34 +70,34 @@ class SwarmTest {
     }
 
     @Test
-    void ofAHealthyGroupANewLeaderTellsNothingUntilItsAgentsAreBack() throws Exception {
+    void newLeaderReportsAHealthyGroupOnlyAfterAllItsAgentsReattach() throws Exception {
         try (TestingOperator operator = new TestingOperator();
                 Swarm swarm = new Swarm("operator:1", target -> operator.address(), 3)) {
             operator.leads(MEMBERS);
             swarm.add(TestingOperator.KEY, MEMBERS, 100);
-            GroupState whole = operator.tells(s -> s.epoch() == 1 && isWhole(s));
+            GroupState intact = operator.awaitState(s -> s.epoch() == 1 && isIntact(s));
 
-            operator.leadsAgain(whole.life());
-            GroupState first = operator.tells(s -> true);
+            operator.restartAsLeader(intact.life());
+            GroupState first = operator.awaitState(s -> true);
 
             assertThat(first.epoch()).isEqualTo(1);
-            assertThat(first).matches(SwarmTest::isWhole);
+            assertThat(first).matches(SwarmTest::isIntact);
             assertThat(operator.refused()).isEmpty();
         }
     }
 
     @Test
-    void aLostMemberIsLeftOutOfTheNextEpochAndJoinsWhenItIsBack() throws Exception {
+    void lostMemberIsLeftOutOfTheNextEpochAndRejoinsWhenItReturns() throws Exception {
         try (TestingOperator operator = new TestingOperator();
                 Swarm swarm = new Swarm("operator:1", target -> operator.address(), 4)) {
             operator.leads(MEMBERS);
             swarm.add(TestingOperator.KEY, MEMBERS, 100);
-            operator.tells(s -> s.epoch() == 1 && isWhole(s));
+            operator.awaitState(s -> s.epoch() == 1 && isIntact(s));
 
             swarm.group(TestingOperator.KEY).lose(MEMBERS.subList(0, 1));
-            GroupState without = operator.tells(s -> s.epoch() == 2 && s.fuse() == Fuse.INTACT);
+            GroupState without = operator.awaitState(s -> s.epoch() == 2 && s.fuse() == Fuse.INTACT);
             swarm.group(TestingOperator.KEY).restore();
-            operator.tells(s -> s.epoch() == 2 && s.healthy() == AGENTS);
+            operator.awaitState(s -> s.epoch() == 2 && s.healthy() == AGENTS);
 
             assertThat(without.roster()).hasSize(AGENTS - 1).doesNotContain("uid-0");
             assertThat(swarm.receivedBytes()).isPositive();
@@ -105,7 +105,7 @@ class SwarmTest {
         }
     }
 
-    private static boolean isWhole(GroupState state) {
+    private static boolean isIntact(GroupState state) {
         return state.fuse() == Fuse.INTACT && state.reporting() == AGENTS;
     }
 }

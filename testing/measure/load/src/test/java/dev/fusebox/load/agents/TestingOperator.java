@@ -36,12 +36,12 @@ final class TestingOperator implements AutoCloseable {
     private static final String NAMESPACE = "shop";
     private static final String GROUP = "cart";
 
-    /** Of the one group that there is. */
+    /** The key of the only group. */
     static final String KEY = NAMESPACE + "/" + GROUP;
 
     private static final String UID = "uid-of-cart";
 
-    // They know each other in a circle.
+    // The hub and its sender refer to each other.
     private volatile Optional<AgentGateway> sender = Optional.empty();
     private volatile Optional<HubLoop> self = Optional.empty();
     private final BlockingQueue<GroupState> states = new LinkedBlockingQueue<>();
@@ -72,15 +72,15 @@ final class TestingOperator implements AutoCloseable {
         sender = Optional.of(gateway);
     }
 
-    /** Knows these pods and leads their group from its beginning. */
+    /** Makes the hub the leader of a new group of these pods. */
     void leads(List<Member> members) {
         hub.submit(new HubInput.RoleChanged(true));
         members.forEach(member -> hub.submit(new HubInput.PodChanged(pod(member))));
         observe(new GroupState.EpochState(0, Fuse.NONE));
     }
 
-    /** Loses its lead and all agents, and leads again with a status that says this. */
-    void leadsAgain(GroupState.EpochState stored) {
+    /** Simulates a new leader, which has no agents attached and starts from this status. */
+    void restartAsLeader(GroupState.EpochState stored) {
         hub.submit(new HubInput.RoleChanged(false));
         gateway.dismissAll(all -> Refusal.newBuilder().setReason("a test").build());
         hub.submit(new HubInput.RoleChanged(true));
@@ -123,8 +123,8 @@ final class TestingOperator implements AutoCloseable {
         return "127.0.0.1:" + gateway.port();
     }
 
-    /** The first state from now on that fits. */
-    GroupState tells(Predicate<GroupState> wanted) throws InterruptedException {
+    /** Waits for the next state that matches. */
+    GroupState awaitState(Predicate<GroupState> wanted) throws InterruptedException {
         while (true) {
             GroupState next = states.poll(HANG_SECONDS, TimeUnit.SECONDS);
             if (next == null) {
@@ -137,7 +137,7 @@ final class TestingOperator implements AutoCloseable {
         }
     }
 
-    /** Why messages were not taken, so far. */
+    /** Returns the reasons for all refused messages so far. */
     List<String> refused() {
         return List.copyOf(refused);
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class LayoutTest {
     @Test
-    void eightPodsShareANode() {
+    void defaultLayoutPutsEightPodsOnEachNode() {
         assertThat(new Layout(125, 8, 1).nodes()).isEqualTo(125);
     }
 
@@ -23,7 +23,7 @@ class LayoutTest {
     }
 
     @Test
-    void groupsGoRoundTheNamespaces() {
+    void groupsAreAssignedToNamespacesRoundRobin() {
         Layout layout = new Layout(3, 2, 2);
         assertThat(layout.key(0)).isEqualTo("swarm-0/g0");
         assertThat(layout.key(1)).isEqualTo("swarm-1/g1");

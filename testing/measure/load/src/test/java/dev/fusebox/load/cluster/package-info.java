@@ -1,4 +1,4 @@
-/** Tests of what stands around the swarm. */
+/** Tests of the layout of the simulated objects. */
 @NullMarked
 package dev.fusebox.load.cluster;
 
