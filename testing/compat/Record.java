@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs on the classes of a release and of its tests: writes what its agents send and keep, each kind once, into a folder. */
+/** Runs on a release's classes and test classes, and writes one of each kind of message and file into a folder. */
 final class Record {
     private static final String AGENT = "dev.fusebox.agent.";
 
@@ -27,11 +27,13 @@ final class Record {
         Object state = constant("state.StateFileTest", "STATE");
         file("state.StateFile", folder, state);
         file("restart.LedgerFile", folder, constant("restart.LedgerFileTest", "LEDGER"));
-        file("restart.RulesFile", folder, ((Stream<?>) call(Class.forName(AGENT + "wire.PodCodecTest"), "rules")).toList());
+        Stream<?> rules = (Stream<?>) call(Class.forName(AGENT + "wire.PodCodecTest"), "rules");
+        file("restart.RulesFile", folder, rules.toList());
 
-        // What people wrote by hand must be what that release reads.
+        // The hand-written roster must be valid for that release.
         Class<?> id = Class.forName("dev.fusebox.core.roster.MemberId");
-        call(Class.forName(AGENT + "roster.RosterFile"), "read", folder.resolve("roster.json"), id.getConstructor(String.class).newInstance("a"));
+        Object self = id.getConstructor(String.class).newInstance("a");
+        call(Class.forName(AGENT + "roster.RosterFile"), "read", folder.resolve("roster.json"), self);
     }
 
     private static void file(String type, Path folder, Object content) throws Exception {

@@ -1,35 +1,46 @@
-# Sourced after built.sh: an earlier release, built from the git history. It is the first, unless the command's first argument is another's commit.
+# Sourced after built.sh: builds an earlier release from the git history. The command's first argument selects it, by
+# its name in releases.tsv or by a commit. The default is the first release.
 # shellcheck shell=sh disable=SC2154
 need git
-release=b76ea12
+releases=$(grep -v '^#' "$root/testing/compat/releases.tsv")
 case ${1-} in
-  '' | -*) ;;
-  *)
-    release=$(cd "$root" && git rev-parse --verify --quiet --short=7 "$1^{commit}") || fail "$1 is no commit of this clone"
-    shift
-    ;;
+  '' | -*) release=$(echo "$releases" | head -n 1 | cut -f 1) ;;
+  *) release=$1 && shift ;;
 esac
+commit=$(echo "$releases" | awk -v name="$release" '$1 == name { print $2 }')
+if [ -z "$commit" ]; then
+  commit=$(git -C "$root" rev-parse --verify --quiet "$release^{commit}") ||
+    fail "'$release' is no commit of this clone, and none of the releases $(echo "$releases" | cut -f 1 | xargs)"
+  # The commit of a release gets the release's name, and so the same folder and image tag.
+  release=$(echo "$releases" | awk -v commit="$commit" '$2 && index(commit, $2) == 1 { print $1 }')
+  [ -n "$release" ] || release=$(git -C "$root" rev-parse --short=7 "$commit")
+fi
 release_folder=$root/target/compat/$release
 
-# build_release: its agent, in $release_folder/agent/target/fusebox-agent, with the classes of its modules and their tests.
+# release_maven ARGUMENT...: runs Maven in the release's checkout. Its pom knows where its own scripts are.
+release_maven() {
+  (cd "$release_folder" && mvn -q -B -Dstyle.color=never -DskipTests -am "$@") >&2 ||
+    fail "the build of $release failed; the reason is above"
+}
+
+# build_release: the agent, in $release_folder/agent/target/fusebox-agent, and the classes of its tests.
 build_release() {
   [ -f "$release_folder/built" ] && return
-  (cd "$root" && git cat-file -e "$release^{commit}" 2>/dev/null) ||
-    fail "commit $release is not in this clone: git fetch --unshallow"
+  git -C "$root" cat-file -e "$commit^{commit}" 2>/dev/null ||
+    fail "release $release is not in this clone: git fetch --unshallow"
   step "building the agent of $release"
   rm -rf "$release_folder"
   mkdir -p "$release_folder"
-  (cd "$root" && git archive "$release") | tar -x -C "$release_folder"
-  (cd "$release_folder" && mvn -q -B -Dstyle.color=never -pl agent -am -DskipTests package) >&2 || fail "the build failed; the reason is above"
+  git -C "$root" archive "$commit" | tar -x -C "$release_folder"
+  release_maven -pl agent package
   : >"$release_folder/built"
 }
 
-# build_release_images: its images, $release_folder/*/target/*-image.tar, tagged with the commit, so that those of this checkout can be beside them.
+# build_release_images: $release_folder/*/target/*-image.tar. Their tag is $release, so this checkout's images stay.
 build_release_images() {
   build_release
   [ -f "$release_folder/images-built" ] && return
   step "building the images of $release"
-  (cd "$release_folder" && mvn -q -B -Dstyle.color=never -Pimages "-Dfusebox.image.tag=$release" -pl agent,operator,testing/sample -am \
-    -DskipTests pre-integration-test) >&2 || fail "the build failed; the reason is above"
+  release_maven -Pimages "-Dfusebox.image.tag=$release" -pl agent,operator,testing/sample pre-integration-test
   : >"$release_folder/images-built"
 }

@@ -20,11 +20,6 @@ build() {
   # shellcheck disable=SC2086 # several paths
   is_built "$root/${modules%%,*}/target/built" $3 && return
   step "building $what"
-  # The jars of another version would otherwise stay on the class path.
-  for module in $(echo "$modules" | tr , ' '); do
-    [ ! -d "$root/$module/target" ] ||
-      find "$root/$module/target" -name 'fusebox-*.jar' ! -name "*-$("$root/tools/version").jar" -delete
-  done
   begun=$(mktemp)
   maven -Pquick -pl "$modules" -am -Dmaven.test.skip=true package >&2 || fail "the build failed; the reason is above"
   mv "$begun" "$root/${modules%%,*}/target/built"
