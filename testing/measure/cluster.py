@@ -1,4 +1,4 @@
-"""The embedded cluster, for scripts that try something on it: kubectl, the chart, pods that run this machine's own programs, waits, and tables."""
+"""Helpers for measurements on the embedded cluster: kubectl, the chart, pods with host programs, waits, tables."""
 
 import json
 import os

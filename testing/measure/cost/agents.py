@@ -16,7 +16,10 @@ STAGE_OPTIONS = ["-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"]
 
 
 def command(home: pathlib.Path, further: list[str], folder: pathlib.Path) -> list[str]:
-    """The JVM as in the image of the checkout that built `home`: its options, class path and BoringSSL, and an archive of classes from its training run."""
+    """Returns the command that starts an agent as in the image of the checkout that built `home`.
+
+    It has that image's options, class path and BoringSSL, and a class archive from its training run.
+    """
     java = os.environ.get("JAVA_HOME")
     jars = sorted(str(jar) for jar in (home / "lib").glob("*.jar"))
     if not jars:
@@ -41,7 +44,7 @@ def command(home: pathlib.Path, further: list[str], folder: pathlib.Path) -> lis
 
 
 def first_in_line() -> None:
-    """Before all else that this machine does: in its session's group of the scheduler, where there are such, and in the group. For root alone."""
+    """Starts a session. For root, also raises the scheduling priority of the process and of its autogroup."""
     os.setsid()
     if os.geteuid() != 0:
         return

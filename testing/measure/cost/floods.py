@@ -1,6 +1,7 @@
-"""What a pod without a certificate can send to an agent or to the operator of testing/measure/cost/flood, on the loopback interface alone.
+"""The floods that testing/measure/cost/flood sends to its own agents and operator, on loopback only.
 
-python3 floods.py NAME PORT sends until it is told to end, until its parent is gone, or for ten minutes, and prints how many connections it made.
+python3 floods.py NAME PORT sends until it is stopped, its parent exits, or ten minutes have passed. It then prints the
+number of its connections.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 
 
 class Flood:
-    """A process that floods that port, on one core and at the lowest priority, so that it costs the others no processor time of their own."""
+    """A process that floods the port. It runs on one core at the lowest priority, so it takes no CPU from others."""
 
     def __init__(self, name: str, port: int) -> None:
         self.begun = time.monotonic()
@@ -71,7 +72,7 @@ def frame(kind: int, flags: int, stream: int, payload: bytes) -> bytes:
 
 
 def call(path: bytes) -> bytes:
-    """The headers of a call. POST and http are numbers of the static table, and so are the names of path and content type."""
+    """Returns a call's headers. POST, http, and the names of path and content type come from the static table."""
 
     def text(value: bytes) -> bytes:
         return bytes([len(value)]) + value
@@ -189,7 +190,7 @@ def client_hello() -> bytes:
 
 
 class Endless(Connection):
-    """Calls to the operator, each with a message whose last byte never comes; keeps to HTTP/2, so that it has no reason to end them."""
+    """Opens calls to the operator whose messages never end. They are valid HTTP/2, so the operator keeps them."""
 
     CALLS = 4
     # The longest message that the operator takes.

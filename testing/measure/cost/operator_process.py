@@ -1,4 +1,4 @@
-"""A real operator as a process on the loopback interface, without a cluster: agents attach to it, and it has no groups for them."""
+"""A real operator as a process on loopback, without a cluster. Agents attach to it, but it has no groups."""
 
 from __future__ import annotations
 

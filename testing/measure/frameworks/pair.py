@@ -1,4 +1,4 @@
-"""Two members on loopback, each a real agent and a command under fusebox-run. This module begins the epochs, as the operator would."""
+"""Two members on loopback, each a real agent and a command under fusebox-run. This module starts the epochs."""
 
 import contextlib
 import json

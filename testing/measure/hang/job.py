@@ -1,4 +1,4 @@
-"""One rank of a job that works in steps and knows nothing of Fusebox. A signal makes it hang wherever it is; SIGUSR1 ends the hang.
+"""One rank of a job that works in steps and does not use Fusebox. A signal makes it hang, and SIGUSR1 resumes it.
 
 usage: job.py PATTERN [PAUSE]...   with RANK, WORLD_SIZE, MASTER_ADDR and MASTER_PORT, or under mpirun
 """
