@@ -66,7 +66,8 @@ final class EarlierRelease implements AutoCloseable {
     }
 
     /** The release is installed, and has no groups yet. */
-    private EarlierRelease(ClusterAccess access, ClusterAccess old, String tag, EmbeddedCluster cluster, Progress progress) {
+    private EarlierRelease(
+            ClusterAccess access, ClusterAccess old, String tag, EmbeddedCluster cluster, Progress progress) {
         this.access = access;
         this.old = old;
         this.tag = tag;
@@ -83,7 +84,8 @@ final class EarlierRelease implements AutoCloseable {
      * @param before the release's checkout, with its images built
      * @param tag the tag of those images
      */
-    static EarlierRelease installed(ClusterAccess access, Path before, String tag, EmbeddedCluster cluster, Progress progress) {
+    static EarlierRelease installed(
+            ClusterAccess access, Path before, String tag, EmbeddedCluster cluster, Progress progress) {
         progress.step("installing release " + tag);
         // The groups go first, while an operator can still remove their finalizers.
         Stream.of(HOLDER_NAMESPACE, SPENDER_NAMESPACE)

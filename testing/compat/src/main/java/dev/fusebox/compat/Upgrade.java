@@ -16,12 +16,11 @@ import picocli.CommandLine.Option;
         name = "testing/compat/upgrade",
         customSynopsis = "testing/compat/upgrade [RELEASE]",
         sortOptions = false,
-        description =
-                "Installs the operator of an earlier release on the embedded cluster, gives it work,"
-                        + " and upgrades it with helm in the middle of that: a node is cordoned, an action is"
-                        + " written down and not settled, and a group has spent its budget. The exit code is 0"
-                        + " if the new one takes all that over and does nothing twice. RELEASE is a name from"
-                        + " testing/compat/releases.tsv, by default the first, or a commit.")
+        description = "Installs the operator of an earlier release on the embedded cluster, gives it work,"
+                + " and upgrades it with helm in the middle of that: a node is cordoned, an action is"
+                + " written down and not settled, and a group has spent its budget. The exit code is 0"
+                + " if the new one takes all that over and does nothing twice. RELEASE is a name from"
+                + " testing/compat/releases.tsv, by default the first, or a commit.")
 public final class Upgrade implements Callable<Integer> {
     private static final int NODES = 3;
 

@@ -31,7 +31,12 @@ final class UpgradeChecks {
     private int failed;
 
     /** Records the epochs, so call it before the upgrade. */
-    UpgradeChecks(ClusterAccess access, EmbeddedCluster cluster, EarlierRelease earlier, OperatorActions actions, PrintStream out) {
+    UpgradeChecks(
+            ClusterAccess access,
+            EmbeddedCluster cluster,
+            EarlierRelease earlier,
+            OperatorActions actions,
+            PrintStream out) {
         this.access = access;
         this.cluster = cluster;
         this.earlier = earlier;

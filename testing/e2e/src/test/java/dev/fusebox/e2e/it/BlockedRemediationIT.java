@@ -69,7 +69,10 @@ class BlockedRemediationIT {
 
     private TestGroup group(String namespace, Map<String, Object> settings, Consumer<HasMetadata> change) {
         return new TestGroup(
-                fixture, namespace, MEMBERS, change.andThen(Remediation.spec(spec -> spec.put("remediation", settings))));
+                fixture,
+                namespace,
+                MEMBERS,
+                change.andThen(Remediation.spec(spec -> spec.put("remediation", settings))));
     }
 
     @Test
@@ -92,7 +95,8 @@ class BlockedRemediationIT {
             for (TestGroup group : all) {
                 Remediation remediation = new Remediation(group);
                 remediation.assertNothingIsDoneFor(Duration.ofSeconds(15));
-                remediation.events()
+                remediation
+                        .events()
                         .all()
                         .forEach(e ->
                                 System.out.println(group.workload.namespace() + ": " + e.reason() + ": " + e.note()));

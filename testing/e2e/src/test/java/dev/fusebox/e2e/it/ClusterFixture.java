@@ -6,7 +6,8 @@ import dev.fusebox.harness.observe.CpuWaits;
 import java.nio.file.Path;
 
 /** The embedded cluster with Fusebox installed. All tests share it, and JUnit closes it after the last one. */
-record ClusterFixture(Path root, EmbeddedCluster cluster, ClusterAccess access, CpuWaits waits) implements AutoCloseable {
+record ClusterFixture(Path root, EmbeddedCluster cluster, ClusterAccess access, CpuWaits waits)
+        implements AutoCloseable {
     @Override
     public void close() {
         waits.close();

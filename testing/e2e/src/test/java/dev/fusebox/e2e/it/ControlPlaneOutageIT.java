@@ -56,7 +56,8 @@ class ControlPlaneOutageIT {
 
     private void awaitLogged(NodeLogs logs, List<MemberPod> pods, String event, long epoch) {
         Remediation.await(event + " without the API server", TestGroup.TIMEOUT, () -> assertThat(pods)
-                .allMatch(pod -> logs.read(pod).first(event, group.watch.name(), epoch).isPresent()));
+                .allMatch(pod ->
+                        logs.read(pod).first(event, group.watch.name(), epoch).isPresent()));
     }
 
     private Outcome assertNotifiedDuringOutage() {
@@ -89,8 +90,8 @@ class ControlPlaneOutageIT {
                 .singleElement()
                 .satisfies(incident ->
                         assertThat(incident.cause()).contains(setup.victim().name()));
-        Outcome complete =
-                trial.restore(setup, injected, trial.collect(setup, injected, 1)).outcome();
+        Outcome complete = trial.restore(setup, injected, trial.collect(setup, injected, 1))
+                .outcome();
         assertThat(complete.survivors())
                 .allSatisfy(survivor -> assertThat(survivor.notices()).isEqualTo(1));
         return outcome;

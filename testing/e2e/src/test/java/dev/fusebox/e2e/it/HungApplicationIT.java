@@ -51,7 +51,8 @@ class HungApplicationIT {
                 + (System.nanoTime() - began) / 1_000_000 + " ms");
         assertThat(again.epoch()).isEqualTo(intact.epoch() + 1);
         assertThat(group.workload.pods()).containsExactlyInAnyOrderElementsOf(pods);
-        remediation.restarts().forEach((pod, restarts) -> assertThat(restarts).isEqualTo(pod.equals(hung.name()) ? 1 : 0));
+        remediation.restarts().forEach((pod, restarts) -> assertThat(restarts)
+                .isEqualTo(pod.equals(hung.name()) ? 1 : 0));
         assertThat(again.incidents()).first().satisfies(incident -> assertThat(incident.cause())
                 .contains("ApplicationFailed", hung.name()));
         remediation.awaitEvents("FuseBurnt", "ActionPlanned", "ActionTaken", "GroupReformed");

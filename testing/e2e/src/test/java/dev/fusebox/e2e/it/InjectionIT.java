@@ -115,7 +115,8 @@ class InjectionIT {
                 watch.await("intact", state -> state.isIntact(MEMBERS), TestGroup.TIMEOUT);
             }
         }
-        var selected = access.client().pods().inNamespace(NAMESPACE).withLabelIn("app", "deployment", "stateful-set", "job");
+        var selected =
+                access.client().pods().inNamespace(NAMESPACE).withLabelIn("app", "deployment", "stateful-set", "job");
         List<Pod> pods = selected.list().getItems();
         assertThat(pods).hasSize(3 * MEMBERS);
         for (Pod pod : pods) {

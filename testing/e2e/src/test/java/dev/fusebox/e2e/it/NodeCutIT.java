@@ -48,7 +48,8 @@ class NodeCutIT {
             long cordonedNanos = System.nanoTime();
             System.out.println("node cut: cordoned after " + seconds(began) + " s");
             assertThat(group.watch.first(state -> state.showsBurnOf(intact.epoch()), TestGroup.TIMEOUT))
-                    .hasValueSatisfying(burnt -> assertThat(burnt.arrivedNanos()).isLessThan(cordonedNanos));
+                    .hasValueSatisfying(
+                            burnt -> assertThat(burnt.arrivedNanos()).isLessThan(cordonedNanos));
             // The cordon waits for half of the Lease's 40 s, and the eviction for all of it.
             Instant renewed = remediation.leaseRenewed(node);
             assertThat(cordoned).isAfter(renewed.plusSeconds(19));

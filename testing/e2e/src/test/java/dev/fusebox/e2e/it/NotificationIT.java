@@ -59,7 +59,8 @@ class NotificationIT {
         // Each case has another victim, so that no pod's earlier fault extends its timeout.
         int turn = FaultKind.breaking().indexOf(fault) * RUNS + run - 1;
         Trial trial = group.trial();
-        TrialSetup setup = trial.prepare(fault, MEMBERS, turn, group.fixture.access().operatorNode());
+        TrialSetup setup =
+                trial.prepare(fault, MEMBERS, turn, group.fixture.access().operatorNode());
         FaultTime injected = trial.inject(setup);
         try {
             trial.holdUntilBurnt(setup, injected);

@@ -43,10 +43,12 @@ class OverlappingGroupsIT {
             Observation seen = trial.collect(setup, injected, 1);
 
             assertThat(seen.outcome().allNotifiedOnce()).isTrue();
-            Remediation.await("notified of the second burn", TestGroup.TIMEOUT, () -> assertThat(
-                            group.logs(setup.survivors()))
-                    .hasSize(MEMBERS - 1)
-                    .allMatch(log -> log.all(LoggedNotice.BURNT, watch.name(), intact.epoch()).size() == 1));
+            Remediation.await(
+                    "notified of the second burn", TestGroup.TIMEOUT, () -> assertThat(group.logs(setup.survivors()))
+                            .hasSize(MEMBERS - 1)
+                            .allMatch(log -> log.all(LoggedNotice.BURNT, watch.name(), intact.epoch())
+                                            .size()
+                                    == 1));
             assertThat(trial.restore(setup, injected, seen).outcome().allNotifiedOnce())
                     .isTrue();
             watch.await(

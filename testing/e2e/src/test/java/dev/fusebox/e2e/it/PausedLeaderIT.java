@@ -79,7 +79,10 @@ class PausedLeaderIT {
             assertThat(group.fixture.access().operatorPod()).isNotEqualTo(paused);
         } finally {
             group.fixture.cluster().heal();
-            remediation.events().all().forEach(e -> System.out.println("paused leader: " + e.reason() + ": " + e.note()));
+            remediation
+                    .events()
+                    .all()
+                    .forEach(e -> System.out.println("paused leader: " + e.reason() + ": " + e.note()));
         }
     }
 

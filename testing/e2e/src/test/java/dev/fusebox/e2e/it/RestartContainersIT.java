@@ -84,10 +84,10 @@ class RestartContainersIT {
     }
 
     private void allRestarted(int times) {
-        Remediation.await(
-                "all restarted",
-                TestGroup.TIMEOUT,
-                () -> assertThat(remediation.restarts().values()).hasSize(MEMBERS).allMatch(n -> n >= times));
+        Remediation.await("all restarted", TestGroup.TIMEOUT, () -> assertThat(
+                        remediation.restarts().values())
+                .hasSize(MEMBERS)
+                .allMatch(n -> n >= times));
     }
 
     private GroupState intactAfter(GroupState before) {

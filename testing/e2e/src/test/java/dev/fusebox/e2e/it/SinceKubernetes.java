@@ -24,7 +24,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
             int needed = context.getRequiredTestClass()
                     .getAnnotation(SinceKubernetes.class)
                     .value();
-            int found = ClusterAccess.minorVersion(ClusterExtension.fixture(context).access().client());
+            int found = ClusterAccess.minorVersion(
+                    ClusterExtension.fixture(context).access().client());
             String reason = "Kubernetes 1." + found + ", needed 1." + needed;
             return found >= needed
                     ? ConditionEvaluationResult.enabled(reason)

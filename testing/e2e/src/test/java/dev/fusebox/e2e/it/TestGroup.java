@@ -161,7 +161,10 @@ final class TestGroup implements AutoCloseable {
     /** Searches a window around the notification: a busy machine also delays the application and the sampler. */
     private Optional<CpuWaits.Starved> starved(LoggedNotice notice) {
         return fixture.waits()
-                .worst(workload.namespace(), notice.atNanos() - SUSPICION.toNanos(), notice.atNanos() + SAMPLING_DELAY.toNanos())
+                .worst(
+                        workload.namespace(),
+                        notice.atNanos() - SUSPICION.toNanos(),
+                        notice.atNanos() + SAMPLING_DELAY.toNanos())
                 .filter(agent -> agent.nanos() >= DELAY.toNanos());
     }
 

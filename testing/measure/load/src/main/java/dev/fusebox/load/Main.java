@@ -22,12 +22,12 @@ import picocli.CommandLine.Option;
         usageHelpAutoWidth = true,
         description = {
             "Runs two operators with a real API server and a swarm of agents' streams, and"
-                        + " measures what the operator costs while nothing happens, how late a burn is on the"
-                        + " API server, and how soon all agents are back after a change of the leader.",
+                    + " measures what the operator costs while nothing happens, how late a burn is on the"
+                    + " API server, and how soon all agents are back after a change of the leader.",
             "Each agent has a connection of its own and is the agent's own client, without"
-                        + " detection behind it. Everything listens on loopback, except that operators take"
-                        + " agents, scrapes and probes on all addresses, as always. Nothing of the embedded"
-                        + " cluster is used but its programs. Exit code 0: all bounds were met; 1: one was not."
+                    + " detection behind it. Everything listens on loopback, except that operators take"
+                    + " agents, scrapes and probes on all addresses, as always. Nothing of the embedded"
+                    + " cluster is used but its programs. Exit code 0: all bounds were met; 1: one was not."
         })
 public final class Main implements Callable<Integer> {
     /**

@@ -16,11 +16,10 @@ import picocli.CommandLine.Option;
         name = "./fusebox demo",
         sortOptions = false,
         mixinStandardHelpOptions = false,
-        description =
-                "Breaks a member of a group, and shows who was told, and when. The last line sums it"
-                        + " up; the exit code is 0 if every survivor was told. Without options the members are"
-                        + " processes of this machine. Any option means a real Kubernetes on this machine, with"
-                        + " Fusebox and a sample group.")
+        description = "Breaks a member of a group, and shows who was told, and when. The last line sums it"
+                + " up; the exit code is 0 if every survivor was told. Without options the members are"
+                + " processes of this machine. Any option means a real Kubernetes on this machine, with"
+                + " Fusebox and a sample group.")
 public final class Demo implements Runnable {
     private static final String EMPTY = "";
 
@@ -37,11 +36,10 @@ public final class Demo implements Runnable {
             names = "--fault",
             paramLabel = "FAULT",
             defaultValue = "kill",
-            description =
-                    "app: the application's process is killed; kill: every process of the pod (default);"
-                        + " hang: the pod is frozen; cut: its frames are dropped; node: a node's are (one"
-                        + " without the operator); none: nothing, the group stays for trying out; all: each of"
-                        + " the five")
+            description = "app: the application's process is killed; kill: every process of the pod (default);"
+                    + " hang: the pod is frozen; cut: its frames are dropped; node: a node's are (one"
+                    + " without the operator); none: nothing, the group stays for trying out; all: each of"
+                    + " the five")
     private String fault = EMPTY;
 
     @Option(
@@ -64,9 +62,8 @@ public final class Demo implements Runnable {
             names = "--context",
             paramLabel = "NAME",
             defaultValue = "",
-            description =
-                    "use this context of the kubeconfig, where the images must be; --fault app, kill, hang"
-                        + " or none. What is installed of Fusebox there is left as it is")
+            description = "use this context of the kubeconfig, where the images must be; --fault app, kill, hang"
+                    + " or none. What is installed of Fusebox there is left as it is")
     private String context = EMPTY;
 
     @Option(names = "--keep", description = "leave the sample running")

@@ -51,7 +51,8 @@ final class Series {
     /** Returns whether every survivor of every run was notified exactly once. */
     boolean run(PrintStream out) {
         if (plan.context().isPresent()) {
-            try (ClusterAccess access = ClusterAccess.ofContext(plan.root(), plan.context().get())) {
+            try (ClusterAccess access =
+                    ClusterAccess.ofContext(plan.root(), plan.context().get())) {
                 return runOn(access, out);
             }
         }
@@ -109,7 +110,8 @@ final class Series {
 
     private boolean breakAll(ClusterAccess access, SampleWorkload workload, GroupWatch watch, PrintStream out) {
         Optional<HostClock> clock = plan.context().map(ofContext -> HostClock.now());
-        FaultInjector faults = clock.<FaultInjector>map(hosts -> new PodFaultInjector(access, hosts)).orElseGet(() -> new NodeFaultInjector(cluster));
+        FaultInjector faults = clock.<FaultInjector>map(hosts -> new PodFaultInjector(access, hosts))
+                .orElseGet(() -> new NodeFaultInjector(cluster));
         Trial trial = new Trial(faults, workload, new MemberView(access.client(), workload.namespace(), clock), watch);
         List<Outcome> outcomes = new ArrayList<>();
         try {
@@ -152,7 +154,8 @@ final class Series {
         return complete.outcome();
     }
 
-    private void show(Trial trial, TrialSetup setup, FaultTime injected, Observation seen, GroupWatch watch, PrintStream out) {
+    private void show(
+            Trial trial, TrialSetup setup, FaultTime injected, Observation seen, GroupWatch watch, PrintStream out) {
         Outcome outcome = seen.outcome();
         if (plan.isSeries()) {
             progress.step("run " + outcome.run() + " of " + plan.runs() + ", "
@@ -163,7 +166,8 @@ final class Series {
         }
     }
 
-    private static String timeline(Trial trial, TrialSetup setup, FaultTime injected, Observation complete, GroupWatch watch) {
+    private static String timeline(
+            Trial trial, TrialSetup setup, FaultTime injected, Observation complete, GroupWatch watch) {
         Timeline timeline = new Timeline(injected.atNanos());
         timeline.add(
                 injected.atNanos(),

@@ -47,8 +47,8 @@ record BusyRow(
 
     static String legend() {
         return "requested, used: CPU of one agent. loop, worst: ms in a second that the protocol's"
-                        + " thread, and the worst of all, waited for a processor. other work: processors that"
-                        + " did something else than the cluster's nodes";
+                + " thread, and the worst of all, waited for a processor. other work: processors that"
+                + " did something else than the cluster's nodes";
     }
 
     String text() {

@@ -25,11 +25,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "leader",
         sortOptions = false,
-        description =
-                "Cuts off the leading operator's node again and again, and measures when all agents"
-                        + " that can be reached are attached to the next leader. The exit code is 0 if 99 of 100"
-                        + " times that took it 15 s at the most, and each next epoch had all members that can be"
-                        + " reached.")
+        description = "Cuts off the leading operator's node again and again, and measures when all agents"
+                + " that can be reached are attached to the next leader. The exit code is 0 if 99 of 100"
+                + " times that took it 15 s at the most, and each next epoch had all members that can be"
+                + " reached.")
 final class LeaderCommand implements Callable<Integer> {
     private static final Duration INTACT_TIMEOUT = Duration.ofMinutes(4);
     private static final Duration POLL = Duration.ofMillis(100);

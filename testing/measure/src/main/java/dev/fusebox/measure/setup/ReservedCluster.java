@@ -7,7 +7,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 
 /** The embedded cluster with this checkout's images and chart, locked for one measurement. */
-public record ReservedCluster(ClusterLock lock, Path root, ClusterAccess access, Progress progress) implements AutoCloseable {
+public record ReservedCluster(ClusterLock lock, Path root, ClusterAccess access, Progress progress)
+        implements AutoCloseable {
 
     public KubernetesClient client() {
         return access.client();

@@ -57,8 +57,8 @@ record ApplicationDisruptions(ClusterAccess access, EventLog eventLog) {
     }
 
     private SoakGroup start() {
-        SoakGroup group =
-                new SoakGroup(access, eventLog, NAMESPACE, SampleWorkload.Owner.DEPLOYMENT, 3, SampleWorkload::allowHang);
+        SoakGroup group = new SoakGroup(
+                access, eventLog, NAMESPACE, SampleWorkload.Owner.DEPLOYMENT, 3, SampleWorkload::allowHang);
         group.awaitIntact(1);
         // A check counts only after the application's first progress.
         Pause.sleep(Duration.ofSeconds(15));

@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Disruptions of nodes: drains and power losses. */
-record NodeDisruptions(ClusterAccess access, EmbeddedCluster cluster, EventLog eventLog, SoakGroup trainer, SoakGroup store) {
+record NodeDisruptions(
+        ClusterAccess access, EmbeddedCluster cluster, EventLog eventLog, SoakGroup trainer, SoakGroup store) {
     private static final Duration KUBECTL = Duration.ofMinutes(4);
     /** Half of a Lease, plus a minute in case the leader has just changed. */
     private static final Duration CORDONED = Duration.ofSeconds(120);

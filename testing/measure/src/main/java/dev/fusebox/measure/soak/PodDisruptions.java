@@ -16,7 +16,8 @@ import java.util.function.Consumer;
  * @param trainer the group of a Deployment
  * @param store the group of a StatefulSet
  */
-record PodDisruptions(ClusterAccess access, EmbeddedCluster cluster, EventLog eventLog, SoakGroup trainer, SoakGroup store) {
+record PodDisruptions(
+        ClusterAccess access, EmbeddedCluster cluster, EventLog eventLog, SoakGroup trainer, SoakGroup store) {
     private static final int WORKERS = 3;
 
     /** Alternates between the groups, so that no disruption hides a late action for the previous one. */
@@ -60,8 +61,7 @@ record PodDisruptions(ClusterAccess access, EmbeddedCluster cluster, EventLog ev
         long fromNanos = System.nanoTime();
         GroupState after = group.change(() -> {
             group.kubectl("scale", "deployment/" + SampleWorkload.NAME, "--replicas=0");
-            SoakGroup.await(
-                    "scaled to 0", SoakGroup.TIMEOUT, () -> group.pods().isEmpty());
+            SoakGroup.await("scaled to 0", SoakGroup.TIMEOUT, () -> group.pods().isEmpty());
             group.kubectl("scale", "deployment/" + SampleWorkload.NAME, "--replicas=" + members);
         });
         return intact(after, fromNanos);

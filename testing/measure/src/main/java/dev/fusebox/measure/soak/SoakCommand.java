@@ -16,10 +16,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "./fusebox measure life",
         sortOptions = false,
-        description =
-                "Lets applications crash, be rolled out, scaled, drained and deleted, and nodes lose"
-                        + " their power, beside an operator in mode Enforce. The exit code is 0 if it took no"
-                        + " wrong action and left nothing behind.")
+        description = "Lets applications crash, be rolled out, scaled, drained and deleted, and nodes lose"
+                + " their power, beside an operator in mode Enforce. The exit code is 0 if it took no"
+                + " wrong action and left nothing behind.")
 public final class SoakCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions options = new ClusterOptions();

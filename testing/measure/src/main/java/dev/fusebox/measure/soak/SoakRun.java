@@ -53,7 +53,8 @@ public final class SoakRun implements AutoCloseable {
      * @param access a cluster with the chart installed and repairs enabled
      * @param members the size of the larger group
      */
-    public SoakRun(ClusterAccess access, EmbeddedCluster cluster, int members, Diagnostics diagnostics, PrintStream out) {
+    public SoakRun(
+            ClusterAccess access, EmbeddedCluster cluster, int members, Diagnostics diagnostics, PrintStream out) {
         this.access = access;
         this.cluster = cluster;
         this.diagnostics = diagnostics;
@@ -94,7 +95,8 @@ public final class SoakRun implements AutoCloseable {
         store.awaitIntact(1);
         NodeDisruptions nodes = new NodeDisruptions(access, cluster, eventLog, trainer, store);
         Deque<Disruption> losses = new ArrayDeque<>(nodes.losses());
-        Deque<Disruption> others = new ArrayDeque<>(new PodDisruptions(access, cluster, eventLog, trainer, store).all());
+        Deque<Disruption> others =
+                new ArrayDeque<>(new PodDisruptions(access, cluster, eventLog, trainer, store).all());
         others.add(nodes.drain());
         others.addAll(new ApplicationDisruptions(access, eventLog).all());
         long beganNanos = System.nanoTime();
@@ -128,7 +130,8 @@ public final class SoakRun implements AutoCloseable {
         }
         List<OperatorAction> actions = operator.next();
         violations.addAll(checker.check(actions, eventLog.history(), disruption.name()));
-        out.printf(Locale.ROOT, "[%6.1f s] %s: %s%n", (System.nanoTime() - startedNanos) / 1e9, disruption.name(), result);
+        out.printf(
+                Locale.ROOT, "[%6.1f s] %s: %s%n", (System.nanoTime() - startedNanos) / 1e9, disruption.name(), result);
         actions.forEach(action -> out.println("             the operator " + action.text()));
         List<Violation> fresh = violations.subList(before, violations.size());
         fresh.forEach(violation -> out.println("             FAULT: " + violation.text()));

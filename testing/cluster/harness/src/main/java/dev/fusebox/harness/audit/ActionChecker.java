@@ -19,7 +19,8 @@ public final class ActionChecker {
         for (OperatorAction action : actions) {
             Arrays.stream(ActionRule.values())
                     .filter(rule -> rule.isBrokenBy(action, earlier, history))
-                    .map(rule -> new Violation(disruption, action.at() + " " + action.text() + ": " + rule.description()))
+                    .map(rule ->
+                            new Violation(disruption, action.at() + " " + action.text() + ": " + rule.description()))
                     .forEach(violations::add);
             earlier.add(action);
         }

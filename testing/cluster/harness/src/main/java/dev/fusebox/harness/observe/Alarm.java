@@ -54,7 +54,8 @@ public record Alarm(String event, long atNanos, long epoch, String about, Set<St
     }
 
     private static boolean isAnother(LoggedNotice known, LoggedNotice notice) {
-        return notice.event().equals(LoggedNotice.SUSPECTED) && notice.atNanos() - known.atNanos() > ONE_SUSPICION_NANOS;
+        return notice.event().equals(LoggedNotice.SUSPECTED)
+                && notice.atNanos() - known.atNanos() > ONE_SUSPICION_NANOS;
     }
 
     private static Alarm of(List<Heard> heard) {

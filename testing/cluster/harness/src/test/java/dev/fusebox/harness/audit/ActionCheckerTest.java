@@ -19,22 +19,39 @@ class ActionCheckerTest {
         return Stream.of(
                 Arguments.of("pod of a lost node is evicted", pod(150, "a", "node1"), List.of()),
                 Arguments.of("eviction is in flight when the node returns", pod(201, "a", "node1"), List.of()),
-                Arguments.of("pod is evicted after its node returned", pod(203, "a", "node1"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
-                Arguments.of("pod is evicted before its node is lost", pod(99, "a", "node1"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
                 Arguments.of(
-                        "pod of a drained node is evicted", pod(150, "a", "node2"), List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
+                        "pod is evicted after its node returned",
+                        pod(203, "a", "node1"),
+                        List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
                 Arguments.of(
-                        "pod of a deleted group is evicted", pod(150, "b", "node1"), List.of(ActionRule.NOT_FOR_A_GROUP_THAT_IS_GONE)),
+                        "pod is evicted before its node is lost",
+                        pod(99, "a", "node1"),
+                        List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
+                Arguments.of(
+                        "pod of a drained node is evicted",
+                        pod(150, "a", "node2"),
+                        List.of(ActionRule.PODS_OF_LOST_NODES_ONLY)),
+                Arguments.of(
+                        "pod of a deleted group is evicted",
+                        pod(150, "b", "node1"),
+                        List.of(ActionRule.NOT_FOR_A_GROUP_THAT_IS_GONE)),
                 Arguments.of("eviction is in flight when the group is deleted", pod(101, "b", "node1"), List.of()),
                 Arguments.of("a lost node is cordoned", node(150, "node1", true, false), List.of()),
-                Arguments.of("healthy node is cordoned", node(150, "node3", true, false), List.of(ActionRule.LOST_NODES_ONLY)),
+                Arguments.of(
+                        "healthy node is cordoned",
+                        node(150, "node3", true, false),
+                        List.of(ActionRule.LOST_NODES_ONLY)),
                 Arguments.of("node is released after it returned", node(250, "node1", false, true), List.of()),
-                Arguments.of("node is released while it is lost", node(150, "node1", false, true), List.of(ActionRule.NOT_BEFORE_IT_IS_BACK)),
+                Arguments.of(
+                        "node is released while it is lost",
+                        node(150, "node1", false, true),
+                        List.of(ActionRule.NOT_BEFORE_IT_IS_BACK)),
                 Arguments.of(
                         "administrator's cordon is removed",
                         node(150, "node2", false, true),
                         List.of(ActionRule.KEEPS_ADMINISTRATORS_CORDON)),
-                Arguments.of("only the taint is removed from a drained node", node(150, "node2", false, false), List.of()),
+                Arguments.of(
+                        "only the taint is removed from a drained node", node(150, "node2", false, false), List.of()),
                 Arguments.of(
                         "Secret is created",
                         new OperatorAction.Other(at(150), "create secrets x"),
@@ -42,7 +59,7 @@ class ActionCheckerTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("deeds")
+    @MethodSource("actions")
     void checkerReportsExactlyTheRulesThatAnActionBreaks(String name, OperatorAction action, List<ActionRule> broken) {
         assertThat(new ActionChecker().check(List.of(action), HISTORY, name))
                 .extracting(Violation::text)

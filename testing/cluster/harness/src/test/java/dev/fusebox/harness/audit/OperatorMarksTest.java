@@ -22,6 +22,7 @@ class OperatorMarksTest {
 
     @Test
     void objectWithEmptyMetadataHasNoOperatorMarks() throws JsonProcessingException {
-        assertThat(OperatorMarks.on(new ObjectMapper().readTree("{\"metadata\": {}}"))).isEmpty();
+        assertThat(OperatorMarks.on(new ObjectMapper().readTree("{\"metadata\": {}}")))
+                .isEmpty();
     }
 }

@@ -20,7 +20,9 @@ class SampleLogTest {
                 told fuse-intact 300 fusebox-demo/trainer 4
                 """);
 
-        assertThat(log.notices()).extracting(LoggedNotice::event).containsExactly("snapshot", "fuse-burnt", "fuse-intact");
+        assertThat(log.notices())
+                .extracting(LoggedNotice::event)
+                .containsExactly("snapshot", "fuse-burnt", "fuse-intact");
         assertThat(log.all(LoggedNotice.BURNT, GROUP, 3)).singleElement().satisfies(burn -> {
             assertThat(burn.atNanos()).isEqualTo(200);
             assertThat(burn.detail()).containsEntry("verdict", "Unreachable").containsEntry("subjects", "b");

@@ -10,8 +10,13 @@ import org.junit.jupiter.api.Test;
 class OutcomeTest {
     @Test
     void summaryLineGivesNotifiedSurvivorsAndLatenciesInThePublicFormat() {
-        Outcome outcome =
-                outcome(OptionalLong.of(910), notified(1, 600), notified(1, 612), notified(1, 611), notified(1, 880), notified(1, 700));
+        Outcome outcome = outcome(
+                OptionalLong.of(910),
+                notified(1, 600),
+                notified(1, 612),
+                notified(1, 611),
+                notified(1, 880),
+                notified(1, 700));
 
         assertThat(outcome.line()).isEqualTo("demo: 5 of 5 survivors told, p50 612 ms, last 880 ms, status 910 ms");
         assertThat(outcome.allNotifiedOnce()).isTrue();
@@ -28,7 +33,8 @@ class OutcomeTest {
 
     @Test
     void runFailsWhenASurvivorIsNotifiedTwice() {
-        assertThat(outcome(OptionalLong.of(1), notified(1, 600), notified(2, 600)).allNotifiedOnce())
+        assertThat(outcome(OptionalLong.of(1), notified(1, 600), notified(2, 600))
+                        .allNotifiedOnce())
                 .isFalse();
     }
 

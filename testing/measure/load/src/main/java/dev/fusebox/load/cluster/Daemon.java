@@ -41,8 +41,9 @@ final class Daemon implements AutoCloseable {
     static Daemon start(
             String name, List<String> words, Map<String, String> environment, Path log, Optional<Cgroup> cgroup) {
         List<String> all = new ArrayList<>(KILLED_WITH_PARENT);
-        List<String> joinFiles =
-                cgroup.map(c -> c.joinFiles().stream().map(Path::toString).toList()).orElse(List.of());
+        List<String> joinFiles = cgroup.map(
+                        c -> c.joinFiles().stream().map(Path::toString).toList())
+                .orElse(List.of());
         all.addAll(List.of("sh", "-c", JOIN, name));
         all.addAll(words);
         ProcessBuilder builder = new ProcessBuilder(all)
