@@ -115,7 +115,7 @@ final class Agent {
         PodLifecycle pod = new PodLifecycle(
                 self,
                 options.restartInPlace(),
-                options.localApi().localPrestop(),
+                options.localApi().localPrestop() && options.source() instanceof AgentOptions.FromOperator,
                 loop,
                 new PodLifecycle.Host(
                         scheduler,
@@ -294,6 +294,10 @@ final class Agent {
     }
 
     private static void listenForHealth(AgentOptions options, Binder<HttpEndpoint> binder) throws IOException {
+        if (options.source() instanceof AgentOptions.FromFile && options.healthPort() == 0) {
+            // The agent prints no health port, so a random one would be open on the host's address for no caller.
+            return;
+        }
         int port = listen("--health-port", options.bind(), options.healthPort(), binder)
                 .address()
                 .getPort();
