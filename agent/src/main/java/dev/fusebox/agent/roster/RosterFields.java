@@ -37,7 +37,7 @@ final class RosterFields {
 
     void read(JsonParser json) throws IOException, StrictJsonObject.InvalidJsonException {
         new StrictJsonObject(json, "the roster")
-                .text("group", value -> group = value)
+                .text("group", value -> group = value.strip())
                 .number("epoch", value -> epoch = value)
                 .number("revision", value -> revision = value)
                 .field("fate", j -> fate = choice(j, "fate", Map.of("None", Fate.NONE, "Notify", Fate.NOTIFY)))
@@ -68,7 +68,7 @@ final class RosterFields {
         new StrictJsonObject(json, "the member")
                 .text("id", value -> texts.put("id", value))
                 .text("name", value -> texts.put("name", value))
-                .text("address", value -> texts.put("address", value))
+                .text("address", value -> texts.put("address", value.strip()))
                 .text("node", value -> texts.put("node", value))
                 .text("zone", value -> texts.put("zone", value))
                 .number("joinedRevision", value -> joinedRevision[0] = value)

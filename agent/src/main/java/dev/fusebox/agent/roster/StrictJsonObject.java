@@ -9,7 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads one JSON object key by key, rejects unknown keys, and reports errors with their line. */
+/** Reads one JSON object key by key, rejects unknown keys, and reports errors with their line. A key whose value is {@code null} counts as absent. */
 final class StrictJsonObject {
     private final JsonParser json;
     private final String what;
@@ -78,9 +78,10 @@ final class StrictJsonObject {
             if (field == null) {
                 throw wrong(json, "unknown key \"" + key + "\" in " + what);
             }
-            required.remove(key);
-            json.nextToken();
-            field.read(json);
+            if (json.nextToken() != JsonToken.VALUE_NULL) {
+                required.remove(key);
+                field.read(json);
+            }
         }
         if (!required.isEmpty()) {
             throw new InvalidJsonException(
@@ -120,13 +121,12 @@ final class StrictJsonObject {
     }
 
     private static int number(JsonParser json, String key) throws IOException, InvalidJsonException {
-        if (json.currentToken() != JsonToken.VALUE_NUMBER_INT) {
+        if (!json.currentToken().isNumeric() || json.getDoubleValue() != Math.rint(json.getDoubleValue())) {
             throw wrong(json, key + " must be a whole number");
         }
-        try {
-            return json.getIntValue();
-        } catch (com.fasterxml.jackson.core.exc.InputCoercionException tooLarge) {
+        if (Math.abs(json.getDoubleValue()) > Integer.MAX_VALUE) {
             throw wrong(json, key + " is too large");
         }
+        return (int) json.getDoubleValue();
     }
 }

@@ -10,6 +10,7 @@ import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -57,6 +58,9 @@ class RosterFileTest {
                     {"epoch":1,@"grp":"g"}                  | 2 | unknown key "grp" in the roster
                     {"epoch":1,@"epoch":2}                  | 2 | Duplicate
                     {"epoch":"1"}                           | 1 | epoch must be a whole number
+                    {"epoch":1.5}                           | 1 | epoch must be a whole number
+                    {"epoch":1e999}                         | 1 | epoch is too large
+                    {"group":"g","epoch":null}              | 1 | the roster has no "epoch"
                     {"epoch":99999999999}                   | 1 | epoch is too large
                     {"group":7}                             | 1 | group must be a string
                     {"fate":@"Restart"}                     | 2 | fate must be None or Notify, not Restart
@@ -79,6 +83,25 @@ class RosterFileTest {
                 .hasMessageStartingWith(file + ":" + line + ": ")
                 .hasMessageContaining(reason)
                 .satisfies(e -> assertThat(e.getMessage()).doesNotContain("\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    UTF-8    | \uFEFF{"group":"g","epoch":1
+                    UTF-16LE | \uFEFF{"group":"g","epoch":1
+                    UTF-16BE | \uFEFF{"group":"g","epoch":1
+                    UTF-8    | {"group":" g ","epoch":1
+                    UTF-8    | {"group":"g","epoch":1.0
+                    UTF-8    | {"group":"g","epoch":1,"revision":null,"fate":null,"detection":null
+                    UTF-8    | {"group":"g","epoch":1,"detection":{"hang":null,"phiThresholdMilli":8e3}
+                    """)
+    void rosterInAnotherOrdinaryFormEqualsThePlainOne(Charset charset, String beginning) throws Exception {
+        String members = ",\"members\":[{\"id\":\"m0\",\"address\":\"10.0.0.1:1\"}]}\r\n";
+        Roster plain = RosterFile.read(file("{\"group\":\"g\",\"epoch\":1" + members), M0);
+
+        Path other = Files.writeString(folder.resolve("other.json"), beginning + members, charset);
+
+        assertThat(RosterFile.read(other, M0)).usingRecursiveComparison().isEqualTo(plain);
     }
 
     @Test
