@@ -21,9 +21,7 @@ public final class ApplicationHealth implements NoticeListener {
     private final Lifelines lifelines = new Lifelines();
     private final PlannedExits exits;
 
-    /** The holder of this life's first lifeline that closed without a leave. */
-    private Optional<Caller> exited = Optional.empty();
-
+    private Optional<Leave> latestLeave = Optional.empty();
     private long progress;
     private Optional<Sample.Step> step = Optional.empty();
     private boolean checkFailed;
@@ -34,6 +32,8 @@ public final class ApplicationHealth implements NoticeListener {
 
     /** The application has restarted, and has not waited for its group since. */
     private boolean starting;
+
+    private record Leave(Caller caller, String reason) {}
 
     /** What the rest of the agent provides. */
     public interface Environment {
@@ -113,25 +113,29 @@ public final class ApplicationHealth implements NoticeListener {
         }
         everHeld = true;
         Lifelines.Lifeline lifeline = lifelines.add(holder);
-        beginLife(holder, exited.isPresent());
+        beginLife(holder, lifelines.firstFailure().isPresent());
         return () -> closed(lifeline);
     }
 
-    /** Handles a leave. The member leaves once every open lifeline has, unless the application has failed. */
+    /** Handles a leave. The member leaves once the end of every lifeline is planned, unless it has failed. */
     public void leave(Caller caller, String reason) {
         lifelines.leave(caller);
-        if (environment.hasFailed()) {
-            return;
+        latestLeave = Optional.of(new Leave(caller, reason));
+        leaveIfAllEndsArePlanned();
+    }
+
+    /** Handles a process that ends without an error. That is a planned end only if a process of the pod leaves. */
+    public void exitsNormally(Caller caller) {
+        boolean awaited = lifelines.awaitsNormalExit(caller);
+        lifelines.exitsNormally(caller);
+        if (awaited) {
+            leaveIfAllEndsArePlanned();
         }
-        if (exited.filter(holder -> lifelines.leavesFor(caller, holder)).isPresent()) {
-            exited = Optional.empty();
-            exits.retractFailure();
-        }
-        if (exited.isEmpty() && lifelines.allLeft()) {
-            left = true;
-            leftBySupervisor = caller.supervisor();
-            environment.accept(new Input.ApplicationLeaving(reason));
-        }
+    }
+
+    /** Returns whether another process has left, so that the way in which the caller ends decides about a failure. */
+    public boolean awaitsNormalExit(Caller caller) {
+        return lifelines.awaitsNormalExit(caller);
     }
 
     /** Handles a supervisor that ends its command: the command's lifelines may close until {@link #restarted}. */
@@ -183,7 +187,7 @@ public final class ApplicationHealth implements NoticeListener {
         if (everHeld && lifelines.isEmpty()) {
             environment.accept(TERMINATES);
         }
-        exited = Optional.empty();
+        lifelines.forgetFailures();
         exits.retractFailure();
         if (checkFailed) {
             checksRecovered();
@@ -210,14 +214,33 @@ public final class ApplicationHealth implements NoticeListener {
     }
 
     private void closed(Lifelines.Lifeline lifeline) {
-        boolean announced = lifelines.remove(lifeline);
+        boolean awaited = lifeline.awaitsNormalExit();
+        boolean planned = lifelines.remove(lifeline);
         if (terminating) {
             if (lifelines.isEmpty()) {
                 environment.accept(TERMINATES);
             }
-        } else if (!announced) {
-            exited = exited.or(() -> Optional.of(lifeline.holder));
+        } else if (!planned) {
+            lifelines.addFailure(lifeline);
             exits.closed();
+        } else if (awaited) {
+            leaveIfAllEndsArePlanned();
+        }
+    }
+
+    private void leaveIfAllEndsArePlanned() {
+        if (environment.hasFailed()) {
+            return;
+        }
+        if (lifelines.forgetPlannedEnds()) {
+            exits.retractFailure();
+        }
+        if (lifelines.allEndsArePlanned()) {
+            latestLeave.ifPresent(leave -> {
+                left = true;
+                leftBySupervisor = leave.caller().supervisor();
+                environment.accept(new Input.ApplicationLeaving(leave.reason()));
+            });
         }
     }
 
@@ -231,8 +254,8 @@ public final class ApplicationHealth implements NoticeListener {
             left = false;
             environment.accept(new Input.ApplicationReturned());
         }
-        exits.opened(exited.map(caller::speaksFor).orElse(true));
-        exited = Optional.empty();
+        exits.opened(lifelines.firstFailure().map(caller::speaksFor).orElse(true));
+        lifelines.forgetFailures();
         reportIfWell();
     }
 

@@ -36,7 +36,7 @@ public final class HttpEndpoint {
      * Exceeds the combined limits for event streams, lifelines and waiting requests, so that there is always an idle
      * connection to evict.
      */
-    static final int MAX_CONNECTIONS = 64;
+    static final int MAX_CONNECTIONS = 96;
 
     /** Idle timeout. Does not apply while a response is streaming or deferred. */
     static final long IDLE_SECONDS = 60;

@@ -8,12 +8,16 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Writes and reads JSON. */
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private Json() {}
 
@@ -37,10 +41,21 @@ public final class Json {
     }
 
     /**
-     * Returns the scalar fields of a JSON object as strings, skipping arrays and nested objects. Blank text has no
-     * fields. Returns empty if the text is not a JSON object.
+     * Returns the scalar fields of a JSON object as strings, skipping arrays, nested objects and {@code null}. Blank
+     * text has no fields. Returns empty if the text is not a JSON object.
      */
     public static Optional<Map<String, String>> plainFields(String text) {
+        return read(text, name -> {});
+    }
+
+    /** Returns the names of all fields that are not {@code null}; none if the text is not a JSON object. */
+    public static Set<String> fieldNames(String text) {
+        Set<String> names = new LinkedHashSet<>();
+        return read(text, names::add).isPresent() ? names : Set.of();
+    }
+
+    private static Optional<Map<String, String>> read(String marked, Consumer<String> names) {
+        String text = marked.startsWith(BYTE_ORDER_MARK) ? marked.substring(1) : marked;
         Map<String, String> fields = new HashMap<>();
         if (text.isBlank()) {
             return Optional.of(fields);
@@ -51,7 +66,12 @@ public final class Json {
             }
             while (json.nextToken() != JsonToken.END_OBJECT) {
                 String name = json.currentName();
-                if (json.nextToken().isScalarValue()) {
+                JsonToken value = json.nextToken();
+                if (value == JsonToken.VALUE_NULL) {
+                    continue;
+                }
+                names.accept(name);
+                if (value.isScalarValue()) {
                     fields.put(name, json.getText());
                 } else {
                     json.skipChildren();

@@ -1,6 +1,5 @@
 package dev.fusebox.agent.local;
 
-import com.google.common.primitives.Longs;
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.wire.HangCodec;
@@ -86,10 +85,7 @@ public final class CommandFailures {
     }
 
     private static long number(Map<String, String> fields, String name, long min, long max) {
-        Long value = Longs.tryParse(fields.getOrDefault(name, "0"));
-        if (value == null || value < min || value > max) {
-            throw new IllegalArgumentException(name + " must be a whole number from " + min + " to " + max);
-        }
-        return value;
+        return WholeNumber.parse(fields.getOrDefault(name, "0"), min, max)
+                .orElseThrow(() -> new IllegalArgumentException(name + " must be a whole number from " + min + " to " + max));
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.Function;
  * members. On the loop's thread.
  */
 final class GroupBarrier {
-    /** Maximum number of waiting requests. */
+    /** Maximum number of waiting requests in each {@link ConnectionPool}. */
     static final int MAX_WAITING = 16;
 
     static final long DEFAULT_MILLISECONDS = 30_000;
@@ -47,14 +47,15 @@ final class GroupBarrier {
     void await(String name, Request request, HttpResponder responder) {
         OptionalLong epoch = number(request, "epoch", 0, 0, Long.MAX_VALUE);
         OptionalLong timeout = number(request, "timeoutMilliseconds", DEFAULT_MILLISECONDS, 1, MAX_MILLISECONDS);
+        ConnectionPool pool = ConnectionPool.of(request);
         if (epoch.isEmpty()) {
             responder.error(400, "epoch must be a whole number from 0");
         } else if (timeout.isEmpty()) {
             responder.error(400, "timeoutMilliseconds must be a whole number from 1 to " + MAX_MILLISECONDS);
-        } else if (waiters.size() >= MAX_WAITING) {
+        } else if (waiters.stream().filter(other -> other.pool == pool).count() >= MAX_WAITING) {
             responder.error(429, MAX_WAITING + " requests are already waiting, which is the limit: close one");
         } else {
-            Waiter waiter = new Waiter(name, epoch.getAsLong(), responder);
+            Waiter waiter = new Waiter(pool, name, epoch.getAsLong(), responder);
             if (!waiter.answered()) {
                 waiter.begin(Nanos.ofMillis(timeout.getAsLong()));
             }
@@ -76,22 +77,18 @@ final class GroupBarrier {
     }
 
     private static OptionalLong number(Request request, String name, long otherwise, long min, long max) {
-        String text = request.query().getOrDefault(name, Long.toString(otherwise));
-        try {
-            long value = Long.parseLong(text);
-            return value >= min && value <= max ? OptionalLong.of(value) : OptionalLong.empty();
-        } catch (NumberFormatException notOne) {
-            return OptionalLong.empty();
-        }
+        return WholeNumber.parse(request.query().getOrDefault(name, Long.toString(otherwise)), min, max);
     }
 
     private final class Waiter {
+        private final ConnectionPool pool;
         private final String name;
         private final long epoch;
         private final HttpResponder responder;
         private Runnable cancelDeadline = () -> {};
 
-        Waiter(String name, long epoch, HttpResponder responder) {
+        Waiter(ConnectionPool pool, String name, long epoch, HttpResponder responder) {
+            this.pool = pool;
             this.name = name;
             this.epoch = epoch;
             this.responder = responder;

@@ -23,8 +23,9 @@ sealed interface GroupLookup {
         }
     }
 
-    /** Resolves the name among these groups. */
-    static GroupLookup of(String name, List<GroupView> all) {
+    /** Resolves the name among these groups. White space around it does not count. */
+    static GroupLookup of(String given, List<GroupView> all) {
+        String name = given.strip();
         for (GroupView view : all) {
             if (view.groupEpoch().group().equals(name)) {
                 return new Found(view);

@@ -1,6 +1,5 @@
 package dev.fusebox.agent.local;
 
-import com.google.common.primitives.Longs;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.count.AgentCounters;
@@ -44,12 +43,11 @@ public final class LocalApi implements RequestHandler, NoticeListener {
     private final CommandFailures failures;
     private final LifelineConnections lifelines;
     private final GroupBarrier rendezvous;
+    private final IgnoredParameters ignored = new IgnoredParameters(LOG::warning);
+    private final ProgressReports progress;
 
     /** The latest removal from each group that this member has not rejoined, for clients that missed the event. */
     private final SequencedMap<String, Notice.RemovedFromGroup> removals = new LinkedHashMap<>();
-
-    private OptionalLong lastStep = OptionalLong.empty();
-    private boolean badStepLogged;
 
     /**
      * Settings from the command line.
@@ -89,6 +87,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         this.events = new ServerSentEventStreams(new EventRing(startMillis), counts);
         this.application = application;
         this.failures = failures;
+        this.progress = new ProgressReports(application, ignored);
         this.lifelines = new LifelineConnections(application);
         this.rendezvous = new GroupBarrier(name -> GroupLookup.of(name, views.get()), self, scheduler);
     }
@@ -127,6 +126,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         if (refusal.isPresent()) {
             responder.error(403, refusal.get());
         } else {
+            ignored.check(request);
             answer(request, responder);
         }
     }
@@ -135,15 +135,13 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         if (request.hasPath("v1", "groups")) {
             allow("GET", request, responder, () -> responder.json(200, snapshot()));
         } else if (request.hasPath("v1", "events")) {
-            allow(
-                    "GET",
-                    request,
-                    responder,
-                    () -> events.subscribe(request.header("last-event-id").orElse(""), responder, this::snapshot));
+            allow("GET", request, responder, () -> subscribe(request, responder));
         } else if (request.hasPath("v1", "lifeline")) {
             allow("GET", request, responder, () -> lifelines.hold(caller(request), responder));
         } else if (request.hasPath("v1", "leave")) {
             allow("POST", request, responder, () -> leave(request, responder));
+        } else if (request.hasPath("v1", "normal-exit")) {
+            normalExit(request, responder);
         } else if (request.hasPath("v1", "terminating")) {
             post(request, responder, application::terminationBegins);
         } else if (request.hasPath("v1", "restarting")) {
@@ -151,7 +149,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         } else if (request.hasPath("v1", "restarted")) {
             post(request, responder, () -> application.restarted(caller(request)));
         } else if (request.hasPath("v1", "progress")) {
-            post(request, responder, () -> progress(request));
+            post(request, responder, () -> progress.report(request));
         } else if (request.hasPath("v1", "diagnosis")) {
             post(request, responder, () -> diagnosis(request));
         } else {
@@ -176,7 +174,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
                     .ifPresent(view -> failures.report(
                             view.groupEpoch().group(),
                             Json.plainFields(request.body()).orElse(Map.of()),
-                            lastStep,
+                            progress.lastStep(),
                             responder)));
         } else if (request.hasPath("v1", "groups", "*", "first-error")) {
             allow("GET", request, responder, () -> group(request, responder)
@@ -208,20 +206,17 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         });
     }
 
-    /** A step that is no whole number in range is ignored: earlier releases accepted any body as a sign of life. */
-    private void progress(Request request) {
-        String text = Json.plainFields(request.body()).orElse(Map.of()).getOrDefault("step", "");
-        Long step = Longs.tryParse(text);
-        if (step != null && step >= 0 && step <= HangCodec.MAX_STEP) {
-            application.progressed(step);
-            lastStep = OptionalLong.of(step);
-            return;
-        }
-        application.progressed();
-        if (!text.isEmpty() && !badStepLogged) {
-            badStepLogged = true;
-            LOG.warning("POST /v1/progress has a step that is not a whole number from 0 to " + HangCodec.MAX_STEP
-                    + ": the call counts as a sign of life, but hang detection ignores it");
+    private void subscribe(Request request, HttpResponder responder) {
+        String lastEventId = request.header("last-event-id").orElse("");
+        events.subscribe(ConnectionPool.of(request), lastEventId, responder, this::snapshot);
+    }
+
+    private void normalExit(Request request, HttpResponder responder) {
+        if (request.method().equals("GET")) {
+            boolean awaited = application.awaitsNormalExit(caller(request));
+            responder.json(200, Json.object(json -> json.writeBooleanField("awaited", awaited)));
+        } else {
+            post(request, responder, () -> application.exitsNormally(caller(request)));
         }
     }
 
@@ -257,8 +252,9 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             return;
         }
         String epoch = Json.plainFields(request.body()).orElse(Map.of()).getOrDefault("epoch", "");
-        if (!epoch.isEmpty() && !epoch.equals(Long.toString(before.groupEpoch().epoch()))) {
-            responder.error(409, "the epoch is " + before.groupEpoch().epoch() + " now, not " + epoch);
+        long current = before.groupEpoch().epoch();
+        if (!epoch.isEmpty() && !WholeNumber.parse(epoch, 0, Long.MAX_VALUE).equals(OptionalLong.of(current))) {
+            responder.error(409, "the epoch is " + current + " now, not " + epoch);
             return;
         }
         if (before.fuse() == FuseState.INTACT) {

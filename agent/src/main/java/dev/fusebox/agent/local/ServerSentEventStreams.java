@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * out of the ring is disconnected, and reconnects with the last id it saw. On the loop's thread.
  */
 final class ServerSentEventStreams {
-    /** Maximum number of concurrent subscribers. */
+    /** Maximum number of concurrent subscribers in each {@link ConnectionPool}. */
     static final int MAX_SUBSCRIBERS = 16;
 
     private final EventRing ring;
@@ -31,12 +31,12 @@ final class ServerSentEventStreams {
      *
      * @param snapshot supplies the current state, which is sent first if the stream cannot be resumed
      */
-    void subscribe(String lastEventId, HttpResponder responder, Supplier<String> snapshot) {
-        if (subscribers.size() >= MAX_SUBSCRIBERS) {
+    void subscribe(ConnectionPool pool, String lastEventId, HttpResponder responder, Supplier<String> snapshot) {
+        if (subscribers.stream().filter(other -> other.pool == pool).count() >= MAX_SUBSCRIBERS) {
             responder.error(429, "there are " + MAX_SUBSCRIBERS + " event streams already: close one");
             return;
         }
-        Subscriber subscriber = new Subscriber();
+        Subscriber subscriber = new Subscriber(pool);
         subscriber.body = responder.stream("text/event-stream", subscriber);
         subscribers.add(subscriber);
         OptionalLong resumed = ring.resumable(lastEventId);
@@ -66,8 +66,13 @@ final class ServerSentEventStreams {
     }
 
     private final class Subscriber implements StreamingBody.Listener {
+        private final ConnectionPool pool;
         private StreamingBody body = Unopened.BODY;
         private long seenId;
+
+        Subscriber(ConnectionPool pool) {
+            this.pool = pool;
+        }
 
         @Override
         public void writable() {

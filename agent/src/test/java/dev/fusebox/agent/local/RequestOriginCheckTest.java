@@ -18,7 +18,7 @@ class RequestOriginCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"origin", "referer", "sec-fetch-site", "sec-fetch-mode", "sec-websocket-key", "sec-ch-ua"})
+    @ValueSource(strings = {"origin", "referer", "sec-fetch-site", "sec-fetch-dest", "sec-websocket-key", "sec-ch-ua"})
     void theMarksOfABrowserAreRefusedAlways(String header) {
         assertThat(refuses("GET", "v1/groups", Map.of(header, "x"), false)).isTrue();
         assertThat(refuses("GET", "v1/groups", Map.of(header, "x", "fusebox-client", "x"), true))
@@ -53,6 +53,13 @@ class RequestOriginCheckTest {
         "POST, v1/leave, true",
         "POST, v1/terminating, true",
         "POST, v1/progress, true",
+        "POST, v1/normal-exit, true",
+        "POST, v1/restarting, true",
+        "POST, v1/restarted, true",
+        "POST, v1/diagnosis, true",
+        "POST, v1/groups/g/failure, true",
+        "GET,  v1/normal-exit, false",
+        "GET,  v1/groups/g/first-error, false",
         "POST, v1/groups/g/signal, true",
         "GET,  v1/groups, false",
         "GET,  v1/groups/g, false",
@@ -63,5 +70,27 @@ class RequestOriginCheckTest {
         assertThat(refuses(method, path, NONE, true)).isEqualTo(effects);
         assertThat(refuses(method, path, Map.of("fusebox-client", ""), true)).isFalse();
         assertThat(refuses(method, path, NONE, false)).isFalse();
+    }
+
+    private static boolean refusesPost(String route, Map<String, String> headers, String body) {
+        Request request = new Request("POST", List.of("v1", route), Map.of(), headers, body);
+        return RequestOriginCheck.refusal(request, false).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"leave", "normal-exit", "terminating", "restarting", "restarted"})
+    void routeThatExcusesAnExitRefusesAnUnrelatedBodyWithoutAFuseboxHeader(String route) {
+        for (String body : List.of("{\"text\": \"build finished\"}", "{\"event\": {\"reason\": \"push\"}}")) {
+            assertThat(refusesPost(route, NONE, body)).isTrue();
+            assertThat(refusesPost(route, Map.of("fusebox-client", "x"), body)).isFalse();
+            assertThat(refusesPost(route, Map.of("fusebox-process", "x"), body)).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{}", "{\"reason\": null}", "{\"reason\": \"done\", \"rank\": 0}"})
+    void leaveAndTerminatingAcceptADocumentedBodyWithoutAHeader(String body) {
+        assertThat(refusesPost("leave", NONE, body)).isFalse();
+        assertThat(refusesPost("terminating", NONE, body)).isFalse();
     }
 }

@@ -59,7 +59,7 @@ class ServerSentEventStreamsTest {
     @Test
     void anEventComesOnceHoweverTheConnectionTakesIt() {
         Connection connection = new Connection();
-        streams.subscribe("", connection, () -> "{}");
+        streams.subscribe(ConnectionPool.WITH_CLIENT_HEADER, "", connection, () -> "{}");
         streams.publish("fuse-intact", "{}");
         streams.publish("fuse-burnt", "{}");
 
