@@ -90,12 +90,15 @@ class Agent:
             self._ask("POST", "/v1/progress", json.dumps({"step": int(step)}))
 
     def leave(self, reason: str = "") -> None:
-        """Announce a planned exit: the lifelines that this process holds now may close without a failure."""
+        """Announce a planned exit: the lifelines that this process holds now may close without a failure.
+
+        The other processes of the pod may then end normally without a leave of their own. Their crash is a failure.
+        """
         self._ask("POST", "/v1/leave", json.dumps({"reason": _cut(reason)}))
 
     def lifeline(self) -> Lifeline:
         """Hold the lifeline from now on: see `Lifeline`."""
-        return Lifeline(Lines(lambda: self._stream("/v1/lifeline", {})))
+        return Lifeline(Lines(lambda: self._stream("/v1/lifeline", {})), lambda: self._ask("POST", "/v1/normal-exit"))
 
     def events(self) -> Events:
         """Subscribe to the events of this pod's groups, starting with a snapshot."""

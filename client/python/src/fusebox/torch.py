@@ -87,7 +87,7 @@ class guard(contextlib.ContextDecorator):  # noqa: N801 - used as a decorator
             if isinstance(error, Exception) and self._signal(error, self._watch.epochs.copy()):
                 _lifelines[self._key] = self._lifeline
             else:
-                self._lifeline.close()
+                self._lifeline.close(normal_exit=False)  # The guard has left, or the function has failed.
         if cause and isinstance(error, Exception):
             raise cause from error
 
@@ -111,7 +111,7 @@ class guard(contextlib.ContextDecorator):  # noqa: N801 - used as a decorator
 def _close_lifelines() -> None:
     """Report the exit before torch is torn down, which may take until the next epoch has begun."""
     for lifeline in _lifelines.values():
-        lifeline.close()
+        lifeline.close(normal_exit=False)
 
 
 class _Watch(threading.Thread):

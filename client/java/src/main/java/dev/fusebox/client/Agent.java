@@ -124,7 +124,10 @@ public final class Agent {
         ask("POST", "/v1/progress", "{\"step\":" + step + "}", timeout);
     }
 
-    /** Announces a planned exit: the lifelines that this process holds now may close without a failure. */
+    /**
+     * Announces a planned exit: the lifelines that this process holds now may close without a failure. The other
+     * processes of the pod may then end normally without a leave of their own. Their crash is a failure.
+     */
     public void leave(String reason) throws AgentException {
         ask("POST", "/v1/leave", "{" + reason(reason) + "}", timeout);
     }
@@ -136,11 +139,31 @@ public final class Agent {
 
     /** Opens and holds a {@link Lifeline}, and reports connection changes to the listener. */
     public Lifeline lifeline(ConnectionListener listener) throws AgentException, InterruptedException {
-        return new Lifeline(new Reconnecting(
+        Reconnecting lines = new Reconnecting(
                 limit -> stream("/v1/lifeline", "", limit),
                 listener,
                 RandomGenerator.getDefault(),
-                Reconnecting.Time.real()));
+                Reconnecting.Time.real());
+        Lifeline lifeline = new Lifeline(lines, this::normalExitIsAwaited);
+        ProcessExit.OF_THIS_JVM.watch(Thread.currentThread());
+        ProcessExit.OF_THIS_JVM.ifNormal(endpoint, this::announceNormalExit);
+        return lifeline;
+    }
+
+    private boolean normalExitIsAwaited() {
+        try {
+            return json(ask("GET", "/v1/normal-exit", "", timeout)).field("awaited").isTrue();
+        } catch (AgentException goneOrOlder) {
+            return false;
+        }
+    }
+
+    private void announceNormalExit() {
+        try {
+            ask("POST", "/v1/normal-exit", "", timeout);
+        } catch (AgentException goneOrOlder) {
+            // The agent then judges the end by the leaves alone.
+        }
     }
 
     /** Subscribes to the events of this pod's groups, starting with a snapshot. */

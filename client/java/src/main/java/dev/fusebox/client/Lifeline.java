@@ -1,5 +1,7 @@
 package dev.fusebox.client;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * A connection that stays open as long as the application runs. However the process ends, the operating system closes
  * the connection, and the agent notifies the group; {@link #close()} has the same effect. Call {@link Agent#leave}
@@ -7,20 +9,31 @@ package dev.fusebox.client;
  */
 public final class Lifeline implements AutoCloseable {
     private final Reconnecting lines;
+    private final BooleanSupplier normalExitIsAwaited;
     private final Thread holder;
 
     /** Blocks until the agent has confirmed the lifeline. */
-    Lifeline(Reconnecting lines) throws AgentException, InterruptedException {
+    Lifeline(Reconnecting lines, BooleanSupplier normalExitIsAwaited) throws AgentException, InterruptedException {
         this.lines = lines;
+        this.normalExitIsAwaited = normalExitIsAwaited;
         lines.line();
         holder = new Thread(this::hold, "fusebox-lifeline");
         holder.setDaemon(true);
         holder.start();
     }
 
-    /** Closes the lifeline. This reports a failure, unless {@link Agent#leave} was called. */
+    /**
+     * Closes the lifeline. This reports a failure, unless {@link Agent#leave} was called.
+     *
+     * <p>If only another process of the pod has left, the lifeline stays open until this JVM ends, because this method
+     * cannot see whether an exception is on its way. A normal end of the JVM is then no failure, and a crash is one.
+     */
     @Override
     public void close() {
+        if (normalExitIsAwaited.getAsBoolean()) {
+            ProcessExit.OF_THIS_JVM.watch(Thread.currentThread());
+            return;
+        }
         lines.close();
         holder.interrupt();
     }
