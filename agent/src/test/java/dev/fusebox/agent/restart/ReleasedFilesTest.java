@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What an agent of release b76ea12 kept about restarts of its pod: {@code testing/compat/record}. */
+/** What an agent of release 0.1.0-alpha kept about restarts of its pod: {@code testing/compat/record}. */
 class ReleasedFilesTest {
     private final Path folder;
 
     ReleasedFilesTest() throws URISyntaxException {
-        folder = Path.of(Objects.requireNonNull(ReleasedFilesTest.class.getResource("/b76ea12"))
+        folder = Path.of(Objects.requireNonNull(ReleasedFilesTest.class.getResource("/0.1.0-alpha"))
                 .toURI());
     }
 

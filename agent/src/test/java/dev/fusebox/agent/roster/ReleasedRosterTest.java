@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** A roster file with every field that release b76ea12 knows. */
+/** A roster file with every field that release 0.1.0-alpha knows. */
 class ReleasedRosterTest {
     @Test
     void aRosterWrittenForTheReleaseMeansTheSame() throws URISyntaxException, RosterFileException {
         MemberId a = new MemberId("a");
-        Path file = Path.of(Objects.requireNonNull(ReleasedRosterTest.class.getResource("/b76ea12/roster.json"))
+        Path file = Path.of(Objects.requireNonNull(ReleasedRosterTest.class.getResource("/0.1.0-alpha/roster.json"))
                 .toURI());
 
         assertThat(RosterFile.read(file, a))

@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The state file that an agent of release b76ea12 left: {@code testing/compat/record}. */
+/** The state file that an agent of release 0.1.0-alpha left: {@code testing/compat/record}. */
 class ReleasedStateTest {
     @Test
     void whatAReleasedAgentKeptIsKnown() throws URISyntaxException {
@@ -37,7 +37,7 @@ class ReleasedStateTest {
                 true);
         BurnCause isolated = new BurnCause(
                 BurnCause.Kind.VERDICT, Optional.of(VerdictKind.ISOLATED), List.of(a), a, "nobody answers", true);
-        Path folder = Path.of(Objects.requireNonNull(ReleasedStateTest.class.getResource("/b76ea12"))
+        Path folder = Path.of(Objects.requireNonNull(ReleasedStateTest.class.getResource("/0.1.0-alpha"))
                 .toURI());
 
         assertThat(new StateFile(folder).read())

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What agents of release b76ea12 send, one of each kind, written by such an agent: {@code testing/compat/record}. */
+/** What agents of release 0.1.0-alpha send, one of each kind, written by such an agent: {@code testing/compat/record}. */
 class ReleasedMessagesTest {
     private static final MemberId A = new MemberId("a");
     private static final MemberId B = new MemberId("b");
@@ -79,7 +79,7 @@ class ReleasedMessagesTest {
 
     static Stream<Arguments> recorded() throws IOException {
         try (InputStream file =
-                Objects.requireNonNull(ReleasedMessagesTest.class.getResourceAsStream("/b76ea12/peer-messages"))) {
+                Objects.requireNonNull(ReleasedMessagesTest.class.getResourceAsStream("/0.1.0-alpha/peer-messages"))) {
             List<String> lines = new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
