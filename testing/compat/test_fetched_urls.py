@@ -1,0 +1,54 @@
+"""What a program of the pod can do if it only fetches a URL, as a webhook or a link preview does."""
+
+import socket
+
+import pytest
+from loopback_group import GROUP, start_group, wait_for
+
+CLIENT = {"Fusebox-Client": "test"}
+LIMIT = 16
+
+
+@pytest.fixture
+def strict_agent(agent_home, tmp_path, processes):
+    return start_group([agent_home], tmp_path, processes, options=["--require-client-header"])[0]
+
+
+@pytest.mark.parametrize("route", ["terminating", "leave"])
+def test_webhook_with_an_unrelated_body_does_not_hide_a_later_crash(agent, route):
+    lifeline = agent.request("GET", "/v1/lifeline", headers=CLIENT)
+    status = agent.post(f"/v1/{route}", {"text": "build finished"}, {"Content-Type": "application/json"})
+    lifeline.close()
+    assert (status, agent.outcome()) == (403, "ApplicationFailed")
+
+
+def test_required_header_is_demanded_by_changing_routes_and_not_by_reading_routes(strict_agent):
+    posts = ["leave", "normal-exit", "terminating", "restarting", "restarted", "progress", "diagnosis"]
+    posts += [f"groups/{GROUP}/signal", f"groups/{GROUP}/failure"]
+    expected = {("POST", route): 403 for route in posts} | {("GET", "lifeline"): 403}
+    expected |= {("GET", route): 200 for route in ["groups", f"groups/{GROUP}", f"groups/{GROUP}/await", "events"]}
+    expected["GET", f"groups/{GROUP}/first-error"] = 404
+
+    answered = {(method, route): strict_agent.request(method, f"/v1/{route}").status for method, route in expected}
+
+    assert answered == expected
+
+
+def test_application_gets_an_event_stream_when_fetches_without_the_header_hold_all_of_theirs(strict_agent):
+    fetched = [strict_agent.request("GET", "/v1/events").status for _ in range(LIMIT + 1)]
+    own = [strict_agent.request("GET", "/v1/events", headers=CLIENT).status for _ in range(LIMIT + 1)]
+    assert fetched == own == [200] * LIMIT + [429]
+
+
+def test_application_can_await_when_fetches_without_the_header_hold_all_of_their_waits(strict_agent, processes):
+    path = f"/v1/groups/{GROUP}/await"
+    request = f"GET {path}?epoch=2&timeoutMilliseconds=300000 HTTP/1.1\r\nHost: localhost\r\n\r\n".encode()
+    for _ in range(LIMIT):
+        processes.enter_context(socket.create_connection(("127.0.0.1", strict_agent.port))).sendall(request)
+
+    def is_full():
+        with strict_agent.request("GET", path) as response:
+            return response.status == 429
+
+    wait_for("all waits without the header to be taken", is_full)
+    assert strict_agent.request("GET", path, headers=CLIENT).status == 200
