@@ -14,14 +14,14 @@ class IsolationRuleTest {
     /** One interval until a heartbeat is due, then 700 ms plus the suspicion timeout, or four intervals. */
     @ParameterizedTest
     @CsvSource({"50, 250, 1000", "200, 250, 1150", "200, 5000, 5900", "1000, 1000, 5000", "10000, 10000, 50000"})
-    void theTimeoutIsLongerThanAVerdictAboutAnotherTakes(
+    void isolationTimeoutGrowsWithHeartbeatIntervalAndSuspicionTimeout(
             long intervalMillis, long suspicionMillis, long timeoutMillis) {
         assertThat(IsolationRule.timeoutNanos(intervalMillis * MS, suspicionMillis * MS))
                 .isEqualTo(timeoutMillis * MS);
     }
 
     @Test
-    void aMemberThatWatchesNoMemberIsIsolatedByTotalSilenceOnly() {
+    void memberWithoutSubjectsIsIsolatedOneTimeoutAfterItsLastContact() {
         assertThat(IsolationRule.isolatedAtNanos(70, new long[] {}, TIMEOUT)).isEqualTo(70 + TIMEOUT);
     }
 
@@ -36,14 +36,14 @@ class IsolationRuleTest {
         "'1 2 8 9', 8",
         "'1 2 3 8 9', 3",
     })
-    void silenceOfMoreThanHalfOfTheSubjectsIsolates(String heard, long since) {
+    void memberIsIsolatedOneTimeoutAfterMoreThanHalfOfItsSubjectsFellSilent(String heard, long since) {
         long[] subjects =
                 Arrays.stream(heard.split(" ")).mapToLong(Long::parseLong).toArray();
         assertThat(IsolationRule.isolatedAtNanos(1_000, subjects, TIMEOUT)).isEqualTo(since + TIMEOUT);
     }
 
     @Test
-    void totalSilenceIsolatesEvenWhereSubjectsWereAddedLater() {
+    void totalSilenceIsolatesMemberEvenIfItsSubjectsWereAddedLater() {
         assertThat(IsolationRule.isolatedAtNanos(70, new long[] {500L, 600L}, TIMEOUT))
                 .isEqualTo(70 + TIMEOUT);
     }

@@ -39,13 +39,13 @@ class QuorumTest {
         "10, 7, 4",
         "16, 11, 6",
     })
-    void highAndLowAreTwoThirdsAndOneThirdRoundedUp(int size, int high, int low) {
+    void quorumThresholdsAreTwoThirdsAndOneThirdOfTheObserversRoundedUp(int size, int high, int low) {
         assertThat(new Quorum(size, true).high()).isEqualTo(high);
         assertThat(new Quorum(size, true).low()).isEqualTo(low);
     }
 
     @Test
-    void distinctNodesCountWhereThereAreTwo() {
+    void quorumCountsOneVotePerNodeWhenObserversAreOnSeveralNodes() {
         Map<MemberId, String> nodes = new HashMap<>();
         Set<MemberId> observers = members(nodes, "a@n1", "b@n1", "c@n2", "d@n2", "e@n3");
         Quorum quorum = Quorum.of(observers, nodes);
@@ -56,7 +56,7 @@ class QuorumTest {
     }
 
     @Test
-    void observersCountWhereAllAreOnOneNode() {
+    void quorumCountsEachObserverWhenAllObserversShareOneNode() {
         Map<MemberId, String> nodes = new HashMap<>();
         Set<MemberId> observers = members(nodes, "a@n1", "b@n1", "c@n1");
         Quorum quorum = Quorum.of(observers, nodes);
@@ -65,13 +65,13 @@ class QuorumTest {
     }
 
     @Test
-    void oneObserverIsAQuorumOfOne() {
+    void quorumHasSizeOneWhenThereIsOnlyOneObserver() {
         Map<MemberId, String> nodes = new HashMap<>();
         assertThat(Quorum.of(members(nodes, "a@n1"), nodes)).isEqualTo(new Quorum(1, false));
     }
 
     @Test
-    void observersOnExactlyTwoNodesCountByNode() {
+    void quorumNeedsVotesFromBothNodesWhenObserversAreOnExactlyTwoNodes() {
         Map<MemberId, String> nodes = new HashMap<>();
         Quorum quorum = Quorum.of(members(nodes, "a@n1", "b@n1", "c@n2"), nodes);
         assertThat(quorum).isEqualTo(new Quorum(2, true));
@@ -80,7 +80,7 @@ class QuorumTest {
     }
 
     @Test
-    void aSubjectWithoutObserversDoesNotReachTheLowThreshold() {
+    void subjectWithoutObserversDoesNotReachTheLowVoteThreshold() {
         Quorum empty = Quorum.of(Set.of(), Map.of());
         assertThat(new VoteCount(0, empty, Set.of(), Set.of()).atLeastLow()).isFalse();
     }

@@ -15,7 +15,7 @@ class VerdictBatcherTest {
     private final VerdictBatcher together = new VerdictBatcher();
 
     @Test
-    void verdictsThatFollowEachOtherAreOneSet() {
+    void verdictsInQuickSuccessionAreReportedAsOneBatchAfterAQuietPeriod() {
         together.add(B, 0);
         together.add(A, QUIET - 1);
         assertThat(together.poll(2 * QUIET - 2)).isEmpty();
@@ -25,7 +25,7 @@ class VerdictBatcherTest {
     }
 
     @Test
-    void eachVerdictIsInOneSet() {
+    void verdictReportedInOneBatchIsNotRepeatedInTheNextBatch() {
         together.add(A, 0);
         together.poll(QUIET);
         assertThat(together.poll(10 * QUIET)).isEmpty();
@@ -37,7 +37,7 @@ class VerdictBatcherTest {
 
     /** An endless series of verdicts must not delay the report for ever. */
     @Test
-    void aReportWaitsNoLongerThanItsLongest() {
+    void verdictBatchIsReportedAtItsMaximumDelayEvenIfVerdictsKeepArriving() {
         for (long now = 0; now < VerdictBatcher.LONGEST_NANOS; now += QUIET / 2) {
             together.add(C, now);
             assertThat(together.poll(now)).isEmpty();

@@ -133,12 +133,12 @@ class VerdictTableTest {
     }
 
     @Test
-    void nothingAppliesToAHealthyMember() {
+    void verdictTableGivesNoRulingForAHealthyMember() {
         assertThat(facts().ruling()).isEmpty();
     }
 
     @Test
-    void row1ASilentEvaluatorReachesNoVerdict() {
+    void silentEvaluatorReachesNoVerdictWhateverTheEvidence() {
         Facts everything =
                 facts().silent().left().selfReport().reported().votes(5).sinceQuorum(9_000);
         assertThat(everything.ruling()).isPresent();
@@ -149,7 +149,7 @@ class VerdictTableTest {
     }
 
     @Test
-    void row2LeaveIsNoFailureWhateverElseIsTrue() {
+    void plannedLeaveGivesTheVerdictLeftDespiteAnyEvidenceOfFailure() {
         assertThat(facts().left().verdict()).contains(VerdictKind.LEFT);
         assertThat(facts().left()
                         .selfReport()
@@ -161,14 +161,14 @@ class VerdictTableTest {
     }
 
     @Test
-    void row3AnOwnFailureIsReportedAtOnce() {
+    void selfReportedFailureGivesApplicationFailedAheadOfVotesAndOperatorReports() {
         assertThat(facts().selfReport().reported().votes(5).sinceQuorum(9_000).verdict())
                 .contains(VerdictKind.APPLICATION_FAILED);
         assertThat(facts().selfReport().ruling().orElseThrow().detail()).isEqualTo("lifeline closed");
     }
 
     @Test
-    void row4WhatTheOperatorReportsNeedsNoVotesAndNoVouchHelps() {
+    void failureReportedByTheOperatorIsAVerdictWithoutVotesAndDespiteVouches() {
         assertThat(facts().reported().votes(5).vouched().sinceQuorum(9_000).verdict())
                 .contains(VerdictKind.REPORTED);
         assertThat(facts().reported().ruling().orElseThrow().detail()).isEqualTo("NODE_GONE n1");
@@ -176,7 +176,7 @@ class VerdictTableTest {
 
     @ParameterizedTest
     @CsvSource({"1,", "2, LINK_DEGRADED", "4, LINK_DEGRADED", "5, LINK_DEGRADED"})
-    void row5VotesFromLOnBesideAVouchAreABadLink(int votes, VerdictKind expected) {
+    void votesAtTheLowThresholdOrAbovePlusAVouchGiveTheVerdictLinkDegraded(int votes, VerdictKind expected) {
         assertThat(facts().votes(votes)
                         .vouched()
                         .sinceQuorum(9_000)
@@ -186,12 +186,12 @@ class VerdictTableTest {
     }
 
     @Test
-    void row5NoVotesAreNoBadLinkEvenWhereLIsZero() {
+    void vouchWithoutVotesGivesNoVerdictEvenIfTheLowThresholdIsZero() {
         assertThat(facts().quorum(0, 2, 0).vouched().verdict()).isEmpty();
     }
 
     @Test
-    void row5FailedRoundsOfOnesOwnVoidVouchesAndCountAsH() {
+    void lowThresholdVotesGiveUnreachableOnceOwnFailedProbesVoidTheVouches() {
         Facts doubted = facts().votes(2).vouched().vouchesVoid();
         assertThat(doubted.sinceUnanswered(249).verdict()).isEmpty();
         assertThat(doubted.sinceUnanswered(250).verdict()).contains(VerdictKind.UNREACHABLE);
@@ -200,7 +200,7 @@ class VerdictTableTest {
     }
 
     @Test
-    void row5FailedRoundsCountForNothingWhereNoMemberVouches() {
+    void ownFailedProbesDoNotSpeedUpAVerdictWhenNoObserverVouches() {
         assertThat(facts().votes(2)
                         .vouchesVoid()
                         .sinceQuorum(1_000)
@@ -211,7 +211,8 @@ class VerdictTableTest {
 
     @ParameterizedTest
     @CsvSource({"4, 250, UNREACHABLE", "5, 250, UNREACHABLE", "4, 249,", "3, 1499,"})
-    void row6HVotesForTheSuspicionTimeout(int votes, long milliseconds, VerdictKind expected) {
+    void highThresholdVotesHeldForTheSuspicionTimeoutGiveTheVerdictUnreachable(
+            int votes, long milliseconds, VerdictKind expected) {
         assertThat(facts().votes(votes)
                         .sinceQuorum(milliseconds)
                         .sinceUnanswered(milliseconds)
@@ -221,7 +222,8 @@ class VerdictTableTest {
 
     @ParameterizedTest
     @CsvSource({"2, 1500, UNREACHABLE", "3, 1500, UNREACHABLE", "2, 1499,", "1, 9000,"})
-    void row7LVotesUnansweredForTheUnstableTimeout(int votes, long milliseconds, VerdictKind expected) {
+    void lowThresholdVotesUnansweredForTheUnstableTimeoutGiveTheVerdictUnreachable(
+            int votes, long milliseconds, VerdictKind expected) {
         assertThat(facts().votes(votes)
                         .sinceQuorum(9_000)
                         .sinceUnanswered(milliseconds)
@@ -231,39 +233,40 @@ class VerdictTableTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 250, UNREACHABLE", "1, 1, 249,", "2, 1, 1499,"})
-    void row8OneVoteIsEnoughWhereThereIsOneObserver(int size, int votes, long milliseconds, VerdictKind expected) {
+    void singleVoteGivesTheVerdictUnreachableWhenTheSubjectHasOnlyOneObserver(
+            int size, int votes, long milliseconds, VerdictKind expected) {
         Facts small = facts().quorum(size, 2, 1).votes(votes);
         assertThat(small.sinceQuorum(milliseconds).sinceUnanswered(milliseconds).verdict())
                 .isEqualTo(Optional.ofNullable(expected));
     }
 
     @Test
-    void row8AVouchOfTheOnlyObserverIsNoVerdict() {
+    void voteOfTheOnlyObserverPlusAVouchGivesTheVerdictLinkDegraded() {
         assertThat(facts().quorum(1, 2, 1).votes(1).vouched().sinceQuorum(9_000).verdict())
                 .contains(VerdictKind.LINK_DEGRADED);
     }
 
     @ParameterizedTest
     @CsvSource({"0, true", "1, true", "2, false", "4, false"})
-    void aVerdictWithoutTwoUnsuspectedExplicitVotersIsUncorroborated(int explicit, boolean uncorroborated) {
+    void verdictIsUncorroboratedWithFewerThanTwoExplicitVoters(int explicit, boolean uncorroborated) {
         Facts declaredFailed = facts().votes(4).explicit(explicit).sinceQuorum(250);
         assertThat(declaredFailed.ruling().orElseThrow().uncorroborated()).isEqualTo(uncorroborated);
     }
 
     @Test
-    void neitherIsOneBelowTheFullQuorumCorroborated() {
+    void verdictReachedBelowTheFullQuorumIsMarkedUncorroborated() {
         Facts slowly = facts().votes(3).sinceUnanswered(1_500);
         assertThat(slowly.ruling().orElseThrow().uncorroborated()).isTrue();
     }
 
     @Test
-    void theDetailCountsTheVotes() {
+    void verdictDetailStatesHowManyOfThePossibleVotesWereCast() {
         assertThat(facts().votes(4).sinceQuorum(250).ruling().orElseThrow().detail())
                 .isEqualTo("4 of 5 votes");
     }
 
     @Test
-    void votesOfOthersAloneDeclareNoMemberFailed() {
+    void votesOfOthersGiveNoVerdictWhileTheEvaluatorStillHearsTheSubject() {
         assertThat(facts().votes(5)
                         .heardByMe()
                         .sinceQuorum(9_000)
@@ -277,7 +280,7 @@ class VerdictTableTest {
     /** A suspicion timeout of five seconds applies to every row. */
     @ParameterizedTest
     @CsvSource({"2, 5", "4, 5", "1, 1"})
-    void theSuspicionTimeoutHoldsForEveryQuorum(int votes, int size) {
+    void verdictWaitsForALongSuspicionTimeoutWhateverTheQuorumSize(int votes, int size) {
         Facts patient = facts().suspicionTimeout(5_000)
                 .quorum(size, size == 1 ? 2 : 4, size == 1 ? 1 : 2)
                 .votes(votes);

@@ -26,7 +26,7 @@ class ChenEstimateTest {
     }
 
     @Test
-    void theNextIsExpectedOneIntervalAfterAPunctualOne() {
+    void chenDetectorExpectsTheNextHeartbeatOneIntervalAfterAPunctualOne() {
         arrives(1, 1_000);
         arrives(2, 1_200);
         arrives(3, 1_400);
@@ -34,7 +34,7 @@ class ChenEstimateTest {
     }
 
     @Test
-    void theDelaysOfTheLatestArrivalsAreAveraged() {
+    void chenDetectorShiftsTheExpectedArrivalByTheMeanDelayOfRecentHeartbeats() {
         arrives(1, 1_000);
         arrives(2, 1_240);
         arrives(3, 1_420);
@@ -45,7 +45,7 @@ class ChenEstimateTest {
     }
 
     @Test
-    void lostHeartbeatsAreKnownByTheirMissingNumbers() {
+    void chenDetectorUsesSequenceNumbersSoLostHeartbeatsDoNotCountAsDelay() {
         arrives(1, 1_000);
         arrives(2, 1_200);
         arrives(7, 2_210);
@@ -53,7 +53,7 @@ class ChenEstimateTest {
     }
 
     @Test
-    void theLevelCountsMarginsAfterTheExpectedArrival() {
+    void chenSuspicionLevelIsTheTimePastTheExpectedArrivalInSafetyMargins() {
         arrives(1, 1_000);
         assertThat(detector.level(1_150 * MS)).isZero();
         assertThat(detector.level(1_250 * MS)).isEqualTo(0.5);
@@ -62,7 +62,7 @@ class ChenEstimateTest {
     }
 
     @Test
-    void agreesWithTheFormulaOfThePaper() {
+    void chenDetectorMatchesThePublishedFormulaUnderRandomDelayAndLoss() {
         ChenEstimate long32 = new ChenEstimate(1, INTERVAL, 32, ALPHA, 0);
         Random random = new Random(5);
         Deque<long[]> latest = new ArrayDeque<>();
@@ -86,7 +86,7 @@ class ChenEstimateTest {
     }
 
     @Test
-    void aSenderThatPausedIsExpectedOnItsNewSchedule() {
+    void chenDetectorAdoptsTheNewScheduleOfASenderThatPaused() {
         for (int s = 1; s <= 8; s++) {
             arrives(s, 1_000 + s * 200);
         }
@@ -97,7 +97,7 @@ class ChenEstimateTest {
     }
 
     @Test
-    void aNetworkThatStalledDoesNotMakeTheNextOnesLate() {
+    void chenDetectorKeepsTheOldScheduleAfterANetworkStallDeliversABurst() {
         for (int s = 1; s <= 8; s++) {
             arrives(s, 1_000 + s * 200);
         }
@@ -109,7 +109,7 @@ class ChenEstimateTest {
     }
 
     @Test
-    void withoutASuspicionAnEarlyOneIsAveragedAsThePaperHasIt() {
+    void chenDetectorAveragesABurstOfHeartbeatsThatFollowsNoSuspicion() {
         ChenEstimate patient = new ChenEstimate(1, INTERVAL, 4, 1_000 * MS, 0);
         long[] arrivals = {1_000, 2_000, 2_010, 2_020, 2_030};
         for (int s = 1; s <= arrivals.length; s++) {
@@ -120,7 +120,7 @@ class ChenEstimateTest {
     }
 
     @Test
-    void numbersThatNoScheduleExplainsBeginAnother() {
+    void chenDetectorStartsANewScheduleAfterAnImplausibleJumpInSequenceNumbers() {
         arrives(1, 1_000);
         arrives(2, 1_200);
         arrives(1L << 60, 1_350);
@@ -135,7 +135,8 @@ class ChenEstimateTest {
     /** Where two members share a faster group, the numbers run ahead of this one's interval: 1000 ms here, 200 there. */
     @ParameterizedTest
     @CsvSource({"1000, 200, 2250", "400, 200, 1000", "500, 400, 1300", "200, 190, 550"})
-    void aSenderThatIsFasterThanPlannedIsMissedInTime(long interval, long sent, long suspected) {
+    void chenDetectorKeepsItsTimeoutBoundedWhenHeartbeatsComeFasterThanConfigured(
+            long interval, long sent, long suspected) {
         ChenEstimate slow = new ChenEstimate(1, interval * MS, 32, interval * 5 / 4 * MS, 0);
         for (int s = 1; s <= 300; s++) {
             slow.heartbeat(s, s * sent * MS);
@@ -144,7 +145,7 @@ class ChenEstimateTest {
     }
 
     @Test
-    void aLateOneThatWasNotSuspiciousIsAveraged() {
+    void chenDetectorAveragesInALateHeartbeatThatRaisedNoSuspicion() {
         arrives(1, 1_000);
         arrives(2, 1_200);
         arrives(3, 1_490);

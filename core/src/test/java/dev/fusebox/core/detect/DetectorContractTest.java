@@ -33,7 +33,7 @@ class DetectorContractTest {
     }
 
     @EveryDetector
-    void theLevelNeverFallsInSilenceAndStaysInItsRange(DetectorKind kind) {
+    void suspicionLevelOfEveryDetectorNeverFallsDuringSilenceAndStaysInRange(DetectorKind kind) {
         Detector detector = fed(kind, 50);
         double before = 0;
         for (long silence = 0; silence < 400_000 * MS; silence += 7 * MS) {
@@ -46,7 +46,7 @@ class DetectorContractTest {
     }
 
     @EveryDetector
-    void theThresholdIsReachedWhenForetoldAndNotBefore(DetectorKind kind) {
+    void everyDetectorReachesItsThresholdExactlyAtTheTimeItPredicts(DetectorKind kind) {
         Detector detector = fed(kind, 50);
         for (double factor : new double[] {1, 2, 7}) {
             double threshold = DetectorFactory.threshold(settings(kind)) * factor;
@@ -58,7 +58,7 @@ class DetectorContractTest {
     }
 
     @EveryDetector
-    void regularHeartbeatsAreNeverSuspicious(DetectorKind kind) {
+    void noDetectorSuspectsASubjectThatSendsRegularHeartbeats(DetectorKind kind) {
         Detector detector = fed(kind, 500);
         for (int i = 0; i < 500; i++) {
             assertThat(detector.reachesAtNanos(DetectorFactory.threshold(settings(kind))))
@@ -69,13 +69,13 @@ class DetectorContractTest {
     }
 
     @EveryDetector
-    void aSubjectThatNeverSpeaksBecomesSuspicious(DetectorKind kind) {
+    void everyDetectorSuspectsASubjectThatNeverSendsAHeartbeat(DetectorKind kind) {
         long reached = detector(kind).reachesAtNanos(DetectorFactory.threshold(settings(kind)));
         assertThat(reached).isBetween(START + 300 * MS, START + 4_000 * MS);
     }
 
     @EveryDetector
-    void duplicatesAndOvertakenHeartbeatsDoNotExtendLife(DetectorKind kind) {
+    void everyDetectorIgnoresDuplicateAndOutOfOrderHeartbeats(DetectorKind kind) {
         Detector detector = fed(kind, 20);
         long reached = detector.reachesAtNanos(DetectorFactory.threshold(settings(kind)));
         for (long stale : new long[] {sequence, sequence - 1, 1, 0, -1, Long.MIN_VALUE}) {
@@ -86,7 +86,7 @@ class DetectorContractTest {
     }
 
     @EveryDetector
-    void lifeShownInAnotherWayGivesTheSubjectItsTimeAgain(DetectorKind kind) {
+    void everyDetectorRestartsItsTimeoutOnASignOfLifeOtherThanAHeartbeat(DetectorKind kind) {
         Detector detector = fed(kind, 20);
         long patience = detector.reachesAtNanos(DetectorFactory.threshold(settings(kind))) - now;
         detector.restart(now + 90 * MS);
@@ -98,7 +98,7 @@ class DetectorContractTest {
     }
 
     @EveryDetector
-    void aNewSessionOfTheSenderCountsFromOne(DetectorKind kind) {
+    void everyDetectorAcceptsSequenceNumberOneAfterTheSenderRestarts(DetectorKind kind) {
         Detector detector = fed(kind, 20);
         detector.senderRestarted();
         assertThat(detector.heartbeat(1, now + 300 * MS)).isTrue();
@@ -107,7 +107,7 @@ class DetectorContractTest {
     }
 
     @EveryDetector
-    void anOutageLeavesNoTrace(DetectorKind kind) {
+    void everyDetectorReturnsToItsUsualTimeoutAfterALongOutage(DetectorKind kind) {
         Detector detector = fed(kind, 300);
         long patience = detector.reachesAtNanos(DetectorFactory.threshold(settings(kind))) - now;
         now += 60_000 * MS;
@@ -124,7 +124,7 @@ class DetectorContractTest {
     }
 
     @EveryDetector
-    void sequencesAndTimesOfAnySizeGiveFiniteLevels(DetectorKind kind) {
+    void everyDetectorKeepsItsLevelInRangeForExtremeSequenceNumbersAndTimes(DetectorKind kind) {
         Detector detector = detector(kind);
         Random random = new Random(3);
         long life = START;

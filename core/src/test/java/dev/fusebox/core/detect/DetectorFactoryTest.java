@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class DetectorFactoryTest {
     @EveryDetector
-    void theSettingsChooseTheDetector(DetectorKind kind) {
+    void detectorFactoryCreatesTheKindOfDetectorNamedInTheSettings(DetectorKind kind) {
         Detector detector = DetectorFactory.of(DetectionSettings.DEFAULTS.with(kind, 1_000), 0);
         Class<?> expected =
                 switch (kind) {
@@ -20,7 +20,7 @@ class DetectorFactoryTest {
     }
 
     @Test
-    void thePhiThresholdIsThatOfTheGroup() {
+    void configuredPhiThresholdAppliesToPhiAccrualButNotToTheDeadlineDetector() {
         DetectionSettings calm =
                 new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 200, 12_500, 5, 3, 250, 30, false);
         assertThat(DetectorFactory.threshold(calm)).isEqualTo(12.5);
@@ -29,13 +29,13 @@ class DetectorFactoryTest {
     }
 
     @Test
-    void theTimeoutIsThatOfTheGroup() {
+    void deadlineDetectorUsesTheTimeoutFromTheGroupSettings() {
         DetectionSettings deadline = DetectionSettings.DEFAULTS.with(DetectorKind.HEARTBEAT_DEADLINE, 600);
         assertThat(DetectorFactory.of(deadline, 0).reachesAtNanos(1)).isEqualTo(800_000_000L);
     }
 
     @Test
-    void chensMarginIsFiveQuartersOfTheInterval() {
+    void chenDetectorGetsASafetyMarginOfFiveQuartersOfTheHeartbeatInterval() {
         DetectionSettings slow =
                 new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 400, 8_000, 5, 3, 400, 30, false);
         assertThat(DetectorFactory.of(slow.with(DetectorKind.CHEN_ESTIMATE, 1_000), 0)

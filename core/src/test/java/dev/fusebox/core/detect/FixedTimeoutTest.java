@@ -18,7 +18,7 @@ class FixedTimeoutTest {
     /** A timeout of 800 ms. */
     @ParameterizedTest
     @CsvSource({"1000, 0", "1200, 0.25", "1800, 1", "2600, 2", "1000000, 300"})
-    void aDeadlineCountsTimeouts(long millis, double level) {
+    void deadlineDetectorLevelIsTheSilenceDividedByTheTimeout(long millis, double level) {
         assertThat(heard(FixedTimeout.deadline(200 * MS, 800 * MS, 0)).level(millis * MS))
                 .isEqualTo(level);
     }
@@ -26,26 +26,26 @@ class FixedTimeoutTest {
     /** 500 ms to reply: requests follow at 1200, 1400, ... */
     @ParameterizedTest
     @CsvSource({"1000, 0", "1500, 0", "1699, 0", "1700, 1", "1899, 1", "1900, 2", "2100, 3", "3700, 11"})
-    void aPingCountsTheRepliesWhoseTimeoutHasPassed(long millis, double missed) {
+    void pingDetectorLevelIsTheNumberOfPingsWhoseReplyTimedOut(long millis, double missed) {
         assertThat(heard(FixedTimeout.ping(200 * MS, 500 * MS, 0)).level(millis * MS))
                 .isEqualTo(missed);
     }
 
     @ParameterizedTest
     @CsvSource({"1000, 0", "1199, 0", "1200, 1", "1799, 3", "1800, 4"})
-    void roundsAreWholeIntervals(long millis, double rounds) {
+    void roundCountingDetectorLevelIsTheNumberOfWholeIntervalsOfSilence(long millis, double rounds) {
         assertThat(heard(FixedTimeout.rounds(200 * MS, 0)).level(millis * MS)).isEqualTo(rounds);
     }
 
     @Test
-    void theThirdMissIsForetold() {
+    void pingDetectorPredictsWhenTheThirdReplyWillHaveTimedOut() {
         FixedTimeout ping = heard(FixedTimeout.ping(200 * MS, 500 * MS, 0));
         assertThat(ping.reachesAtNanos(3)).isEqualTo(2_100 * MS);
         assertThat(ping.reachesAtNanos(2.5)).isEqualTo(2_100 * MS);
     }
 
     @Test
-    void nothingIsLearntFromWhatCameBefore() {
+    void deadlineDetectorDoesNotAdaptItsTimeoutToSlowHeartbeats() {
         FixedTimeout deadline = FixedTimeout.deadline(200 * MS, 800 * MS, 0);
         for (int i = 1; i <= 50; i++) {
             deadline.heartbeat(i, i * 700L * MS);

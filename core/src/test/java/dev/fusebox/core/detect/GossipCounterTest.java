@@ -53,7 +53,7 @@ class GossipCounterTest {
     }
 
     @Test
-    void eachRoundTheOwnCounterIsRaisedAndTheTableGoesToOneOther() {
+    void gossipRoundIncrementsTheOwnCounterAndSendsTheTableToOnePeer() {
         assertThat(told()).containsExactly(new Entry(A, 7, 1));
         hears(B, 3, 40);
         assertThat(told()).containsExactly(new Entry(A, 7, 2), new Entry(B, 3, 40));
@@ -64,7 +64,7 @@ class GossipCounterTest {
     }
 
     @Test
-    void tablesAreMergedByMaximum() {
+    void gossipMergeKeepsTheHighestCounterOfEachMember() {
         assertThat(grows(B, 3, 40)).isTrue();
         assertThat(grows(B, 3, 39)).isFalse();
         assertThat(grows(B, 3, 40)).isFalse();
@@ -73,14 +73,14 @@ class GossipCounterTest {
     }
 
     @Test
-    void aLaterSessionWinsHoweverLowItsCounter() {
+    void gossipEntryOfALaterSessionWinsEvenWithALowerCounter() {
         hears(B, 3, 40);
         assertThat(grows(B, 4, 1)).isTrue();
         assertThat(grows(B, 3, 900)).isFalse();
     }
 
     @Test
-    void aFailedMemberIsNeitherGossipedToNorAbout() {
+    void gossipIsNeitherSentToNorAboutAMemberThatIsConsideredFailed() {
         hears(B, 3, 40);
         rounds(3);
         hears(C, 2, 9);
@@ -93,7 +93,7 @@ class GossipCounterTest {
     }
 
     @Test
-    void aFailedEntryIsKeptForAsLongAgainSoThatALateTableDoesNotReviveIt() {
+    void gossipRemembersAFailedMemberForAWhileSoAStaleTableCannotReviveIt() {
         hears(B, 3, 40);
         rounds(2 * FAIL_AFTER - 1);
         assertThat(grows(B, 3, 40)).isFalse();
@@ -102,7 +102,7 @@ class GossipCounterTest {
     }
 
     @Test
-    void aCounterThatGrowsRevivesAtAnyTime() {
+    void higherGossipCounterRevivesAMemberThatWasConsideredFailed() {
         hears(B, 3, 40);
         rounds(FAIL_AFTER + 1);
         assertThat(grows(B, 3, 41)).isTrue();
@@ -110,7 +110,7 @@ class GossipCounterTest {
     }
 
     @Test
-    void onlyEveryTenthRoundTheTableGoesToAnyMemberSoThatHalvesFindEachOther() {
+    void gossipGoesToAFailedMemberOnlyInEveryTenthRound() {
         List<Integer> roundsToTheFailed = new ArrayList<>();
         for (int round = 1; round <= 300; round++) {
             hears(C, 2, round);
@@ -122,14 +122,14 @@ class GossipCounterTest {
     }
 
     @Test
-    void aCounterAheadOfWhatCouldBeIsNotBelieved() {
+    void implausiblyHighGossipCounterIsRejectedAsOutOfRange() {
         hears(B, 3, 40);
         assertThat(hears(B, 3, Long.MAX_VALUE)).isEqualTo(new Heard(List.of(), List.of(), Set.of(Fault.OUT_OF_RANGE)));
         assertThat(grows(B, 3, 1_040)).isTrue();
     }
 
     @Test
-    void noMemberKnowsMoreOfAMemberThanItDoesItself() {
+    void gossipEntryAboutTheReceiverIsRejectedIfAheadOfItsOwnCounterOrSession() {
         rounds(3);
         assertThat(hears(A, 7, 3).faults()).isEmpty();
         assertThat(hears(A, 7, 4)).isEqualTo(Heard.dropped(Fault.OUT_OF_RANGE));
@@ -137,7 +137,7 @@ class GossipCounterTest {
     }
 
     @Test
-    void strangersArePassedOverAndTheirTablesDropped() {
+    void gossipDropsTablesFromNonMembersAndSkipsEntriesAboutNonMembers() {
         GossipTable table = new GossipTable(List.of(new Entry(STRANGER, 1, 5), new Entry(C, 1, 5)));
         assertThat(a.receive(STRANGER, table, group)).isEqualTo(Heard.dropped(Fault.STRANGER));
         Heard heard = a.receive(B, table, group);
@@ -147,14 +147,14 @@ class GossipCounterTest {
     }
 
     @Test
-    void aMemberThatLeftTheRosterIsForgottenAndALoneMemberSendsNothing() {
+    void gossipForgetsRemovedMembersAndSendsNothingWhenNoPeerIsLeft() {
         hears(B, 3, 40);
         assertThat(a.round(FixedGroup.of(List.of(A)), random)).isEmpty();
         assertThat(told()).extracting(Entry::member).containsExactly(A);
     }
 
     @Test
-    void sixteenMembersSeeADeadOneAndNoneOfTheLiving() {
+    void gossipAmongSixteenMembersDetectsTheDeadMemberAndSuspectsNoLiveOne() {
         List<MemberId> all =
                 IntStream.range(0, 16).mapToObj(i -> new MemberId("m" + i)).toList();
         Map<MemberId, GossipCounter> living = new LinkedHashMap<>();
@@ -195,7 +195,7 @@ class GossipCounterTest {
     }
 
     @Test
-    void aCounterIsOneOrMore() {
+    void gossipEntryRejectsACounterOfZero() {
         assertThatThrownBy(() -> new Entry(A, 1, 0)).hasMessage("a counter is 1 or more, not 0");
     }
 }

@@ -30,25 +30,25 @@ class HeartbeatPathTest {
     }
 
     @Test
-    void eachRoundANewHeartbeatGoesToEachNeighbour() {
+    void pathDetectorSendsANewHeartbeatToEachNeighbourInARound() {
         assertThat(new HeartbeatPath(A, 2).round(group, new Random(1)))
                 .containsExactly(new Send(B, through(A)), new Send(C, through(A)));
     }
 
     @Test
-    void aReceiptRaisesTheCounterOfEveryoneOnThePath() {
+    void receivedPathHeartbeatCountsAsASignOfLifeOfEveryMemberOnItsPath() {
         assertThat(hears(3, B, D, B).grown()).containsExactly(D, B);
         assertThat(hears(3, B, B).grown()).containsExactly(B);
     }
 
     @Test
-    void itGoesOnToTheNeighboursThatAreNotOnItsPath() {
+    void pathHeartbeatIsForwardedOnlyToNeighboursNotYetOnItsPath() {
         assertThat(hears(3, B, D, B).onwards()).containsExactly(new Send(C, through(D, B, A)));
         assertThat(hears(3, C, B, C).onwards()).isEmpty();
     }
 
     @Test
-    void aPathEndsAtItsLongest() {
+    void pathHeartbeatIsNotForwardedAtItsMaximumLengthAndIsDroppedBeyondIt() {
         assertThat(hears(1, B, B).onwards()).isEmpty();
         assertThat(hears(2, B, B).onwards()).hasSize(1);
         assertThat(hears(2, B, D, B).onwards()).isEmpty();
@@ -56,20 +56,20 @@ class HeartbeatPathTest {
     }
 
     @Test
-    void whatHasBeenHereOrComesFromAnotherIsDropped() {
+    void pathHeartbeatIsDroppedIfItLoopsOrNamesTheWrongSenderOrANonMember() {
         assertThat(hears(3, B, A, B)).isEqualTo(Heard.dropped(Fault.OUT_OF_RANGE));
         assertThat(hears(3, B, B, C)).isEqualTo(Heard.dropped(Fault.STRANGER));
         assertThat(hears(3, B, STRANGER, B)).isEqualTo(Heard.dropped(Fault.STRANGER));
     }
 
     @Test
-    void aTableBelongsToAnotherDetector() {
+    void pathDetectorDropsAGossipTableAsStale() {
         assertThat(new HeartbeatPath(A, 2).receive(B, new GossipTable(List.of()), group))
                 .isEqualTo(Heard.dropped(Fault.STALE));
     }
 
     @Test
-    void pathsOfNoMembersOrTooManyOrWithOneTwiceAreRefused() {
+    void pathHeartbeatRejectsAnEmptyPathAndAPathWithADuplicateMember() {
         assertThatThrownBy(() -> through()).hasMessage("a path has 1 to 16 members, not 0");
         assertThatThrownBy(() -> through(B, C, B)).hasMessage("a path names no member twice");
     }

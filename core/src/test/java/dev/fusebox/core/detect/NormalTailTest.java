@@ -23,12 +23,12 @@ class NormalTailTest {
         "10, 7.61985302416047e-24",
         "20, 2.7536241186062337e-89",
     })
-    void agreesWithPrintedTables(double z, double tail) {
+    void normalTailProbabilityMatchesPublishedTables(double z, double tail) {
         assertThat(TAIL.level(z)).isCloseTo(-Math.log10(tail), within(1e-12 * (1 + z * z)));
     }
 
     @Test
-    void agreesWithTheExactValueToTwelveDigits() {
+    void normalTailLevelMatchesTheExactValueToTwelveDigits() {
         for (double z = -9.5; z <= 37.3; z += 1.3) {
             double exact = ExactNormal.minusLog10Tail(z);
             assertThat(TAIL.level(z)).as("z = %s", z).isCloseTo(exact, within(Math.max(1e-15, exact * 1e-12)));
@@ -36,7 +36,7 @@ class NormalTailTest {
     }
 
     @Test
-    void risesAndStaysFiniteForEveryZ() {
+    void normalTailLevelNeverFallsAndStaysFiniteAsTheZScoreGrows() {
         double before = 0.0;
         for (double z = -60; z <= 60; z += 0.01) {
             double level = TAIL.level(z);
@@ -48,7 +48,7 @@ class NormalTailTest {
     }
 
     @Test
-    void hasNoJumpWhereTheMethodChanges() {
+    void normalTailLevelIsContinuousWhereTheApproximationMethodChanges() {
         for (double z : new double[] {-2, 0, 2}) {
             double below = TAIL.level(Math.nextDown(z));
             double above = TAIL.level(Math.nextUp(z));

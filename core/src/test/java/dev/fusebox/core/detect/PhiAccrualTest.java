@@ -40,7 +40,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void theFirstEstimateIsOneIntervalAndAQuarterOfIt() {
+    void phiAccrualStartsWithAMeanOfOneIntervalAndADeviationOfAQuarterInterval() {
         long lastArrival = START + INTERVAL;
         for (int k = -1; k <= 30; k++) {
             long at = lastArrival + INTERVAL + k * INTERVAL / 4;
@@ -51,12 +51,12 @@ class PhiAccrualTest {
     }
 
     @Test
-    void aSubjectThatNeverSpeaksReachesTheThreshold() {
+    void phiAccrualSuspectsASubjectThatNeverSendsAHeartbeat() {
         assertThat(detector.reachesAtNanos(THRESHOLD)).isBetween(START + 600 * MS, START + 800 * MS);
     }
 
     @Test
-    void theLevelIsThatOfTheExactMeanAndDeviationOfTheWindow() {
+    void phiAccrualLevelFollowsTheExactMeanAndDeviationOfRecentIntervals() {
         Random random = new Random(4);
         Deque<Long> latest = new ArrayDeque<>();
         latest.add(150 * MS);
@@ -83,14 +83,14 @@ class PhiAccrualTest {
     }
 
     @Test
-    void theDeviationHasAFloorOfAFifthOfTheInterval() {
+    void phiAccrualUsesADeviationOfAtLeastAFifthOfTheHeartbeatInterval() {
         regularHeartbeats(300);
         assertThat(detector.level(now + INTERVAL + 3 * INTERVAL / 5))
                 .isCloseTo(ExactNormal.minusLog10Tail(3), within(1e-9));
     }
 
     @Test
-    void theLevelNeverFallsInSilenceAndIsFiniteForEver() {
+    void phiAccrualLevelNeverFallsDuringSilenceAndIsCappedAtTheMaximum() {
         regularHeartbeats(20);
         double before = 0;
         for (long silence = -INTERVAL; silence < 5_000 * MS; silence += MS) {
@@ -104,7 +104,7 @@ class PhiAccrualTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {1, 2, 8, 24, 72, 150, 299})
-    void theThresholdIsReachedWhenForetold(double threshold) {
+    void phiAccrualCrossesAnyThresholdAtTheTimeItPredicts(double threshold) {
         regularHeartbeats(50);
         long reached = detector.reachesAtNanos(threshold);
         assertThat(detector.level(reached - 1_000)).isLessThan(threshold);
@@ -112,12 +112,12 @@ class PhiAccrualTest {
     }
 
     @Test
-    void aThresholdBeyondTheHighestLevelIsTakenAsTheHighest() {
+    void phiAccrualTreatsAThresholdAboveTheMaximumLevelAsTheMaximum() {
         assertThat(detector.reachesAtNanos(2_700)).isEqualTo(detector.reachesAtNanos(300));
     }
 
     @Test
-    void aDuplicateOrOlderHeartbeatChangesNothing() {
+    void phiAccrualIgnoresDuplicateAndOlderHeartbeats() {
         regularHeartbeats(20);
         long patience = timeoutNanos();
         for (long stale : new long[] {sequence, sequence - 1, 1, 0, -1, Long.MIN_VALUE}) {
@@ -127,7 +127,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void theIntervalThatEndsAnOutageIsNotAdded() {
+    void phiAccrualDoesNotLearnFromTheLongIntervalOfAnOutage() {
         regularHeartbeats(300);
         long patience = timeoutNanos();
         heartbeats(30_000);
@@ -137,7 +137,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void aSlowIntervalBelowTheThresholdIsAdded() {
+    void phiAccrualLengthensItsTimeoutAfterASlowHeartbeatBelowTheThreshold() {
         regularHeartbeats(300);
         long patience = timeoutNanos();
         heartbeats(350);
@@ -145,7 +145,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void theBurstAfterAnOutageIsNotAdded() {
+    void phiAccrualDoesNotLearnFromTheBurstOfHeartbeatsAfterAnOutage() {
         regularHeartbeats(300);
         long patience = timeoutNanos();
         heartbeats(5_000, 0, 0, 1, 0, 2, 49, 0);
@@ -153,7 +153,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void lostHeartbeatsDoNotMatterByThemselves() {
+    void phiAccrualTimeoutIsUnchangedByAGapInSequenceNumbers() {
         regularHeartbeats(300);
         long patience = timeoutNanos();
         sequence += 7;
@@ -162,7 +162,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void lifeShownInAnotherWayResetsTheSilenceAndAddsNoSample() {
+    void phiAccrualRestartsItsTimeoutOnAnotherSignOfLifeWithoutTakingASample() {
         regularHeartbeats(300);
         long patience = timeoutNanos();
         detector.restart(now + 350 * MS);
@@ -172,7 +172,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void aNewSessionOfTheSenderCountsFromOneAndItsAbsenceIsNoSample() {
+    void phiAccrualDoesNotLearnFromTheGapCausedByARestartOfTheSender() {
         regularHeartbeats(300);
         long patience = timeoutNanos();
         detector.senderRestarted();
@@ -182,14 +182,14 @@ class PhiAccrualTest {
     }
 
     @Test
-    void theFirstHeartbeatIsNoSampleBecauseItsIntervalIsUnknown() {
+    void phiAccrualTakesNoIntervalSampleFromTheFirstHeartbeat() {
         long patience = timeoutNanos();
         heartbeats(390);
         assertThat(timeoutNanos()).isEqualTo(patience);
     }
 
     @Test
-    void aSlowerClockOfTheSenderIsLearnt() {
+    void phiAccrualAdaptsToASenderThatIsSteadilySlowerThanConfigured() {
         detector = new PhiAccrual(PhiAccrual.Settings.of(INTERVAL, THRESHOLD), START);
         for (int i = 0; i < 300; i++) {
             heartbeats(260);
@@ -198,7 +198,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void shortIntervalsThatFollowNoStallAreSamples() {
+    void phiAccrualLearnsFromShortIntervalsThatFollowNoOutage() {
         for (int i = 0; i < 300; i++) {
             heartbeats(20);
         }
@@ -206,7 +206,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void aHeartbeatAtItsTimeEndsTheBurst() {
+    void phiAccrualResumesLearningOnceAPunctualHeartbeatEndsABurst() {
         regularHeartbeats(300);
         heartbeats(5_000, 1, 1, 200);
         long patience = timeoutNanos();
@@ -215,7 +215,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void anIntervalLongerThanTheLongestIsNotAddedAndNeitherIsTheBurstAfterIt() {
+    void phiAccrualIgnoresAnIntervalAboveTheConfiguredMaximumAndTheBurstAfterIt() {
         detector = new PhiAccrual(
                 new PhiAccrual.Settings(300, 200, new NormalTail(), INTERVAL, 40 * MS, 0, 400 * MS), START);
         regularHeartbeats(300);
@@ -227,7 +227,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void theAcceptablePauseIsAddedToTheMean() {
+    void phiAccrualDelaysSuspicionByTheConfiguredAcceptablePause() {
         PhiAccrual patient = new PhiAccrual(
                 new PhiAccrual.Settings(8, 200, new NormalTail(), INTERVAL, 40 * MS, 700 * MS, INTERVAL * 1_000),
                 START);
@@ -236,7 +236,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void theWindowHoldsSoManySamplesTheFirstEstimateIncluded() {
+    void phiAccrualCountsItsInitialEstimateAmongTheSamplesOfItsWindow() {
         detector = new PhiAccrual(
                 new PhiAccrual.Settings(300, 3, new NormalTail(), INTERVAL, MS, 0, INTERVAL * 1_000), START);
         heartbeats(200, 200, 230);

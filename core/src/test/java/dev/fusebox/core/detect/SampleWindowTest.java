@@ -15,14 +15,14 @@ class SampleWindowTest {
     }
 
     @Test
-    void hasTheMeanAndThePopulationsDeviation() {
+    void sampleWindowReportsTheMeanAndThePopulationStandardDeviation() {
         add(2, 4);
         assertThat(window.mean()).isEqualTo(3);
         assertThat(window.deviation()).isEqualTo(1);
     }
 
     @Test
-    void onlyTheLatestSamplesCount() {
+    void fullSampleWindowComputesItsStatisticsFromTheLatestSamplesOnly() {
         add(1e15, 7, 1, 2, 3);
         assertThat(window.mean()).isEqualTo(2);
         assertThat(window.deviation()).isCloseTo(Math.sqrt(2 / 3.0), within(1e-15));
@@ -30,7 +30,7 @@ class SampleWindowTest {
     }
 
     @Test
-    void startsOverWhenCleared() {
+    void sampleWindowForgetsEarlierSamplesWhenCleared() {
         add(5, 6, 7, 8);
         window.clear();
         add(1, 2);

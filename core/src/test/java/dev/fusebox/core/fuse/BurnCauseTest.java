@@ -11,7 +11,7 @@ class BurnCauseTest {
     private static final MemberId ORIGIN = new MemberId("a");
 
     @Test
-    void subjectsAndDetailAreCutNotRefused() {
+    void burnCauseTruncatesTooManySubjectsAndTooLongADetailText() {
         List<MemberId> many =
                 IntStream.range(0, 40).mapToObj(i -> new MemberId("m" + i)).toList();
         BurnCause cause = BurnCause.of(BurnCause.Kind.NOT_FORMED, many, ORIGIN, "x".repeat(1_000));
@@ -20,7 +20,7 @@ class BurnCauseTest {
     }
 
     @Test
-    void whatFitsStaysAsItIs() {
+    void burnCauseKeepsSubjectsAndDetailThatAreWithinTheSizeLimits() {
         BurnCause cause = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(ORIGIN), ORIGIN, "y".repeat(256));
         assertThat(cause.subjects()).containsExactly(ORIGIN);
         assertThat(cause.detail()).isEqualTo("y".repeat(256));

@@ -15,7 +15,7 @@ class EpochTombstonesTest {
     }
 
     @Test
-    void remembersWhatBurntAndNothingElse() {
+    void tombstonesContainOnlyTheEpochThatWasRecordedAsBurnt() {
         tombstones.add(epoch(3), 0);
         assertThat(tombstones.contains(epoch(3))).isTrue();
         assertThat(tombstones.contains(epoch(4))).isFalse();
@@ -23,7 +23,7 @@ class EpochTombstonesTest {
     }
 
     @Test
-    void remembersForTenMinutesAtLeast() {
+    void tombstoneOfABurntEpochIsKeptForTenMinutesAndThenExpires() {
         tombstones.add(epoch(1), 0);
         tombstones.add(epoch(2), 10 * MINUTE);
         assertThat(tombstones.contains(epoch(1))).isTrue();
@@ -33,7 +33,7 @@ class EpochTombstonesTest {
     }
 
     @Test
-    void isBoundedAndTheOldestGoFirst() {
+    void oldestTombstonesAreEvictedWhenTheCapacityIsExceeded() {
         for (int i = 1; i <= EpochTombstones.CAPACITY + 2; i++) {
             tombstones.add(epoch(i), i);
         }
@@ -43,7 +43,7 @@ class EpochTombstonesTest {
     }
 
     @Test
-    void whatIsThereAlreadyPushesNothingOut() {
+    void addingAnExistingTombstoneToAFullStoreEvictsNothing() {
         for (int i = 1; i <= EpochTombstones.CAPACITY; i++) {
             tombstones.add(epoch(i), i);
         }
@@ -53,14 +53,14 @@ class EpochTombstonesTest {
     }
 
     @Test
-    void ageCountsFromTheBurn() {
+    void tombstoneAgeIsMeasuredFromTheTimeItsEpochBurnt() {
         tombstones.add(epoch(1), 60 * MINUTE);
         tombstones.add(epoch(2), 61 * MINUTE);
         assertThat(tombstones.all()).containsExactly(epoch(1), epoch(2));
     }
 
     @Test
-    void aCopyIsEqualUntilItChanges() {
+    void copyOfTheTombstonesEqualsTheOriginalUntilTheCopyIsChanged() {
         tombstones.add(epoch(1), 0);
         EpochTombstones copy = tombstones.copy();
         assertThat(copy).isEqualTo(tombstones).hasSameHashCodeAs(tombstones);

@@ -78,7 +78,7 @@ class FuseTableTest {
     // ---- rosters ----
 
     @Test
-    void aRosterIsInForceThenKeptThenAcknowledgedThenShown() {
+    void newRosterIsAppliedPersistedAcknowledgedAndAdvertisedInThatOrder() {
         assertThat(kinds(fuseTable.rosterReceived(roster(1), 0)))
                 .containsExactly(
                         FuseEffect.RosterApplied.class,
@@ -89,7 +89,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aLaterEpochBurnsTheOneBefore() {
+    void rosterOfALaterEpochBurnsThePreviousEpoch() {
         intact();
         List<FuseEffect> effects = fuseTable.rosterReceived(roster(2), 0);
         assertThat(effects)
@@ -100,7 +100,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aBurntEpochIsNeverAcceptedAgain() {
+    void rosterOfABurntEpochIsRefusedEvenAfterTheGroupWasRemoved() {
         intact();
         fuseTable.burn(FIRST, SIGNAL, 0);
         fuseTable.groupRemoved("g");
@@ -110,14 +110,14 @@ class FuseTableTest {
     }
 
     @Test
-    void anOldRosterIsRefused() {
+    void rosterOfAnEarlierEpochIsRefusedAsStale() {
         fuseTable.rosterReceived(roster(2), 0);
         assertThat(fuseTable.rosterReceived(roster(1), 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.STALE));
     }
 
     @Test
-    void aRemovedMemberAdvertisesTheEpochForAWhileSoThatPeersSeeNoBurn() {
+    void memberRemovedFromTheRosterKeepsAdvertisingTheEpochUntilItIsForgotten() {
         intact();
         assertThat(kinds(fuseTable.rosterReceived(roster(1, 2, Fate.NOTIFY, B, C), 0)))
                 .containsExactly(FuseEffect.Retired.class, FuseEffect.Persist.class);
@@ -137,7 +137,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aRevisionKeepsAcknowledgementsWhenMemberNumbersShift() {
+    void rosterRevisionKeepsAcknowledgementsWhenMemberNumbersShift() {
         fuseTable.rosterReceived(roster(1, 1, Fate.NOTIFY, A, B, C, D), 0);
         fuseTable.acknowledged(FIRST, C);
         fuseTable.rosterReceived(roster(1, 2, Fate.NOTIFY, A, C, D), 0);
@@ -145,7 +145,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aRevisionForgetsOnlyTheLeavesOfRemovedMembers() {
+    void rosterRevisionForgetsThatAMemberLeftOnlyIfItRemovesThatMember() {
         intact();
         fuseTable.left(FIRST, B);
         fuseTable.left(FIRST, C);
@@ -155,7 +155,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aRemovedGroupIsRetiredAndStaysInTheDigestUntilItIsForgotten() {
+    void removedGroupIsRetiredAndStaysInTheEpochDigestUntilItIsForgotten() {
         long digest = intact().digestFor(B);
         assertThat(kinds(fuseTable.groupRemoved("g")))
                 .containsExactly(FuseEffect.Retired.class, FuseEffect.Persist.class);
@@ -166,7 +166,7 @@ class FuseTableTest {
     }
 
     @Test
-    void retiringOneOfTwoGroupsDoesNotChangeTheDigest() {
+    void retiringOneOfTwoGroupsDoesNotChangeTheEpochDigest() {
         intact().rosterReceived(otherGroup(), 0);
         long digest = fuseTable.digestFor(B);
         fuseTable.groupRemoved("g");
@@ -175,7 +175,7 @@ class FuseTableTest {
     // ---- forming ----
 
     @Test
-    void isIntactOnceAllMembersHaveAcknowledgedDirectlyOrNot() {
+    void epochBecomesIntactOnceAllMembersHaveAcknowledgedDirectlyOrIndirectly() {
         fuseTable.rosterReceived(roster(1), 0);
         fuseTable.onAdvertisement(B, ONE, list(FIRST), 0);
         assertThat(fuseTable.form(FIRST)).isEmpty();
@@ -189,7 +189,7 @@ class FuseTableTest {
 
     /** To wait for a member that has not started is no failure. */
     @Test
-    void waitsForMembersThatHaveNotJoinedAndBurnsNothing() {
+    void epochStaysFormingWithoutABurnWhileAMemberHasNotJoined() {
         fuseTable.rosterReceived(roster(1), 0);
         fuseTable.acknowledged(FIRST, B);
         for (int i = 0; i < 100; i++) {
@@ -199,7 +199,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aMemberThatLeftAndIsBackIsWaitedForAgain() {
+    void memberThatReturnsAfterLeavingIsNoLongerMarkedAsLeft() {
         fuseTable.rosterReceived(roster(1), 0);
         fuseTable.acknowledged(FIRST, B);
         fuseTable.left(FIRST, C);
@@ -212,7 +212,7 @@ class FuseTableTest {
      * A member that revalidates one group sends no heartbeats to that group's members. Other peers are not affected.
      */
     @Test
-    void doubtConcernsOnlyPeersInThatEpoch() {
+    void doubtAboutAnEpochAfterAStallAppliesOnlyToPeersInThatEpoch() {
         intact();
         fuseTable.stalled(() -> 7);
         assertThat(fuseTable.inDoubtWith(B)).isTrue();
@@ -222,7 +222,7 @@ class FuseTableTest {
     }
 
     @Test
-    void noMemberWaitsForAMemberThatLeft() {
+    void epochFormsWithoutWaitingForAMemberThatLeft() {
         fuseTable.rosterReceived(roster(1), 0);
         fuseTable.acknowledged(FIRST, B);
         assertThat(fuseTable.left(FIRST, C)).isTrue();
@@ -232,7 +232,7 @@ class FuseTableTest {
     }
 
     @Test
-    void formsOnceARevisionRemovesTheMissingMember() {
+    void epochFormsOnceARosterRevisionRemovesTheMissingMember() {
         fuseTable.rosterReceived(roster(1), 0);
         fuseTable.acknowledged(FIRST, B);
         fuseTable.rosterReceived(roster(1, 2, Fate.NOTIFY, A, B), 0);
@@ -240,7 +240,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aLeaveOfAStrangerOrForAnotherEpochIsIgnored() {
+    void leaveOfANonMemberOrForAnotherEpochIsIgnored() {
         intact();
         assertThat(fuseTable.left(FIRST, D)).isFalse();
         assertThat(fuseTable.left(new GroupEpoch("g", 2), B)).isFalse();
@@ -249,7 +249,7 @@ class FuseTableTest {
     // ---- burning ----
 
     @Test
-    void aBurnIsKeptThenToldThenPassedOnAndOnce() {
+    void epochBurnIsPersistedNotifiedAndForwardedInThatOrderAndOnlyOnce() {
         intact();
         List<FuseEffect> effects = fuseTable.burn(FIRST, SIGNAL, 0);
         assertThat(effects)
@@ -266,13 +266,13 @@ class FuseTableTest {
     }
 
     @Test
-    void aBurnThatIsHeardBurnsAndIsPassedOn() {
+    void epochBurnReceivedFromAPeerIsForwardedToOtherMembers() {
         intact();
         assertThat(fuseTable.onPeerBurn(B, FIRST, HEARD, 0)).endsWith(new FuseEffect.ForwardBurn(FIRST, HEARD));
     }
 
     @Test
-    void aBurnFromAStrangerOrOfAnotherEpochBurnsNothing() {
+    void burnFromANonMemberOrForAnotherEpochOrGroupIsRefused() {
         intact();
         assertThat(fuseTable.onPeerBurn(new MemberId("x"), FIRST, HEARD, 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.STRANGER));
@@ -284,13 +284,13 @@ class FuseTableTest {
     }
 
     @Test
-    void withoutAFateNoVerdictBurns() {
+    void epochDoesNotBurnWhenTheGroupHasFateNone() {
         fuseTable.rosterReceived(roster(1, 1, Fate.NONE, A, B, C), 0);
         assertThat(fuseTable.burn(FIRST, SIGNAL, 0)).isEmpty();
     }
 
     @Test
-    void aBurntEpochIsNotAdvertisedAndAdvertisementsOfItAreAnsweredWithTheBurn() {
+    void burntEpochIsNoLongerAdvertisedAndAPeerAdvertisingItIsSentTheBurn() {
         intact();
         long before = fuseTable.digestFor(B);
         fuseTable.burn(FIRST, SIGNAL, 0);
@@ -306,7 +306,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aBurnDiscardsAcknowledgementsAndAwaitsNoMore() {
+    void burntEpochDiscardsItsAcknowledgementsAndWaitsForNoMore() {
         fuseTable.rosterReceived(roster(1), 0);
         fuseTable.acknowledged(FIRST, B);
         fuseTable.burn(FIRST, SIGNAL, 0);
@@ -316,20 +316,20 @@ class FuseTableTest {
     // ---- what a peer's list means ----
 
     @Test
-    void anEpochThatAPeerShowedAndLacksNowIsBurnt() {
+    void epochBurnsWhenAPeerThatAdvertisedItStopsAdvertisingIt() {
         intact();
         assertThat(kinds(fuseTable.onAdvertisement(B, ONE, list(), 0))).contains(FuseEffect.NotifyBurnt.class);
     }
 
     @Test
-    void anEpochThatAPeerHasNeverShownIsForming() {
+    void epochStaysFormingWhenAPeerHasNeverAdvertisedIt() {
         fuseTable.rosterReceived(roster(1), 0);
         assertThat(fuseTable.onAdvertisement(B, ONE, list(), 0)).isEmpty();
         assertThat(state()).isEqualTo(FuseState.FORMING);
     }
 
     @Test
-    void anEpochShownInAnotherSessionIsBurntUnlessItWasKept() {
+    void epochBurnsWhenARestartedPeerAdvertisesItWithoutHavingPersistedIt() {
         intact();
         fuseTable.onAdvertisement(B, TWO, list(false, 0, true, FIRST), 0);
         assertThat(state()).isEqualTo(FuseState.INTACT);
@@ -338,14 +338,14 @@ class FuseTableTest {
     }
 
     @Test
-    void aPeerThatLeftMayForgetTheEpoch() {
+    void epochDoesNotBurnWhenAPeerThatLeftStopsAdvertisingIt() {
         intact();
         fuseTable.left(FIRST, B);
         assertThat(fuseTable.onAdvertisement(B, ONE, list(), 0)).isEmpty();
     }
 
     @Test
-    void aListIsAnsweredWithTheOwnUnderTheSameNonceIfThatIsWanted() {
+    void epochListThatAsksForAReplyIsAnsweredWithTheOwnListAndTheSameNonce() {
         intact();
         EpochAdvertisement question =
                 new EpochAdvertisement(List.of(new AdvertisedEpoch(FIRST, 1, false)), true, true, 99);
@@ -359,7 +359,7 @@ class FuseTableTest {
     }
 
     @Test
-    void whatAPeerShowedIsForgottenWithThePeer() {
+    void earlierEpochAdvertisementsOfAPeerAreForgottenWhenThePeerIsDropped() {
         intact();
         fuseTable.retainPeers(Set.of(C));
         assertThat(fuseTable.onAdvertisement(B, ONE, list(), 0)).isEmpty();
@@ -367,7 +367,7 @@ class FuseTableTest {
 
     /** Two groups may share this member alone: a member of the one has no say in the other. */
     @Test
-    void whatAPeerShowsOfAGroupThatItIsNotInCountsForNothing() {
+    void epochAdvertisementFromAPeerOutsideTheGroupChangesNothing() {
         MemberId outsider = new MemberId("x");
         intact();
         fuseTable.stalled(() -> 7);
@@ -381,14 +381,14 @@ class FuseTableTest {
     }
 
     @Test
-    void aLostEpochIsStillNoticedAfterAnotherGroupBegins() {
+    void epochLostByAPeerStillBurnsAfterTheMemberJoinsAnotherGroup() {
         intact().rosterReceived(otherGroup(), 0);
         fuseTable.onAdvertisement(B, ONE, list(), 0);
         assertThat(fuse().cause().map(BurnCause::kind)).contains(BurnCause.Kind.EPOCH_LOST);
     }
 
     @Test
-    void advertisementsFromBeforeARemovalAreForgottenWhenAnotherGroupBegins() {
+    void peerAdvertisementsOfARemovedGroupAreForgottenWhenAnotherGroupBegins() {
         intact().groupRemoved("g");
         fuseTable.rosterReceived(otherGroup(), 0);
         fuseTable.rosterReceived(roster(1), 0);
@@ -396,14 +396,14 @@ class FuseTableTest {
     }
 
     @Test
-    void aRepeatedAdvertisementInTheSameSessionBurnsNothing() {
+    void epochStaysIntactWhenAPeerRepeatsItsAdvertisementInTheSameSession() {
         intact().onAdvertisement(B, ONE, list(FIRST), 0);
         assertThat(state()).isEqualTo(FuseState.INTACT);
     }
     // ---- restart and stall ----
 
     @Test
-    void afterAStallEverythingIsInDoubtUntilAPeerConfirmsIt() {
+    void epochIsInDoubtAfterAStallUntilAPeerConfirmsItWithTheRightNonce() {
         intact();
         fuseTable.stalled(() -> 7);
         assertThat(fuseTable.inDoubt()).isTrue();
@@ -415,7 +415,7 @@ class FuseTableTest {
     }
 
     @Test
-    void ifEveryoneStalledEveryoneMustSaySo() {
+    void epochConfirmedOnlyByAnotherStalledPeerStaysInDoubtUntilTheWaitEnds() {
         intact();
         fuseTable.stalled(() -> 7);
         fuseTable.onAdvertisement(B, ONE, list(true, 7, false, FIRST), 0);
@@ -426,7 +426,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aRestartWithKeptStateIsInDoubtAndSaysThatItKnewTheEpoch() {
+    void epochRestoredAfterARestartIsInDoubtAndIsAdvertisedAsPersisted() {
         FuseTable restarted = new FuseTable(A);
         restarted.restored(intact().persisted(), () -> 7, 0);
         assertThat(restarted.inDoubt()).isTrue();
@@ -434,7 +434,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aRestartAfterABurnIsNotToldAgain() {
+    void epochBurnIsNotNotifiedASecondTimeAfterARestart() {
         intact().burn(FIRST, SIGNAL, 0);
         FuseTable restarted = new FuseTable(A);
         restarted.restored(fuseTable.persisted(), () -> 7, 0);
@@ -444,7 +444,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aKeptEpochThatWasFormingIsNotIntactWhileInDoubt() {
+    void restoredFormingEpochDoesNotBecomeIntactUntilAPeerConfirmsIt() {
         fuseTable.rosterReceived(roster(1), 0);
         FuseTable restarted = new FuseTable(A);
         restarted.restored(fuseTable.persisted(), () -> 7, 0);
@@ -456,7 +456,7 @@ class FuseTableTest {
     }
 
     @Test
-    void aRestoredEpochIsRevalidatedUnderTheGivenNonce() {
+    void epochRestoredFromDiskStartsRevalidationWithTheGivenNonce() {
         FuseTable restarted = new FuseTable(A);
         restarted.restored(intact().persisted(), () -> 7, 0);
         assertThat(restarted.fuse(FIRST).orElseThrow().doubt()).isEqualTo(RevalidationPoll.begun(7));
@@ -464,7 +464,7 @@ class FuseTableTest {
     // ---- it is a value ----
 
     @Test
-    void aCopyIsEqualAndIndependent() {
+    void copyOfAFuseTableEqualsTheOriginalAndChangesIndependently() {
         intact();
         FuseTable copy = fuseTable.copy();
         assertThat(copy).isEqualTo(fuseTable).hasSameHashCodeAs(fuseTable);
@@ -480,14 +480,14 @@ class FuseTableTest {
     }
 
     @Test
-    void tombstonesSurviveARestart() {
+    void rosterOfABurntEpochIsStillRefusedAfterTombstonesAreRestoredFromDisk() {
         fuseTable.restored(new PersistedEpochs(List.of(), List.of(FIRST)), () -> 1, 0);
         assertThat(fuseTable.rosterReceived(roster(1), 0))
                 .containsExactly(new FuseEffect.Refused(FuseEffect.Refused.Reason.WRONG_EPOCH));
     }
 
     @Test
-    void aCopyKeepsRetiredGroupsTombstonesAndCauses() {
+    void copyOfAFuseTableKeepsRetiredGroupsTombstonesAndBurnCauses() {
         intact().burn(FIRST, SIGNAL, 0);
         fuseTable.rosterReceived(otherGroup(), 0);
         fuseTable.groupRemoved("h");
@@ -495,7 +495,7 @@ class FuseTableTest {
     }
 
     @Test
-    void burntTablesAreEqualWhateverPeersAdvertisedBefore() {
+    void burntFuseTablesAreEqualWhateverPeersAdvertisedBeforeTheBurn() {
         FuseTable neverFormed = new FuseTable(A);
         neverFormed.rosterReceived(roster(1), 0);
         neverFormed.burn(FIRST, SIGNAL, 0);
@@ -504,7 +504,7 @@ class FuseTableTest {
     }
 
     @Test
-    void theHashCodeDependsOnTheStateOfTheFuses() {
+    void fuseTableHashCodeChangesWhenAMemberLeaves() {
         FuseTable copy = intact().copy();
         copy.left(FIRST, B);
         assertThat(copy).doesNotHaveSameHashCodeAs(fuseTable);

@@ -11,25 +11,25 @@ class RevalidationPollTest {
     private static final MemberId B = new MemberId("b");
 
     @Test
-    void nothingIsOpenBeforeAStall() {
+    void revalidationPollIsClosedAndIgnoresConfirmationsBeforeAnyStall() {
         assertThat(RevalidationPoll.NONE.open()).isFalse();
         assertThat(RevalidationPoll.NONE.confirmed(A, true, 0)).isEqualTo(RevalidationPoll.NONE);
     }
 
     @Test
-    void oneUnstalledPeerIsEnough() {
+    void revalidationPollClosesOnOneConfirmationFromAPeerThatDidNotStall() {
         assertThat(RevalidationPoll.begun(7).confirmed(A, false, 7).open()).isFalse();
     }
 
     @Test
-    void anAnswerToAnotherQuestionIsNotBelieved() {
+    void revalidationPollIgnoresAConfirmationWithTheWrongNonce() {
         assertThat(RevalidationPoll.begun(7).confirmed(A, false, 6).open()).isTrue();
         assertThat(RevalidationPoll.begun(7).confirmed(A, false, 0).open()).isTrue();
         assertThat(RevalidationPoll.begun(8).confirmed(A, false, 7).open()).isTrue();
     }
 
     @Test
-    void ifAllHaveStalledAllOfThemMustSaySo() {
+    void revalidationPollNeedsEveryPeerToConfirmWhenAllPeersStalledToo() {
         RevalidationPoll half = RevalidationPoll.begun(7).confirmed(A, true, 7).settled(List.of(A, B), false);
         assertThat(half.open()).isTrue();
         assertThat(half.confirmed(B, true, 7).settled(List.of(A, B), false).open())
@@ -37,7 +37,7 @@ class RevalidationPollTest {
     }
 
     @Test
-    void aPeerThatNeverSaysAWordIsWaitedForOnlySoLong() {
+    void overdueRevalidationPollClosesOnlyIfAtLeastOnePeerHasAnswered() {
         RevalidationPoll doubt = RevalidationPoll.begun(7);
         assertThat(doubt.settled(List.of(A, B), true).open())
                 .as("nobody said anything: that is isolation")
@@ -48,13 +48,13 @@ class RevalidationPollTest {
     }
 
     @Test
-    void aNewStallForgetsWhichPeersWereUnsure() {
+    void newRevalidationPollDoesNotCountConfirmationsOfAnEarlierPoll() {
         assertThat(RevalidationPoll.begun(7).confirmed(A, true, 7)).isNotEqualTo(RevalidationPoll.begun(7));
         assertThat(RevalidationPoll.begun(8).settled(List.of(A), false).open()).isTrue();
     }
 
     @Test
-    void noMemberLeftToAskIsEnough() {
+    void revalidationPollClosesWhenNoPeerIsLeftToAsk() {
         assertThat(RevalidationPoll.begun(7).settled(List.of(), false).open()).isFalse();
     }
 }

@@ -33,7 +33,7 @@ class SharedEpochsTest {
     }
 
     @Test
-    void anEpochIsOverOnceItHasBurntOrALaterOneHasBegun() {
+    void epochIsOverOnceItHasBurntOrALaterEpochHasBegun() {
         join(SECOND);
         assertThat(table.isOver(new GroupEpoch("g", 1))).isTrue();
         assertThat(table.isOver(SECOND)).isFalse();
@@ -43,7 +43,7 @@ class SharedEpochsTest {
     }
 
     @Test
-    void aPeerThatRejoinsNeedNotKnowTheEpochYet() {
+    void epochDoesNotBurnWhenARejoiningPeerDoesNotAdvertiseItYet() {
         join(SECOND);
         peerAdvertises(new AdvertisedEpoch(SECOND, 1, false));
         table.form(SECOND);
@@ -55,7 +55,7 @@ class SharedEpochsTest {
     }
 
     @Test
-    void aRetiredEpochTakesNoRoomFromCurrentOnes() {
+    void retiredEpochIsLeftOutWhenCurrentEpochsFillTheAdvertisement() {
         join(SECOND);
         table.groupRemoved("g");
         for (int i = 0; i <= FuseTable.MAX_ADVERTISED; i++) {

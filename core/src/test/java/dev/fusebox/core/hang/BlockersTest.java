@@ -65,7 +65,8 @@ class BlockersTest {
             one member is ahead                   | W0@7 W0@7 W0@7 W0@8       | []       | false
             not all report steps                  | W0@7 W0@8 W0 W0@8         | []       | false
             """)
-    void names(String name, String members, String named, boolean clear) {
+    void hangAnalysisNamesTheBlockingMembersFromTrafficPatternsAndStepCounts(
+            String name, String members, String named, boolean clear) {
         Blockers blockers = among(members, true);
 
         assertThat(blockers.ids().toString()).as(name).isEqualTo(named);
@@ -73,7 +74,7 @@ class BlockersTest {
     }
 
     @Test
-    void withUnseenMembersOnlyTheStrongestRulesApply() {
+    void hangAnalysisNamesABlockerOnlyOnStrongEvidenceWhenReportsAreMissing() {
         assertThat(among("W111 W108 B0/108", false).ids()).hasSize(1);
         assertThat(among("Wu20/120 W120 W120", false).ids()).isEmpty();
     }

@@ -65,7 +65,8 @@ class HangDetectorTest {
         "but one that could be another evaluation, 0, 20000, 4, 26000",
         "the last to finish an evaluation, 0, 20000, 20000, 10000"
     })
-    void limit(String name, long ownMillis, long unnamedMillis, long lead, long limitMillis) {
+    void hangIsReportedAtATimeLimitThatDependsOnEarlierPausesOfTheJob(
+            String name, long ownMillis, long unnamedMillis, long lead, long limitMillis) {
         pauses = new PauseHistory(ownMillis, unnamedMillis);
         leadMillis = lead;
 
@@ -76,7 +77,7 @@ class HangDetectorTest {
     }
 
     @Test
-    void aJobThatHasJustStartedIsNotReported() {
+    void hangDetectorReportsLearningInsteadOfAHangForAJobThatJustStarted() {
         signal = Activity.Signal.NEW;
 
         assertThat(at(60_000, 0, 1, 2).state()).isEqualTo(Progress.State.LEARNING);
@@ -84,7 +85,7 @@ class HangDetectorTest {
     }
 
     @Test
-    void anOldReportIsNoEvidence() {
+    void hangDetectorIgnoresOutdatedActivityReports() {
         at(1_000, 0, 1, 2);
 
         assertThat(at(6_000, 1, 2).hang()).isEmpty();
@@ -92,7 +93,7 @@ class HangDetectorTest {
     }
 
     @Test
-    void everyMemberConfirmsABurn() {
+    void hangBurnsTheEpochOnlyAfterEveryMemberHasReportedPastTheTimeLimit() {
         at(9_900, 0, 1, 2);
         at(10_000, 1, 2);
         assertThat(detector.isBurnDue()).isFalse();
@@ -101,7 +102,7 @@ class HangDetectorTest {
     }
 
     @Test
-    void aStragglerStandsOutAndDoesNotFlap() {
+    void stragglerIsNamedWhenItBlocksFarMoreThanOthersAndStaysNamedAfterASmallDrop() {
         blockingSamples[1] = 20;
         assertThat(at(0, 0, 1, 2).straggler()).isEmpty();
         blockingSamples[1] = 21;
@@ -113,7 +114,7 @@ class HangDetectorTest {
     }
 
     @Test
-    void aDiagnosisKeepsTheLastErrorLinesAndTheFirstOutput() {
+    void hangDiagnosisIsTruncatedToTheLastErrorLinesAndTheFirstOutputLines() {
         List<String> lines = List.of("first", "x".repeat(5_000), "last");
         Diagnosis diagnosis = new Diagnosis("", lines, lines);
 

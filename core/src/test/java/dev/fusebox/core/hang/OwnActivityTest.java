@@ -95,7 +95,7 @@ class OwnActivityTest {
     }
 
     @Test
-    void workBecomesSteadyAndEndsWithItsConnection() {
+    void activitySignalIsSteadyAfterTenSecondsOfTrafficAndEndsWithTheConnection() {
         assertThat(after(9, () -> socket(1).ask(WORK)).signal()).isEqualTo(Activity.Signal.NEW);
         assertThat(after(1, () -> socket(1).ask(WORK)).signal()).isEqualTo(Activity.Signal.STEADY);
         assertThat(afterSilence().idleMillis()).isEqualTo(2_000);
@@ -103,7 +103,7 @@ class OwnActivityTest {
     }
 
     @Test
-    void pollsShortConnectionsAndOtherGroupsAreNoWork() {
+    void smallPollsShortConnectionsAndTrafficToOtherGroupsDoNotCountAsActivity() {
         socket(2).peer = new MemberId("in another group");
         Activity activity = after(60, () -> {
             socket(1).ask(60);
@@ -116,14 +116,14 @@ class OwnActivityTest {
     }
 
     @Test
-    void manySmallMessagesAreWork() {
+    void manySmallMessagesPerSecondCountAsSteadyActivity() {
         assertThat(after(10, () -> IntStream.range(0, 10).forEach(i -> socket(1).ask(8)))
                         .signal())
                 .isEqualTo(Activity.Signal.STEADY);
     }
 
     @Test
-    void aStoreThatStillAnswersHidesNoHang() {
+    void hungMemberCountsAsIdleAndBlockingEvenIfItStillAnswersSmallPolls() {
         after(10, () -> {
             socket(1).ask(WORK);
             socket(2).answer(2_000);
@@ -137,7 +137,7 @@ class OwnActivityTest {
     }
 
     @Test
-    void aLightConnectionCountsWhileItIsPartOfTheStep() {
+    void lowTrafficConnectionDecidesWaitingOrBlockingOnlyWhileUsedInEachStep() {
         after(10, () -> {
             socket(1).ask(WORK);
             socket(2).answer(8);
@@ -149,7 +149,7 @@ class OwnActivityTest {
     }
 
     @Test
-    void oneWayConnectionsTellOnlyByTheirBuffers() {
+    void memberWithOneWayConnectionsWaitsOrBlocksAccordingToItsSocketBuffers() {
         after(10, () -> {
             socket(1).receive(WORK);
             socket(2).send(WORK);
@@ -162,7 +162,7 @@ class OwnActivityTest {
     }
 
     @Test
-    void aRepeatedStepIsNoProgress() {
+    void reportingTheSameTrainingStepAgainDoesNotCountAsProgress() {
         assertThat(after(3, () -> step = Optional.of(new Sample.Step(nowMillis, Nanos.ofMillis(nowMillis))))
                         .signal())
                 .isEqualTo(Activity.Signal.STEADY);

@@ -10,7 +10,7 @@ class BackoffTest {
     private static final long[] BOUNDS_MILLIS = {100, 200, 400, 800, 1_600, 2_000, 2_000, 2_000};
 
     @Test
-    void everyWaitIsAboveZeroAndWithinItsBound() {
+    void backoffDelayIsPositiveAndWithinItsExponentialBound() {
         for (int seed = 0; seed < 500; seed++) {
             Random random = new Random(seed);
             Backoff backoff = new Backoff();
@@ -21,7 +21,7 @@ class BackoffTest {
     }
 
     @Test
-    void theJitterIsFull() {
+    void backoffJitterSpreadsDelaysFromNearZeroToTheCap() {
         Random random = new Random(1);
         long shortest = Long.MAX_VALUE;
         long longest = 0;
@@ -39,7 +39,7 @@ class BackoffTest {
     }
 
     @Test
-    void staysAtItsCapForEver() {
+    void backoffDelayNeverExceedsTheCapAfterManyAttempts() {
         Random random = new Random(1);
         Backoff backoff = new Backoff();
         for (int i = 0; i < 10_000; i++) {
@@ -48,7 +48,7 @@ class BackoffTest {
     }
 
     @Test
-    void beginsAgainWithShortWaitsAfterASuccess() {
+    void backoffReturnsToShortDelaysAfterAReset() {
         for (int seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
             Backoff backoff = new Backoff();

@@ -62,7 +62,7 @@ class ReliableLinkTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.1, 0.3, 0.8})
-    void eachMessageIsProcessedExactlyOnceHoweverOftenTheStreamBreaks(double loss) {
+    void reliableLinkDeliversEachMessageExactlyOnceHoweverOftenTheStreamBreaks(double loss) {
         for (int seed = 0; seed < 50; seed++) {
             Wire wire = new Wire(seed, loss);
             int offered = 0;
@@ -81,7 +81,7 @@ class ReliableLinkTest {
 
     /** The newest message is sent even if the window is full: a burn is never refused. */
     @Test
-    void inAFullWindowTheOldestMakesRoom() {
+    void reliableLinkDropsTheOldestMessageWhenItsSendWindowIsFull() {
         for (int i = 1; i <= ReliableLink.WINDOW; i++) {
             assertThat(offer("m" + i)).isEqualTo(new NumberedMessage<>(i, 1, "m" + i));
         }
@@ -91,7 +91,7 @@ class ReliableLinkTest {
     }
 
     @Test
-    void whatWaitsNeverSpansMoreThanTheReceiverHolds() {
+    void reliableLinkDropsAPendingMessageThatFallsBehindTheReceiveWindow() {
         offer("oldest");
         for (int i = 0; i <= ReliableLink.SPAN; i++) {
             link.offer("vote " + i, Optional.of("x"));
@@ -103,7 +103,7 @@ class ReliableLinkTest {
     }
 
     @Test
-    void theReceiverHoldsNoMoreThanASpan() {
+    void reliableLinkRejectsASequenceNumberBeyondItsReceiveWindow() {
         assertThat(link.receive(ReliableLink.SPAN, 0)).isTrue();
         assertThat(link.receive(ReliableLink.SPAN + 1, 0)).isFalse();
         assertThat(link.receive(Long.MAX_VALUE, 0)).isFalse();
@@ -113,7 +113,7 @@ class ReliableLinkTest {
     }
 
     @Test
-    void aNewerMessageOnATopicTakesTheOldersPlace() {
+    void reliableLinkReplacesAPendingMessageWithANewerOneOnTheSameTopic() {
         offer("burn");
         link.offer("vote 1", Optional.of("x"));
         link.offer("other", Optional.of("y"));
@@ -126,7 +126,7 @@ class ReliableLinkTest {
     }
 
     @Test
-    void theGapOfAReplacedMessageHoldsUpNoAcknowledgement() {
+    void reliableLinkAcknowledgesPastTheSequenceGapLeftByAReplacedMessage() {
         ReliableLink<String> receiver = new ReliableLink<>();
         link.offer("vote 1", Optional.of("x"));
         NumberedMessage<String> second = link.offer("vote 2", Optional.of("x"));
@@ -137,13 +137,13 @@ class ReliableLinkTest {
     }
 
     @Test
-    void aFloorAboveTheMessageItselfIsNotBelieved() {
+    void reliableLinkIgnoresASequenceFloorAboveTheNumberOfTheMessageItself() {
         assertThat(link.receive(3, 900)).isTrue();
         assertThat(link.processedUpTo()).isZero();
     }
 
     @Test
-    void inAFullWindowTheOldestWithATopicMakesRoomForTheNewest() {
+    void fullReliableLinkDropsTheOldestMessageWithATopicBeforeOneWithout() {
         offer("burn");
         for (int i = 2; i <= ReliableLink.WINDOW; i++) {
             link.offer("vote " + i, Optional.of(i));
@@ -155,13 +155,13 @@ class ReliableLinkTest {
     }
 
     @Test
-    void numbersBelowOneAreNotProcessed() {
+    void reliableLinkRejectsSequenceNumbersBelowOne() {
         assertThat(link.receive(0, 0)).isFalse();
         assertThat(link.receive(-1, 0)).isFalse();
     }
 
     @Test
-    void whatComesOutOfOrderIsProcessedAtOnceAndAcknowledgedWhenTheGapCloses() {
+    void reliableLinkDeliversOutOfOrderMessagesAtOnceAndAcksWhenTheGapCloses() {
         assertThat(link.receive(3, 0)).isTrue();
         assertThat(link.receive(2, 0)).isTrue();
         assertThat(link.processedUpTo()).isZero();
@@ -172,7 +172,7 @@ class ReliableLinkTest {
     }
 
     @Test
-    void aNewStreamCarriesEverythingUnacknowledgedInOrder() {
+    void reliableLinkResendsAllUnacknowledgedMessagesInOrder() {
         offer("a");
         offer("b");
         offer("c");
@@ -181,7 +181,7 @@ class ReliableLinkTest {
     }
 
     @Test
-    void whatWasAcknowledgedIsNotSentAgain() {
+    void reliableLinkDoesNotResendAnAcknowledgedMessage() {
         offer("a");
         link.acknowledged(Long.MAX_VALUE);
         assertThat(link.hasUnacknowledged()).isFalse();
@@ -190,7 +190,7 @@ class ReliableLinkTest {
     }
 
     @Test
-    void knowsWhichMessagesWait() {
+    void reliableLinkReportsAMessageAsPendingUntilItIsAcknowledged() {
         offer("a");
         assertThat(link.awaits("a")).isTrue();
         assertThat(link.awaits("b")).isFalse();
@@ -199,7 +199,7 @@ class ReliableLinkTest {
     }
 
     @Test
-    void aRestartedPeerNumbersFromOneAndGetsEverythingPendingFromOne() {
+    void reliableLinkRenumbersFromOneInBothDirectionsWhenThePeerRestarts() {
         offer("a");
         offer("b");
         link.acknowledged(1);

@@ -35,7 +35,7 @@ class CutOffTest {
 
     /** The timeout is one interval, plus more time than the other members need for a verdict. */
     @Test
-    void itIsIsolatedAfterItsTimeoutAndNotBefore() {
+    void memberHearingNoPeerDeclaresItselfIsolatedAtItsTimeoutAndNotBefore() {
         LoneMember lone = silencedFor(1_140);
         assertThat(lone.view().fuse()).isEqualTo(FuseState.INTACT);
         lone.run(20);
@@ -53,14 +53,14 @@ class CutOffTest {
     }
 
     @Test
-    void itCallsEverybodyOnceMoreJustBeforeItGivesUp() {
+    void memberProbesEveryPeerOnceMoreJustBeforeDeclaringItselfIsolated() {
         assertThat(finalProbe(silencedFor(1_108)))
                 .extracting(Effect.ConnectProbe::subject)
                 .contains(peer(1), peer(2), peer(3));
     }
 
     @Test
-    void anyAnswerIsCompany() {
+    void memberIsNotIsolatedWhenPeersAnswerItsFinalProbes() {
         LoneMember lone = silencedFor(1_108);
         finalProbe(lone)
                 .forEach(asked -> lone.give(new Input.FreshProbeAnswered(
@@ -71,7 +71,7 @@ class CutOffTest {
 
     /** The network works, and all other members are starved of CPU. */
     @Test
-    void aHostThatTakesTheConnectionIsCompany() {
+    void memberIsNotIsolatedWhenPeerHostsAcceptItsFinalProbeConnections() {
         LoneMember lone = silencedFor(1_108);
         finalProbe(lone).forEach(asked -> lone.give(new Input.FreshProbeAccepted(asked.subject(), asked.nonce())));
         lone.run(200);
@@ -80,7 +80,7 @@ class CutOffTest {
 
     /** An isolated member cannot know whether its peers are silent or it cannot receive. */
     @Test
-    void itTakesBackWhatItSaidOfTheOthers() {
+    void isolatedMemberWithdrawsItsVotesAgainstItsPeers() {
         LoneMember lone = silencedFor(1_140);
         assertThat(statements(lone))
                 .filteredOn(e -> e.statement() instanceof Evidence.Vote)
@@ -110,7 +110,7 @@ class CutOffTest {
     }
 
     @Test
-    void anActiveVoteIsResentToAPeerThatRestarted() {
+    void activeFailureVoteIsResentToAPeerThatRestarted() {
         LoneMember lone = votingAgainst3();
         lone.give(new Input.StreamClosed(peer(2)));
         lone.give(new Input.StreamOpened(peer(2)));
@@ -121,7 +121,7 @@ class CutOffTest {
     }
 
     @Test
-    void aVoteAboutAMemberThatIsNoLongerWatchedIsTakenBack() {
+    void failureVoteIsWithdrawnWhenTheOperatorReportsThatTheSubjectLeft() {
         LoneMember lone = votingAgainst3();
         lone.give(new Input.FactReported(EPOCH, peer(3), Input.FactReported.Fact.POD_LEFT, "deleted"));
         assertThat(statements(lone)).singleElement().satisfies(e -> assertThat(e.statement())
@@ -129,7 +129,7 @@ class CutOffTest {
     }
 
     @Test
-    void afterABurnNoMemberIsIsolated() {
+    void memberDoesNotDeclareItselfIsolatedOnceTheEpochHasBurnt() {
         LoneMember lone = silencedFor(500);
         lone.give(new Input.Signalled("g", "test"));
         lone.run(5_000);

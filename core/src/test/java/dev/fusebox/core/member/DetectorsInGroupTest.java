@@ -55,7 +55,7 @@ class DetectorsInGroupTest {
 
     @ParameterizedTest
     @EnumSource
-    void itFormsAndNoMemberIsSuspectedInAMinute(DetectorKind kind) {
+    void healthyGroupFormsAndSuspectsNoMemberForAMinuteWithEveryDetector(DetectorKind kind) {
         form(kind);
         group.run(60_000);
         for (int i = 0; i < MEMBERS; i++) {
@@ -67,7 +67,7 @@ class DetectorsInGroupTest {
 
     @ParameterizedTest
     @EnumSource
-    void aMemberThatHangsIsConvictedAndEverybodyIsTold(DetectorKind kind) {
+    void frozenMemberIsDeclaredFailedAndAllMembersAreNotifiedWithEveryDetector(DetectorKind kind) {
         form(kind);
         group.pause(1);
         group.run(Math.max(boundMillis(kind), PATIENCE_MILLIS + 400));
@@ -79,7 +79,7 @@ class DetectorsInGroupTest {
 
     @ParameterizedTest
     @EnumSource
-    void aMemberThatIsKilledIsConvictedAndEverybodyIsTold(DetectorKind kind) {
+    void killedMemberIsDeclaredFailedAndAllOthersAreNotifiedWithEveryDetector(DetectorKind kind) {
         form(kind);
         group.kill(1);
         group.run(boundMillis(kind));
@@ -88,7 +88,7 @@ class DetectorsInGroupTest {
 
     @ParameterizedTest
     @EnumSource
-    void oneLossInTenLeavesItIntact(DetectorKind kind) {
+    void tenPercentMessageLossCausesNoFailureVerdictWithAnyDetector(DetectorKind kind) {
         form(kind);
         Random losses = new Random(5);
         group.lose((from, to) -> losses.nextInt(10) == 0);
@@ -111,7 +111,7 @@ class DetectorsInGroupTest {
     }
 
     @Test
-    void pathHeartbeatsBridgeABadLinkThatPlainOnesDoNot() {
+    void pathHeartbeatsRouteAroundOneBadLinkSoNoProbeIsNeeded() {
         form(DetectorKind.HEARTBEAT_PATH);
         group.lose((from, to) -> from.equals(m(0)) && to.equals(m(1)));
         group.run(1_500);
@@ -119,7 +119,7 @@ class DetectorsInGroupTest {
     }
 
     @Test
-    void gossipIsOneMessagePerMemberAndInterval() {
+    void gossipDetectorSendsOneMessagePerMemberPerInterval() {
         AtomicInteger tables = new AtomicInteger();
         group.onSend((at, from, to, message) -> tables.addAndGet(message instanceof Gossip ? 1 : 0));
         form(DetectorKind.GOSSIP_COUNTER);
@@ -130,7 +130,7 @@ class DetectorsInGroupTest {
 
     /** Plain heartbeats still come: with this detector they are not what counts. */
     @Test
-    void aMemberThatRepliesNoMoreIsSuspectedByPingThoughItsHeartbeatsCome() {
+    void pingDetectorProbesAMemberThatStopsReplyingThoughItsHeartbeatsArrive() {
         form(DetectorKind.PING);
         group.lose((from, to) -> to.equals(m(1)));
         group.run(900);
@@ -141,7 +141,7 @@ class DetectorsInGroupTest {
     }
 
     @Test
-    void aStalledMemberSendsAndForwardsNothingUntilTheEpochIsRevalidated() {
+    void stalledMemberSendsNoPathHeartbeatsUntilItsEpochIsRevalidated() {
         form(DetectorKind.HEARTBEAT_PATH);
         AtomicInteger paths = new AtomicInteger();
         group.onSend(
@@ -158,7 +158,7 @@ class DetectorsInGroupTest {
     }
 
     @Test
-    void otherGroupsSendNeitherPathsNorTablesNorQuestions() {
+    void phiAccrualGroupNeitherSendsNorAcceptsPathHeartbeatsOrGossipTables() {
         AtomicInteger sent = new AtomicInteger();
         group.onSend((at, from, to, message) ->
                 sent.addAndGet(message instanceof Gossip || message instanceof PathBeat ? 1 : 0));
@@ -169,7 +169,7 @@ class DetectorsInGroupTest {
     }
 
     @Test
-    void badPathsAreCountedAndDropped() {
+    void invalidPathHeartbeatsAreCountedByReasonAndNotForwarded() {
         form(DetectorKind.HEARTBEAT_PATH);
         AtomicInteger passedOn = new AtomicInteger();
         group.onSend((at, from, to, message) -> passedOn.addAndGet(
@@ -188,7 +188,7 @@ class DetectorsInGroupTest {
     }
 
     @Test
-    void badTablesAreCountedAndDropped() {
+    void invalidGossipTablesAreCountedByReasonAndDropped() {
         form(DetectorKind.GOSSIP_COUNTER);
         long session = 1L << 20 | 1;
         receive(table(EPOCH, STRANGER, session, 1), MetricCounter.DROPPED_STRANGER);

@@ -15,14 +15,14 @@ class DistanceTest {
     private final LoneMember lone = LoneMember.formed(4);
 
     @Test
-    void aHostNearbyIsKnownToBeNearAlthoughTheFirstLookTookLong() {
+    void probeRoundStaysShortForANearbyPeerDespiteOneSlowRoundTripSample() {
         greetAndAnswerAfter(120, 1);
 
         assertThat(roundMillis()).isEqualTo(50);
     }
 
     @Test
-    void aHostFarAwayIsLookedAtFiveTimesAndGetsTenRoundTrips() {
+    void distantPeerIsSampledFiveTimesAndGetsAProbeRoundOfTenRoundTrips() {
         greetAndAnswerAfter(80, 80, 80, 80, 80);
 
         assertThat(lone.effects(Effect.ConnectProbe.class)).isEmpty();

@@ -35,7 +35,7 @@ class FateTest {
     }
 
     @Test
-    void withoutFateADeathIsAVerdictAndNoBurn() {
+    void withFateNoneAKilledMemberIsDeclaredFailedButTheEpochStaysIntact() {
         VirtualGroup group = withoutFate(4);
         group.kill(3);
         group.run(5_000);
@@ -48,7 +48,7 @@ class FateTest {
     }
 
     @Test
-    void withoutFateNeitherASignalNorALostEpochNorALeaveNorAFailedApplicationBurns() {
+    void withFateNoneTheEpochSurvivesSignalsLeavesLostStateAndApplicationFailures() {
         VirtualGroup group = withoutFate(4);
         group.give(0, new Input.Signalled("g", "test"));
         group.run(1_000);
@@ -71,7 +71,7 @@ class FateTest {
     }
 
     @Test
-    void withoutFateTheNextEpochBeginsWithoutABurn() {
+    void withFateNoneTheNextEpochBeginsWithoutBurningThePreviousOne() {
         VirtualGroup group = withoutFate(3);
         GroupEpoch next = new GroupEpoch("g", 2);
         Roster roster = group.roster(next, 1, DetectionSettings.DEFAULTS, Fate.NONE, 0, 1, 2);
@@ -84,7 +84,7 @@ class FateTest {
     }
 
     @Test
-    void aLeaveBurnsWhereTheSpecSaysSo() {
+    void plannedLeaveBurnsTheEpochWhenBurnOnLeaveIsSet() {
         VirtualGroup group = formed(4, DetectionSettings.DEFAULTS, Fate.NOTIFY, true);
         group.give(2, new Input.Leaving("scaled down"));
         group.run(1_000);
@@ -96,7 +96,7 @@ class FateTest {
     }
 
     @Test
-    void aBadLinkBurnsWhereTheSpecSaysSo() {
+    void degradedLinkBurnsTheEpochWhenTheGroupIsConfiguredToBurnOnBadLinks() {
         DetectionSettings strict =
                 new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, 250, 30, true);
         VirtualGroup group = formed(4, strict, Fate.NOTIFY, false);
@@ -109,7 +109,7 @@ class FateTest {
     }
 
     @Test
-    void aRecoveredMemberDoesNotUnburnAnythingAndIsTrustedAfterItsHoldDown() {
+    void failedMemberRecoversAfterTheHoldDownPeriodButTheEpochStaysBurnt() {
         VirtualGroup group = formed(3, DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
         group.pause(2);
         group.run(2_500);
@@ -126,7 +126,7 @@ class FateTest {
     }
 
     @Test
-    void aMemberWithdrawsThatItIsIsolatedAfterTheSameHoldDown() {
+    void isolatedMemberReportsItsOwnRecoveryOnlyAfterTheHoldDownPeriod() {
         VirtualGroup group = withoutFate(8);
         group.cut(Set.of(m(7)));
         group.run(3_000);

@@ -39,7 +39,7 @@ class HeartbeatSenderTest {
     }
 
     @Test
-    void goToEachObserverOncePerIntervalWithALittleJitterAndAtMostAQuarterEarly() {
+    void heartbeatsGoToEachObserverAboutOncePerIntervalWithBoundedJitter() {
         LoneMember lone = LoneMember.formed(6);
         lone.log.clear();
         lone.run(100_000);
@@ -52,7 +52,7 @@ class HeartbeatSenderTest {
     }
 
     @Test
-    void areNumberedFromOneWithoutAGapForEachReceiver() {
+    void heartbeatsToEachReceiverAreNumberedFromOneWithoutGaps() {
         LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         lone.give(new Input.RosterReceived(LoneMember.roster(3)));
         lone.greet(peer(1));
@@ -68,7 +68,7 @@ class HeartbeatSenderTest {
     }
 
     @Test
-    void aLateOneIsNotMadeUpFor() {
+    void lateHeartbeatIsNotFollowedByABurstOfCatchUpHeartbeats() {
         LoneMember lone = LoneMember.formed(2);
         lone.log.clear();
         for (int i = 0; i < 200; i++) {
@@ -80,7 +80,7 @@ class HeartbeatSenderTest {
     }
 
     @Test
-    void showInTheirDigestWhatIsNotBurntAndNothingElse() {
+    void heartbeatDigestCoversAnEpochOnlyUntilThatEpochBurns() {
         LoneMember lone = LoneMember.formed(3);
         lone.log.clear();
         lone.run(300);
@@ -92,7 +92,7 @@ class HeartbeatSenderTest {
     }
 
     @Test
-    void aDigestThatDiffersLeadsToAnExchangeOfListsAtMostOncePerInterval() {
+    void mismatchedHeartbeatDigestTriggersAboutOneEpochListPerInterval() {
         LoneMember lone = LoneMember.formed(2);
         lone.log.clear();
         lone.run(2_000);

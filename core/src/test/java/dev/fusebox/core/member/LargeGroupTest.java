@@ -26,7 +26,7 @@ class LargeGroupTest {
     private final VirtualGroup group = new VirtualGroup(MEMBERS, MEMBERS, 11);
 
     @Test
-    void itFormsThoughEachTalksToFewOnly() {
+    void groupOfAHundredFormsWithEachMemberContactingFewerThanHalfOfTheOthers() {
         Map<MemberId, Set<MemberId>> spokenTo = new HashMap<>();
         group.onSend((at, from, to, message) ->
                 spokenTo.computeIfAbsent(from, f -> new HashSet<>()).add(to));
@@ -38,7 +38,7 @@ class LargeGroupTest {
     }
 
     @Test
-    void everyoneIsToldOfADeathOnceAndNamesTheDead() {
+    void everySurvivorInALargeGroupIsNotifiedOnceWhichMemberDied() {
         group.formed();
         long killed = group.now();
         group.lose((from, to) -> from.equals(m(7)) || to.equals(m(7)));
@@ -60,7 +60,7 @@ class LargeGroupTest {
     }
 
     @Test
-    void theVotesOfOneDeafMemberStayAmongTheObserversOfItsSubjects() {
+    void votesOfAMemberThatCannotReceiveReachOnlyPartOfALargeGroupAndBurnNothing() {
         group.formed();
         Set<MemberId> reached = new HashSet<>();
         group.onSend((at, from, to, message) -> {
@@ -95,7 +95,7 @@ class LargeGroupTest {
 
     /** A new member is in no watch graph and has no streams yet, so both sides must connect to each other. */
     @Test
-    void aJoinerBecomesOneOfThem() {
+    void newMemberJoinsALargeGroupAndItsLaterDeathIsNotifiedToAll() {
         Roster first = group.roster(1, 1, VirtualGroup.upTo(MEMBERS));
         group.formed(first);
         join(first, MEMBERS, MEMBERS);
@@ -108,7 +108,7 @@ class LargeGroupTest {
     }
 
     @Test
-    void halfAsManyMayJoinAtOnce() {
+    void groupOfAHundredStaysIntactWhenFiftyMembersJoinAtOnce() {
         Roster first = group.roster(1, 1, VirtualGroup.upTo(MEMBERS));
         group.formed(first);
         join(first, MEMBERS, MEMBERS + 49);

@@ -33,7 +33,7 @@ class LeaveTest {
     }
 
     @Test
-    void aFailureAfterTheReturnIsNotifiedToAll() {
+    void applicationThatFailsAfterLeavingAndReturningBurnsTheEpochForAllMembers() {
         VirtualGroup group = afterReturnOfFirst(3);
         group.give(0, new Input.ApplicationFailing("lifeline closed"));
         group.run(150);
@@ -44,7 +44,7 @@ class LeaveTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 6, 66})
-    void aMemberThatReturnedIsWatchedAgain(int members) {
+    void memberWhoseApplicationLeftAndReturnedIsMonitoredAgain(int members) {
         VirtualGroup group = afterReturnOfFirst(members);
         for (int i = 1; i < members; i++) {
             assertThat(group.view(i, "g").members())
@@ -56,7 +56,7 @@ class LeaveTest {
     }
 
     @Test
-    void aMemberThatReturnedFindsItselfCutOff() {
+    void memberThatLeftAndReturnedDetectsItsOwnIsolation() {
         VirtualGroup group = afterReturnOfFirst(4);
         group.cut(Set.of(m(0)));
         group.run(1_500);
@@ -64,7 +64,7 @@ class LeaveTest {
     }
 
     @Test
-    void aSecondLeaveIsAnnouncedAgain() {
+    void secondLeaveOfAnApplicationThatReturnedIsAnnouncedToPeersAgain() {
         VirtualGroup group = afterReturnOfFirst(3);
         group.give(0, new Input.ApplicationLeaving("done again"));
         group.run(100);
@@ -72,7 +72,7 @@ class LeaveTest {
     }
 
     @Test
-    void theLeaveOfAPodIsFinal() {
+    void leaveOfThePodIsFinalEvenIfItsApplicationReturnsAndFails() {
         VirtualGroup group = afterLeaveOfFirst(3);
         group.give(0, new Input.Leaving("preStop"));
         group.give(0, new Input.ApplicationLeaving("done"));
@@ -86,7 +86,7 @@ class LeaveTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 8})
-    void aMemberThatLeftIsNotifiedAboutOthers(int members) {
+    void memberThatLeftIsStillNotifiedWhenAnotherMemberDies(int members) {
         VirtualGroup group = afterLeaveOfFirst(members);
         group.kill(1);
         group.run(1_000);
@@ -97,13 +97,13 @@ class LeaveTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 4})
-    void aMemberThatLeftDoesNotProbeHealthyMembers(int members) {
+    void memberThatLeftDoesNotProbeHealthyMembers(int members) {
         assertThat(afterLeaveOfFirst(members).count(0, MetricCounter.PROBE_ROUNDS))
                 .isZero();
     }
 
     @Test
-    void cuttingOffAMemberThatLeftBurnsNothing() {
+    void epochDoesNotBurnWhenAMemberThatLeftIsCutOffFromTheNetwork() {
         VirtualGroup group = afterLeaveOfFirst(3);
         group.cut(Set.of(m(0)));
         group.run(5_000);
@@ -113,7 +113,7 @@ class LeaveTest {
     }
 
     @Test
-    void aMemberThatLeftJudgesInTheNextEpoch() {
+    void memberThatLeftOneEpochDetectsFailuresAgainInTheNextEpoch() {
         VirtualGroup group = afterLeaveOfFirst(2);
         group.formed(group.roster(2, 1, 0, 1)).kill(1);
         group.run(1_000);
@@ -121,7 +121,7 @@ class LeaveTest {
     }
 
     @Test
-    void terminationAfterALeaveIsPlannedInTheNextEpochToo() {
+    void terminationAfterALeaveCountsAsPlannedEvenInTheNextEpoch() {
         VirtualGroup group = afterLeaveOfFirst(3);
         group.formed(group.roster(2, 1, 0, 1, 2)).give(0, new Input.Terminating());
         group.run(400);
@@ -131,7 +131,7 @@ class LeaveTest {
     }
 
     @Test
-    void onlyTheRestartThatFollowsALeaveIsNoFailure() {
+    void onlyTheContainerRestartThatFollowsALeaveIsNotTreatedAsAFailure() {
         Input restarted = new Input.FactReported(EPOCH, m(0), Fact.CONTAINER_RESTARTED, "");
         VirtualGroup group = afterLeaveOfFirst(3);
         group.giveAll(restarted);
@@ -145,7 +145,7 @@ class LeaveTest {
     }
 
     @Test
-    void aPeerThatIgnoresTheReturnIsNotSuspectedForItsMissingHeartbeats() {
+    void returnedMemberDoesNotSuspectPeersThatStillTreatItAsLeft() {
         VirtualGroup group = afterReturnOfFirst(3);
         // Agents of earlier releases keep the leave.
         group.give(1, new Input.FactReported(EPOCH, m(0), Fact.POD_LEFT, ""));
@@ -161,7 +161,7 @@ class LeaveTest {
     }
 
     @Test
-    void deletingThePodThatCrashedIsNoPlannedLeave() {
+    void crashedMemberStaysFailedRatherThanLeftWhenItsPodIsDeleted() {
         VirtualGroup group = new VirtualGroup(3, 3, 3).formed();
         group.give(0, new Input.ApplicationFailing("lifeline closed"));
         group.run(500);

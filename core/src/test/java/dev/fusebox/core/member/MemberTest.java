@@ -25,7 +25,7 @@ class MemberTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5, 6, 8, 16})
-    void aGroupFormsAndNothingHappensInTenQuietMinutes(int members) {
+    void healthyGroupFormsAndSuspectsNoMemberForTenMinutes(int members) {
         VirtualGroup group = new VirtualGroup(members, members, 1).formed();
         group.run(600_000);
         for (int i = 0; i < members; i++) {
@@ -37,7 +37,7 @@ class MemberTest {
 
     @ParameterizedTest
     @CsvSource({"2,2", "3,3", "6,3", "6,6", "8,8", "16,16"})
-    void whenAMemberIsKilledAllOthersAreToldOnceAndSoon(int members, int nodes) {
+    void allSurvivorsAreNotifiedOnceWithin350MillisecondsWhenAMemberIsKilled(int members, int nodes) {
         for (int seed = 0; seed < SEEDS; seed++) {
             VirtualGroup group = new VirtualGroup(members, nodes, seed).formed();
             group.run(seed * 13L);
@@ -48,7 +48,7 @@ class MemberTest {
 
     @ParameterizedTest
     @CsvSource({"2,2", "3,3", "6,3", "6,6", "8,8", "16,16"})
-    void whenAProcessHangsAllOthersAreToldAfterTwoSecondsAndItLearnsItWhenItWakes(int members, int nodes) {
+    void frozenMemberIsNotifiedToPeersInAboutTwoSecondsAndLearnsOfItOnResuming(int members, int nodes) {
         for (int seed = 0; seed < SEEDS; seed++) {
             VirtualGroup group = new VirtualGroup(members, nodes, seed).formed();
             group.run(seed * 13L);
@@ -62,7 +62,7 @@ class MemberTest {
 
     @ParameterizedTest
     @CsvSource({"2,2", "3,3", "6,3", "6,6", "8,8", "16,16"})
-    void whenAMemberIsCutOffBothSidesAreToldOnce(int members, int nodes) {
+    void bothSidesAreNotifiedOnceWhenOneMemberIsCutOffFromTheNetwork(int members, int nodes) {
         for (int seed = 0; seed < SEEDS; seed++) {
             VirtualGroup group = new VirtualGroup(members, nodes, seed).formed();
             group.run(seed * 13L);
@@ -77,7 +77,7 @@ class MemberTest {
     }
 
     @Test
-    void whenANodeIsCutOffBothSidesAreToldOnce() {
+    void bothSidesAreNotifiedOnceWhenAWholeNodeIsCutOffFromTheNetwork() {
         for (int seed = 0; seed < SEEDS; seed++) {
             VirtualGroup group = new VirtualGroup(6, 3, seed).formed();
             group.cut(Set.of(m(1), m(4)));
@@ -86,7 +86,7 @@ class MemberTest {
     }
 
     @Test
-    void everyPartitionOfUpToSixTellsBothSidesOnce() {
+    void everyNetworkPartitionOfUpToSixMembersNotifiesBothSidesOnce() {
         for (int members = 2; members <= 6; members++) {
             for (int mask = 1; mask < (1 << members) - 1; mask++) {
                 VirtualGroup group = new VirtualGroup(members, members, mask).formed();
@@ -103,7 +103,7 @@ class MemberTest {
     }
 
     @Test
-    void oneBadLinkIsNamedAndNoMemberIsConvicted() {
+    void singleBrokenLinkIsReportedAsDegradedAndNoMemberIsDeclaredFailed() {
         VirtualGroup group = new VirtualGroup(6, 3, 7).formed();
         group.lose((from, to) -> Set.of(from, to).equals(Set.of(m(0), m(1))));
         group.run(60_000);
@@ -116,7 +116,7 @@ class MemberTest {
     }
 
     @Test
-    void aDeafMemberIsIsolatedAndNoOtherMemberIsAccusedByTheOthers() {
+    void memberThatCannotReceiveBurnsTheEpochAndPeersBlameNoOtherMember() {
         VirtualGroup group = new VirtualGroup(8, 8, 3).formed();
         group.lose((from, to) -> to.equals(m(2)));
         group.run(5_000);
@@ -130,7 +130,7 @@ class MemberTest {
     }
 
     @Test
-    void aSignalTellsEveryoneAtOnce() {
+    void failureSignalFromOneMemberBurnsTheEpochForAllWithinTenMilliseconds() {
         VirtualGroup group = new VirtualGroup(6, 3, 5).formed();
         group.give(3, new Input.Signalled("g", "out of memory"));
         assertThat(group.node(3).kept.fuses().epochs().get(0).state()).isEqualTo(FuseState.BURNT);
@@ -139,7 +139,7 @@ class MemberTest {
     }
 
     @Test
-    void aClosedLifelineIsAFailureToldWithinItsGrace() {
+    void closedLifelineIsNotifiedToAllAsAnApplicationFailureWithin120Milliseconds() {
         VirtualGroup group = new VirtualGroup(6, 3, 5).formed();
         group.give(3, new Input.ApplicationHealthy());
         group.give(3, new Input.ApplicationFailing("lifeline closed"));
@@ -148,7 +148,7 @@ class MemberTest {
     }
 
     @Test
-    void anApplicationThatIsBackIsWellEvenBeforeAnyoneWasToldOfItsFailure() {
+    void failedFlagClearsAsSoonAsTheApplicationIsHealthyButTheEpochStillBurns() {
         VirtualGroup group = new VirtualGroup(6, 3, 5).formed();
         group.give(3, new Input.ApplicationFailing("lifeline closed"));
         group.run(100);
@@ -161,7 +161,7 @@ class MemberTest {
     }
 
     @Test
-    void aPlannedLeaveIsNoFailureWhateverClosesAfterIt() {
+    void plannedLeaveIsNoFailureEvenIfTheLifelineClosesAndTheAgentExits() {
         VirtualGroup group = new VirtualGroup(6, 3, 5).formed();
         group.give(3, new Input.ApplicationFailing("lifeline closed"));
         group.run(50);
@@ -181,7 +181,7 @@ class MemberTest {
     }
 
     @Test
-    void anUnplannedTerminationIsAFailure() {
+    void terminationWithoutALeaveBurnsTheEpochAfterAShortGracePeriod() {
         VirtualGroup group = new VirtualGroup(3, 3, 5).formed();
         group.give(0, new Input.Terminating());
         group.run(200);
@@ -190,7 +190,7 @@ class MemberTest {
     }
 
     @Test
-    void aLateOperatorReportOfAPlannedEndStopsTheTerminationClock() {
+    void terminationBurnsNothingIfTheOperatorReportsItAsPlannedInTheGracePeriod() {
         VirtualGroup group = new VirtualGroup(3, 3, 5).formed();
         group.give(0, new Input.Terminating());
         group.run(200);
@@ -201,7 +201,7 @@ class MemberTest {
     }
 
     @Test
-    void whatOnlyKubernetesKnowsBurns() {
+    void containerRestartReportedByTheOperatorBurnsTheEpochForAllMembers() {
         VirtualGroup group = new VirtualGroup(3, 3, 5).formed();
         group.give(
                 0,
@@ -213,7 +213,7 @@ class MemberTest {
 
     /** The agent announces a leave when the pod ends; only the kubelet knows that the work failed. */
     @Test
-    void aPodThatFailedDidNotLeaveAsPlanned() {
+    void podReportedAsFailedBurnsTheEpochEvenAfterItAnnouncedALeave() {
         VirtualGroup group = new VirtualGroup(3, 3, 5).formed();
         group.give(2, new Input.Leaving("preStop"));
         group.run(500);
@@ -234,7 +234,7 @@ class MemberTest {
     }
 
     @Test
-    void aJoinerMakesNoNoiseAndIsWatchedFromItsAcknowledgementOn() {
+    void joiningMemberRaisesNoSuspicionAndIsMonitoredOnceItHasJoined() {
         VirtualGroup group = new VirtualGroup(5, 3, 11);
         Roster first = group.roster(1, 1, 0, 1, 2, 3);
         for (int i = 0; i < 4; i++) {
@@ -256,7 +256,7 @@ class MemberTest {
     }
 
     @Test
-    void aJoinerThatNeverAnswersIsMissingAfterItsGraceAndBurnsNothing() {
+    void joiningMemberThatNeverAnswersIsReportedMissingWithoutBurningTheEpoch() {
         VirtualGroup group = new VirtualGroup(3, 3, 11);
         Roster first = group.roster(1, 1, 0, 1, 2);
         for (int i = 0; i < 3; i++) {
@@ -281,7 +281,7 @@ class MemberTest {
     }
 
     @Test
-    void aJoinerThatDiesAfterItsAcknowledgementIsNoticed() {
+    void joiningMemberThatDiesRightAfterAcknowledgingTheRosterIsDetected() {
         VirtualGroup group = new VirtualGroup(4, 4, 11);
         Roster first = group.roster(1, 1, 0, 1, 2);
         for (int i = 0; i < 3; i++) {
@@ -300,7 +300,7 @@ class MemberTest {
 
     /** A pod that waits for a node is no failure. */
     @Test
-    void aGroupWaitsForAMemberThatHasNotStartedAndBurnsNothing() {
+    void groupKeepsFormingWithoutABurnUntilALateMemberStarts() {
         VirtualGroup group = new VirtualGroup(3, 3, 2);
         group.node(2).dead = true;
         Roster roster = group.roster(1, 1, 0, 1, 2);
@@ -319,7 +319,7 @@ class MemberTest {
     }
 
     @Test
-    void anAgentThatIsBackBeforeAVerdictResumesItsEpoch() {
+    void agentThatRestartsBeforeAFailureVerdictResumesItsEpochWithoutABurn() {
         VirtualGroup group = new VirtualGroup(3, 3, 2).formed();
         group.kill(1);
         group.run(60);
@@ -334,7 +334,7 @@ class MemberTest {
 
     /** Outside Kubernetes a member comes back under its own id, in the same epoch. */
     @Test
-    void aMemberThatLeftAndIsBackIsWatchedAgain() {
+    void memberThatLeftAndRestartedInTheSameEpochIsMonitoredAgain() {
         VirtualGroup group = new VirtualGroup(4, 4, 5).formed();
         group.give(3, new Input.Leaving("for a moment"));
         group.run(500);
@@ -348,7 +348,7 @@ class MemberTest {
     }
 
     @Test
-    void anAgentThatLostItsStateBurnsTheEpoch() {
+    void agentThatRestartsWithoutItsPersistedStateBurnsTheEpoch() {
         VirtualGroup group = new VirtualGroup(3, 3, 2).formed();
         group.kill(1);
         group.node(1).kept = PersistedState.NONE;
@@ -362,7 +362,7 @@ class MemberTest {
     }
 
     @Test
-    void aRestartedAgentThatMissedABurnHearsOfItAndNeverSaysIntact() {
+    void restartedAgentLearnsOfAMissedBurnAndDoesNotReportIntactAgain() {
         VirtualGroup group = new VirtualGroup(3, 3, 2).formed();
         group.kill(1);
         group.run(5_000);
@@ -373,7 +373,7 @@ class MemberTest {
     }
 
     @Test
-    void aBurntEpochStaysBurntAndTheNextOneForms() {
+    void burntEpochStaysBurntOnARosterRevisionAndTheNextEpochForms() {
         VirtualGroup group = new VirtualGroup(3, 3, 2).formed();
         group.give(0, new Input.Signalled("g", "test"));
         group.run(1_000);
@@ -391,7 +391,7 @@ class MemberTest {
     }
 
     @Test
-    void aMemberThatMissedABurnIsToldWhenTheNextEpochBegins() {
+    void memberThatMissedABurnIsNotifiedWhenTheNextEpochBegins() {
         VirtualGroup group = new VirtualGroup(3, 3, 2).formed();
         group.lose((from, to) -> true);
         group.give(0, new Input.RosterReceived(group.roster(2, 1, 0, 1, 2)));
@@ -400,7 +400,7 @@ class MemberTest {
     }
 
     @Test
-    void aRemovedGroupIsNoFailure() {
+    void removingTheGroupFromOneMemberAfterAnotherCausesNoBurn() {
         VirtualGroup group = new VirtualGroup(3, 3, 2).formed();
         for (int i = 0; i < 3; i++) {
             group.give(i, new Input.GroupRemoved("g"));
@@ -414,7 +414,7 @@ class MemberTest {
     }
 
     @Test
-    void pausesOfHalfASecondInTurnBurnOnlyWhatTheyMust() {
+    void epochStaysIntactWhenOneMemberPausesFor350Milliseconds() {
         VirtualGroup group = new VirtualGroup(6, 3, 2).formed();
         group.pause(0);
         group.run(350);

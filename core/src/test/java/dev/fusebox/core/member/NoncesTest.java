@@ -43,7 +43,7 @@ class NoncesTest {
     }
 
     @Test
-    void everyNonceIsDrawnByTheIdentity() {
+    void noncesOfProbesVotesAndEpochListsAllComeFromTheAuthenticator() {
         LoneMember lone = new LoneMember(new Counting(), PersistedState.NONE);
         lone.give(new Input.RosterReceived(LoneMember.roster(4)));
         for (int i = 1; i < 4; i++) {

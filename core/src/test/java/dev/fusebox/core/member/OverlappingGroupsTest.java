@@ -46,7 +46,7 @@ class OverlappingGroupsTest {
     }
 
     @Test
-    void aDeathBurnsOnlyTheGroupsOfTheDead() {
+    void deathOfAMemberBurnsItsOwnGroupButNotAnOverlappingGroup() {
         VirtualGroup group = overlapping(1);
         group.kill(1);
         group.run(60_000);
@@ -56,7 +56,7 @@ class OverlappingGroupsTest {
     }
 
     @Test
-    void theDeathOfTheSharedMemberBurnsBoth() {
+    void deathOfAMemberSharedByTwoGroupsBurnsBothGroups() {
         VirtualGroup group = overlapping(1);
         group.kill(0);
         group.run(3_000);
@@ -69,7 +69,7 @@ class OverlappingGroupsTest {
     }
 
     @Test
-    void aSignalBurnsTheGroupThatItNames() {
+    void failureSignalFromAMemberOfTwoGroupsBurnsOnlyTheNamedGroup() {
         VirtualGroup group = overlapping(1);
         group.give(0, new Input.Signalled("right", "test"));
         group.run(10_000);
@@ -78,7 +78,7 @@ class OverlappingGroupsTest {
     }
 
     @Test
-    void aGroupThatBurntDuringAStallDoesNotSilenceTheMemberInTheOther() {
+    void memberKeepsSendingHeartbeatsInOneGroupWhenAnotherBurntDuringItsStall() {
         VirtualGroup group = overlapping(2);
         group.kill(1);
         group.pause(0);
@@ -102,7 +102,7 @@ class OverlappingGroupsTest {
 
     /** The only peer in that group is dead, so the epoch cannot be revalidated. */
     @Test
-    void aQuestionThatNoMemberAnswersInOneGroupSilencesNoMemberInTheOther() {
+    void memberKeepsSendingHeartbeatsInOneGroupWhileAnotherCannotBeRevalidated() {
         VirtualGroup group = new VirtualGroup(4, 4, 2);
         group.formed(group.roster(LEFT, 1, DetectionSettings.DEFAULTS, Fate.NOTIFY, 0, 1, 2));
         group.formed(group.roster(RIGHT, 1, DetectionSettings.DEFAULTS, Fate.NONE, 0, 3));
@@ -124,7 +124,7 @@ class OverlappingGroupsTest {
     }
 
     @Test
-    void leavingOneGroupIsNoLeaveOfTheOther() {
+    void memberRemovedFromOneGroupStaysHealthyInItsOtherGroup() {
         VirtualGroup group = overlapping(1);
         group.give(0, new Input.GroupRemoved("left"));
         group.run(60_000);
@@ -137,7 +137,7 @@ class OverlappingGroupsTest {
     }
 
     @Test
-    void aPairInTwoGroupsExchangesOneStreamOfHeartbeatsAtTheShorterInterval() {
+    void membersSharingTwoGroupsExchangeOneHeartbeatStreamAtTheShorterInterval() {
         VirtualGroup group = new VirtualGroup(3, 3, 1);
         group.formed(group.roster(LEFT, 1, interval(1_000), Fate.NOTIFY, 0, 1, 2));
         group.formed(group.roster(RIGHT, 1, interval(200), Fate.NOTIFY, 0, 1));
@@ -156,7 +156,7 @@ class OverlappingGroupsTest {
     }
 
     @Test
-    void aGroupWithAShorterIntervalThatComesLaterIsServedAtOnce() {
+    void joiningASecondGroupWithAShorterHeartbeatIntervalRaisesNoSuspicion() {
         for (int seed = 0; seed < 10; seed++) {
             VirtualGroup group = new VirtualGroup(3, 3, seed);
             group.formed(group.roster(LEFT, 1, interval(10_000), Fate.NOTIFY, 0, 1, 2));

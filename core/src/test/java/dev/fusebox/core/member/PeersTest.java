@@ -37,7 +37,7 @@ class PeersTest {
     }
 
     @Test
-    void theSmallerIdDialsAndSaysHelloOnceTheStreamStands() {
+    void memberWithTheSmallerIdDialsItsPeerAndSendsHelloWhenTheStreamOpens() {
         LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         List<Effect> effects = lone.give(new Input.RosterReceived(LoneMember.roster(3)));
         assertThat(effects).contains(new Effect.Dial(peer(1), "m1:1"), new Effect.Dial(peer(2), "m2:1"));
@@ -47,7 +47,7 @@ class PeersTest {
     }
 
     @Test
-    void theLargerIdWaitsToBeDialled() {
+    void memberWithTheLargerIdDoesNotDialItsPeer() {
         Roster roster = LoneMember.roster(2);
         LoneMember larger = new LoneMember(MemberAuthenticator.insecure(peer(1)), PersistedState.NONE);
         larger.give(new Input.RosterReceived(roster));
@@ -56,7 +56,7 @@ class PeersTest {
     }
 
     @Test
-    void aDialThatFailsIsRepeatedWithExponentialBackOffUpToTwoSeconds() {
+    void failedDialIsRetriedWithExponentialBackoffOfUpToTwoSeconds() {
         LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         lone.give(new Input.RosterReceived(LoneMember.roster(2)));
         List<Long> gaps = new ArrayList<>();
@@ -76,7 +76,7 @@ class PeersTest {
     }
 
     @Test
-    void aDialWithoutAnAnswerIsGivenUpAfterTwoSeconds() {
+    void unansweredDialIsAbandonedAfterTwoSecondsAndRetried() {
         LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         lone.give(new Input.RosterReceived(LoneMember.roster(2)));
         lone.run(1_990);
@@ -88,7 +88,7 @@ class PeersTest {
     }
 
     @Test
-    void aStreamThatIsSilentForTwoSecondsIsDroppedAndOpenedAgain() {
+    void peerStreamThatIsSilentForTwoSecondsIsDroppedAndRedialled() {
         LoneMember lone = LoneMember.formed(3);
         lone.beat(peer(2));
         lone.talking.remove(peer(2));
@@ -103,7 +103,7 @@ class PeersTest {
 
     /** The peer is running, but its heartbeats are lost on the stream. */
     @Test
-    void aSilentStreamWhosePeerAnswersOnAnotherPathIsOpenedAgainSooner() {
+    void silentPeerStreamIsDroppedSoonerWhenThePeerAnswersAProbe() {
         LoneMember lone = LoneMember.formed(3);
         lone.beat(peer(2));
         lone.talking.remove(peer(2));
@@ -118,7 +118,7 @@ class PeersTest {
 
     /** A peer that is not a subject may be silent for hours. It still gets two seconds to acknowledge a message. */
     @Test
-    void aStreamOnWhichNothingWasDueIsNotSilent() {
+    void idlePeerStreamIsDroppedOnlyAfterAMessageGoesUnacknowledgedForTwoSeconds() {
         LoneMember lone = LoneMember.formed(16);
         WatchGraph graph = new WatchGraph(
                 EPOCH,
@@ -143,7 +143,7 @@ class PeersTest {
     }
 
     @Test
-    void anotherAddressInTheRosterMovesTheStreamWithoutAGap() {
+    void changedPeerAddressIsDialledWithoutFirstDroppingTheOpenStream() {
         LoneMember lone = LoneMember.formed(3);
         List<RosterMember> members = new ArrayList<>(LoneMember.roster(3).members());
         members.set(2, new RosterMember(peer(2), "m2", "elsewhere:9", "n2", "", 1));
@@ -156,7 +156,7 @@ class PeersTest {
     }
 
     @Test
-    void aDialToAnAddressThatIsOutOfDateIsGivenUp() {
+    void pendingDialIsAbandonedAndRedialledWhenThePeerAddressChanges() {
         LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         Roster old = LoneMember.roster(2);
         lone.give(new Input.RosterReceived(old));
@@ -171,7 +171,7 @@ class PeersTest {
     }
 
     @Test
-    void aMemberThatIsInNoRosterAnyMoreIsDropped() {
+    void streamToAPeerIsDroppedWhenThePeerIsNoLongerInAnyRoster() {
         LoneMember lone = LoneMember.formed(3);
         lone.log.clear();
         lone.give(new Input.RosterReceived(LoneMember.roster(EPOCH, 2, 2)));
@@ -179,7 +179,7 @@ class PeersTest {
     }
 
     @Test
-    void aBurnIsSentOnEachNewStreamUntilItIsAcknowledged() {
+    void burnMessageIsResentOnEachNewStreamUntilItIsAcknowledged() {
         LoneMember lone = LoneMember.formed(2);
         lone.talking.clear();
         lone.log.clear();
@@ -204,7 +204,7 @@ class PeersTest {
     }
 
     @Test
-    void aBurnThatIsHeardTwiceIsToldOnceAndAcknowledgedTwice() {
+    void burnMessageReceivedTwiceIsNotifiedOnceAndAcknowledgedTwice() {
         LoneMember lone = LoneMember.formed(3);
         Reliable burn =
                 new Reliable(1, 1, new Burn(EPOCH, BurnCause.of(BurnCause.Kind.SIGNAL, List.of(), peer(1), "x")));
@@ -217,7 +217,7 @@ class PeersTest {
 
     /** One side had the other in its roster all the time; the other side forgot it and met it again. */
     @Test
-    void whatIsSaidAfterOneSideForgotTheOtherArrives() {
+    void burnReachesAPeerThatWasDroppedFromTheRosterAndLaterAddedAgain() {
         VirtualGroup group = new VirtualGroup(3, 3, 5).formed();
         group.give(0, new Input.Signalled(VirtualGroup.GROUP, "first"));
         group.give(1, new Input.Signalled(VirtualGroup.GROUP, "first"));
@@ -241,7 +241,7 @@ class PeersTest {
     }
 
     @Test
-    void aLinkThatIsResetWithinASessionNumbersFromOneAgain() {
+    void messagesNumberedFromOneAreAcceptedAfterAPeerResetsItsLinkInTheSameSession() {
         LoneMember lone = LoneMember.formed(4);
         lone.receive(peer(1), new Reliable(1, 1, lone.vote(peer(1), peer(2), 1, 0)));
         assertThat(lone.view().members()).anyMatch(m -> m.votes() == 1);

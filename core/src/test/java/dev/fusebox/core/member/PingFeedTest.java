@@ -38,7 +38,7 @@ class PingFeedTest {
     }
 
     @Test
-    void aReplyInTimeCountsOnceAndOnlyFromThePingedSubject() {
+    void timelyPingReplyIsAcceptedOnceAndOnlyFromThePingedPeer() {
         long nonce = asked(peer(1));
         lone.run(90);
         assertThat(counts(peer(2), nonce)).isFalse();
@@ -47,7 +47,7 @@ class PingFeedTest {
     }
 
     @Test
-    void aLateReplyCountsForNothing() {
+    void pingReplyAfterTheTimeoutIsDroppedAsStale() {
         long nonce = asked(peer(1));
         lone.run(101);
         assertThat(counts(peer(1), nonce)).isFalse();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** If any live member is notified, every live member is notified, once; and no member reports Intact afterwards. */
 class PromiseTest {
     @Test
-    void aBurnIsKeptThenToldThenPassedOnBeforeAnythingElse() {
+    void memberPersistsABurnThenNotifiesItsApplicationThenSendsItToPeers() {
         LoneMember lone = LoneMember.formed(4);
         List<Effect> effects = lone.give(new Input.Signalled("g", "test"));
         List<String> order = new ArrayList<>();
@@ -43,7 +43,7 @@ class PromiseTest {
     }
 
     @Test
-    void aBurnWaitsForNoOtherMessage() {
+    void burnMessageIsSentFirstEvenAfterAFloodOfVotes() {
         LoneMember lone = LoneMember.formed(3);
         lone.talking.clear();
         for (int i = 1; i <= 100; i++) {
@@ -55,7 +55,7 @@ class PromiseTest {
     }
 
     @Test
-    void aPeerThatStillShowsABurntEpochIsToldAgainAlsoWhileOtherThingsWait() {
+    void peerThatStillAdvertisesABurntEpochIsResentTheBurnOnceWhileItIsPending() {
         LoneMember lone = LoneMember.formed(3);
         lone.give(new Input.Signalled("g", "test"));
         lone.run(500);
@@ -75,7 +75,7 @@ class PromiseTest {
     }
 
     @Test
-    void aTombstoneAnswersAPeerThatStillAdvertisesTheEpochAfterTheNextHasBegun() {
+    void peerThatAdvertisesAnOldBurntEpochIsSentTheBurnAfterTheNextEpochBegan() {
         LoneMember lone = LoneMember.formed(3);
         lone.give(new Input.Signalled("g", "test"));
         lone.run(100);
@@ -89,7 +89,7 @@ class PromiseTest {
     }
 
     @Test
-    void anEpochThatAPeerHasNeverShownIsFormingThereAndOneThatItHasShownIsBurnt() {
+    void epochMissingFromAPeersListBurnsOnlyIfThatPeerListedItBefore() {
         LoneMember lone = new LoneMember(MemberAuthenticator.insecure(LoneMember.SELF), PersistedState.NONE);
         lone.give(new Input.RosterReceived(LoneMember.roster(2)));
         lone.give(new Input.StreamOpened(peer(1)));
@@ -104,7 +104,7 @@ class PromiseTest {
     }
 
     @Test
-    void anEpochShownInANewSessionByAMemberThatDidNotKeepItIsLost() {
+    void memberBurnsTheEpochWhenAPeerRestartsWithoutHavingPersistedIt() {
         LoneMember lone = LoneMember.formed(3);
         lone.talking.clear();
         lone.give(new Input.StreamClosed(peer(1)));
@@ -116,7 +116,7 @@ class PromiseTest {
     }
 
     @Test
-    void aRosterThatComesLateStillHearsThatItsEpochBurnt() {
+    void memberThatReceivesItsRosterLateStillLearnsThatTheEpochBurnt() {
         VirtualGroup group = new VirtualGroup(3, 3, 2).formed();
         group.give(0, new Input.Signalled("g", "first life"));
         group.run(1_000);
@@ -137,7 +137,7 @@ class PromiseTest {
     }
 
     @Test
-    void aBaseMemberThatLeavesWhileTheGroupFormsIsNotWaitedFor() {
+    void formingGroupStopsWaitingForAMemberWhosePodIsReportedAsLeft() {
         VirtualGroup group = new VirtualGroup(4, 4, 2);
         group.node(2).dead = true;
         Roster roster = group.roster(1, 1, 0, 1, 2, 3);
@@ -162,7 +162,7 @@ class PromiseTest {
     }
 
     @Test
-    void aMemberThatLeavesByItselfWhileTheGroupFormsIsNotWaitedForEither() {
+    void memberThatLeavesAndExitsWhileTheGroupIsFormingCausesNoBurn() {
         VirtualGroup group = new VirtualGroup(4, 4, 2);
         Roster roster = group.roster(1, 1, 0, 1, 2, 3);
         group.node(3).dead = true;
@@ -192,7 +192,7 @@ class PromiseTest {
     }
 
     @Test
-    void noMemberJudgesBeforeTheFuseHasFormed() {
+    void applicationFailureIsNotDeclaredUntilTheEpochHasFormed() {
         LoneMember lone = forming(LoneMember.roster(3));
         lone.give(new Input.ApplicationFailing("lifeline closed"));
         lone.run(1_000);
@@ -206,7 +206,7 @@ class PromiseTest {
     }
 
     @Test
-    void aJoinerOfALaterRevisionIsNotWaitedForWhileTheGroupForms() {
+    void formingEpochDoesNotWaitForAMemberAddedByALaterRosterRevision() {
         Roster base = LoneMember.roster(2);
         List<RosterMember> members = new ArrayList<>(base.members());
         members.add(new RosterMember(peer(2), "m2", "m2:1", "n2", "", 2));
@@ -216,7 +216,7 @@ class PromiseTest {
     }
 
     @Test
-    void theSameSeedGivesTheSameRunMessageByMessage() {
+    void virtualGroupSendsIdenticalMessagesForTheSameRandomSeed() {
         assertThat(run(17)).isEqualTo(run(17)).isNotEqualTo(run(18));
     }
 
@@ -235,7 +235,7 @@ class PromiseTest {
     /** Ten per cent random loss in a healthy group removes no member and causes no busy loop. */
     @ParameterizedTest
     @ValueSource(ints = {3, 6})
-    void tenPerCentLossRemovesNoMember(int members) {
+    void tenPercentMessageLossForTwoMinutesDeclaresNoMemberFailed(int members) {
         VirtualGroup group = new VirtualGroup(members, members, 5).formed();
         Random random = new Random(9);
         group.lose((from, to) -> random.nextInt(10) == 0);
@@ -247,7 +247,7 @@ class PromiseTest {
     }
 
     @Test
-    void wakeUpsStayFewInCalmAndAfterADeath() {
+    void memberWakesUpFewerThanFiftyTimesASecondWhenIdleAndAfterAPeerDies() {
         VirtualGroup group = new VirtualGroup(8, 8, 5).formed();
         int before = group.node(0).wakeUps;
         group.run(10_000);
@@ -260,7 +260,7 @@ class PromiseTest {
     }
 
     @Test
-    void aListOfEpochsThatWasOvertakenBurnsNothing() {
+    void outdatedEpochListThatArrivesOutOfOrderDoesNotBurnTheEpoch() {
         LoneMember lone = LoneMember.formed(3);
         EpochList now = list(false, 0, EPOCH);
         lone.receive(peer(1), new EpochList(now.entries(), false, false, 0, 1_000));

@@ -38,13 +38,13 @@ class ReadFirstTest {
     }
 
     @Test
-    void aQuorumConvictsAfterItsDwell() {
+    void memberIsDeclaredFailedOnceAQuorumOfVotesHasHeldForTheSuspicionTimeout() {
         quorumThatHasStoodForItsDwell();
         assertThat(failed()).hasSize(1);
     }
 
     @Test
-    void aWithdrawalThatHasArrivedByThenPreventsIt() {
+    void voteWithdrawalThatArrivesAtTheSuspicionDeadlinePreventsTheVerdict() {
         quorumThatHasStoodForItsDwell();
         say(2, new Evidence.Withdrawal());
         assertThat(failed()).isEmpty();
@@ -52,7 +52,7 @@ class ReadFirstTest {
 
     /** Both the vote and its withdrawal were queued while the member waited for CPU. */
     @Test
-    void aWithdrawalThatWaitsBehindItsVoteLeavesNothingOfIt() {
+    void voteAndItsWithdrawalQueuedDuringAStallLeaveTheVoteCountUnchanged() {
         lone.run(1_000);
         int before = lone.view().members().get(3).votes();
         lone.stall(900);
@@ -63,7 +63,7 @@ class ReadFirstTest {
     }
 
     @Test
-    void nothingIsConcludedBeforeTheLast() {
+    void receivingAMessageTriggersNoVerdictBeforeAllPendingInputIsRead() {
         quorumThatHasStoodForItsDwell();
         assertThat(say(2, new Evidence.Vote(1, 9_000, 2))).noneMatch(effect -> effect instanceof Effect.Notify);
     }

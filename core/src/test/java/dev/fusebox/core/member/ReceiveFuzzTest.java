@@ -41,13 +41,13 @@ class ReceiveFuzzTest {
 
     /** The group is a full mesh. */
     @FuzzTest(maxDuration = "2m")
-    void inASmallGroup(FuzzedDataProvider data) {
+    void fuzzedMessagesNeverCrashAMemberOfASmallGroup(FuzzedDataProvider data) {
         tell(data, 4);
     }
 
     /** Statements are flooded. */
     @FuzzTest(maxDuration = "2m")
-    void inALargeGroup(FuzzedDataProvider data) {
+    void fuzzedMessagesNeverCrashAMemberOfALargeGroup(FuzzedDataProvider data) {
         tell(data, 66);
     }
 

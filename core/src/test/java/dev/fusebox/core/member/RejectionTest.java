@@ -139,7 +139,7 @@ class RejectionTest {
 
     @ParameterizedTest
     @MethodSource("inputs")
-    void isCountedAndChangesNothing(Refused refused) {
+    void invalidInputToAMemberIsCountedByReasonAndChangesNoState(Refused refused) {
         LoneMember lone = member();
         GroupView before = lone.view();
         List<Effect> effects = lone.give(refused.input);
@@ -153,7 +153,7 @@ class RejectionTest {
     }
 
     @Test
-    void aStatementThatIsOlderThanTheLastOfItsObserverIsDropped() {
+    void voteWithdrawalOlderThanTheObserversLatestVoteIsDroppedAsStale() {
         LoneMember lone = member();
         lone.receive(peer(1), vote(NOW, peer(1), peer(2), 0));
         Evidence older = new Evidence(NOW, peer(1), peer(2), 10, 0, new Evidence.Withdrawal());
@@ -162,7 +162,7 @@ class RejectionTest {
     }
 
     @Test
-    void anythingBeforeAHelloIsDropped() {
+    void voteReceivedBeforeTheHelloHandshakeIsDropped() {
         LoneMember lone = member();
         lone.talking.clear();
         lone.give(new Input.StreamClosed(peer(1)));
@@ -174,7 +174,7 @@ class RejectionTest {
     }
 
     @Test
-    void aBurnOfALaterEpochDoesNotKeepItsRosterOut() {
+    void prematureBurnOfALaterEpochDoesNotPreventThatEpochFromForming() {
         LoneMember lone = member();
         lone.receive(peer(1), burn(LATER));
         lone.give(new Input.RosterReceived(LoneMember.roster(LATER, 1, 4)));
@@ -183,7 +183,7 @@ class RejectionTest {
     }
 
     @Test
-    void onlyItselfRaisesAMembersIncarnation() {
+    void voteFromAPeerCannotRaiseTheIncarnationNumberOfAnotherMember() {
         LoneMember lone = member();
         lone.receive(peer(1), vote(NOW, peer(1), peer(2), 900));
         lone.log.clear();
@@ -199,7 +199,7 @@ class RejectionTest {
     }
 
     @Test
-    void evidenceOfOneEpochIsNoEvidenceInTheNext() {
+    void votesFromOneEpochAreDiscardedWhenTheNextEpochBegins() {
         LoneMember lone = member();
         lone.receive(peer(1), vote(NOW, peer(1), peer(2), 0));
         assertThat(lone.told(Notice.MemberSuspected.class)).hasSize(1);
@@ -208,7 +208,7 @@ class RejectionTest {
     }
 
     @Test
-    void whatANewSessionOfAnObserverSaysStandsAlone() {
+    void votesOfAnObserverAreDiscardedAndRenumberedWhenItStartsANewSession() {
         LoneMember lone = member();
         lone.receive(peer(1), vote(NOW, peer(1), peer(2), 0));
         lone.give(new Input.StreamClosed(peer(1)));
@@ -241,7 +241,7 @@ class RejectionTest {
 
     /** A helper that lies would hide a death for as long as it is asked. */
     @Test
-    void anAnswerThatAHelperPassesOnCountsOnlyWithItsProof() {
+    void probeReplyRelayedByAHelperIsDroppedIfItsProofOrNonceIsWrong() {
         LoneMember lone = LoneMember.formed(3, strict());
         lone.talking.remove(peer(2));
         lone.log.clear();
@@ -261,7 +261,7 @@ class RejectionTest {
     }
 
     @Test
-    void aProvenAnswerOfAHelperAccusesNoMember() {
+    void probeReplyRelayedByAHelperWithAValidProofPreventsAFailureVote() {
         LoneMember lone = LoneMember.formed(3, strict());
         lone.talking.remove(peer(2));
         lone.log.clear();
@@ -296,7 +296,7 @@ class RejectionTest {
     }
 
     @Test
-    void noMemberAcknowledgesForAnother() {
+    void rosterAcknowledgementSentOnBehalfOfAnotherMemberIsDropped() {
         LoneMember lone = LoneMember.formed(4);
         lone.log.clear();
         lone.receive(peer(1), new Evidence(EPOCH, peer(1), peer(2), 1, 0, new Evidence.Acknowledgement(9)));

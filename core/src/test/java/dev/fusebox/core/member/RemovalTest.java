@@ -52,20 +52,20 @@ class RemovalTest {
     }
 
     @Test
-    void aRemovalIsNotifiedOnceWithItsReason() {
+    void memberIsNotifiedOnceOfItsRemovalFromTheGroupWithTheReason() {
         group.give(2, new Input.GroupRemoved("g", RemovalReason.GROUP_DELETED));
         dismiss();
         assertThat(reasons()).containsExactly(RemovalReason.GROUP_DELETED);
     }
 
     @Test
-    void aRosterWithoutTheMemberRemovesIt() {
+    void memberMissingFromANewRosterIsNotifiedOfItsRemovalAsNotSelected() {
         group.give(2, new Input.RosterReceived(group.roster(1, 2, 0, 1)));
         assertThat(reasons()).containsExactly(RemovalReason.NOT_SELECTED);
     }
 
     @Test
-    void aTerminatingPodIsNotifiedAgainIfItIsDeletedByForce() {
+    void terminatingPodGetsASecondRemovalNoticeWhenItIsForceDeleted() {
         dismiss(Fact.POD_LEFT);
         dismiss(Fact.POD_LEFT);
         dismiss(Fact.POD_GONE);
@@ -75,13 +75,13 @@ class RemovalTest {
     }
 
     @Test
-    void aFailedPodEndsAndIsNotDeleted() {
+    void failedPodGetsTheRemovalReasonPodEndingRatherThanPodDeleted() {
         dismiss(Fact.POD_GONE, Fact.POD_FAILED);
         assertThat(reasons()).containsExactly(RemovalReason.POD_ENDING);
     }
 
     @Test
-    void aDeletedPodAnnouncesNoLeave() {
+    void forceDeletedPodDoesNotAnnounceAPlannedLeaveToItsPeers() {
         group.pause(2);
         dismiss(Fact.POD_GONE);
         group.resume(2);
@@ -91,7 +91,7 @@ class RemovalTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1_000, 40_000})
-    void aMemberSelectedAgainIsWatchedByPeersThatMissedItsRemoval(int awayMilliseconds) {
+    void memberSelectedAgainIsMonitoredByPeersThatMissedItsRemoval(int awayMilliseconds) {
         dismiss();
         group.run(awayMilliseconds);
         group.give(0, selectedAgain());
@@ -102,7 +102,7 @@ class RemovalTest {
     }
 
     @Test
-    void aLeaveThatArrivesAfterTheNewRosterEndsToo() {
+    void reselectedMemberIsMonitoredEvenIfItsLeaveArrivesAfterTheNewRoster() {
         group.give(0, selectedAgain());
         group.give(1, selectedAgain());
         dismiss();
@@ -111,7 +111,7 @@ class RemovalTest {
     }
 
     @Test
-    void aRemovedGroupDoesNotDisplaceACurrentOne() {
+    void removedGroupDoesNotCrowdACurrentGroupOutOfAFullEpochList() {
         for (int i = 0; i < FuseTable.MAX_ADVERTISED; i++) {
             if (i == FuseTable.MAX_ADVERTISED - 1) {
                 group.giveAll(new Input.GroupRemoved("g"));

@@ -25,7 +25,7 @@ class RepeatedFailuresTest {
     }
 
     @Test
-    void eachCrashOfTheApplicationIsNotified() {
+    void withFateNoneEachRepeatedCrashOfTheApplicationIsNotified() {
         for (int crashes = 1; crashes <= 3; crashes++) {
             group.give(2, new Input.ApplicationFailing("lifeline closed"));
             group.run(500);
@@ -39,7 +39,7 @@ class RepeatedFailuresTest {
     }
 
     @Test
-    void eachRestartIsNotified() {
+    void withFateNoneEachContainerRestartIsNotifiedAsAFailureAndARecovery() {
         for (int restarts = 1; restarts <= 3; restarts++) {
             group.giveAll(RESTARTED);
             group.run(2_000);
@@ -50,7 +50,7 @@ class RepeatedFailuresTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 5_000})
-    void aDeathAfterARestartIsNotifiedToAll(int afterMilliseconds) {
+    void withFateNoneAMemberDyingAfterAContainerRestartIsNotifiedToAllAgain(int afterMilliseconds) {
         group.giveAll(RESTARTED);
         group.run(afterMilliseconds);
         group.kill(2);
@@ -61,7 +61,7 @@ class RepeatedFailuresTest {
     }
 
     @Test
-    void aDeathAfterTheNodeWasDeletedIsNotified() {
+    void withFateNoneAMemberDyingAfterItsNodeWasDeletedGetsASecondVerdict() {
         group.giveAll(new Input.FactReported(EPOCH, m(2), Fact.NODE_GONE, ""));
         group.run(5_000);
         assertThat(group.notices(0, Notice.MemberRecovered.class)).isEmpty();
@@ -71,7 +71,7 @@ class RepeatedFailuresTest {
     }
 
     @Test
-    void aMemberWithAFailedApplicationFindsItselfCutOff() {
+    void memberWhoseApplicationFailedStillDetectsItsOwnIsolation() {
         group.give(2, new Input.ApplicationFailing("lifeline closed"));
         group.cut(Set.of(m(2)));
         group.run(2_000);

@@ -46,7 +46,7 @@ class RestartTest {
     }
 
     @Test
-    void beginsANewSessionAndKeepsItsIncarnationAndSaysSoOnDiskFirst() {
+    void restartedAgentFirstPersistsItsNewSessionAndKeepsItsIncarnation() {
         LoneMember lone = restarted(kept(FuseState.INTACT));
         assertThat(lone.member.session().counter()).isEqualTo(42);
         assertThat(lone.log.get(0).effect()).isInstanceOf(Effect.Persist.class);
@@ -58,7 +58,7 @@ class RestartTest {
     }
 
     @Test
-    void anIntactEpochIsNotSaidToBeHealthyBeforeAPeerConfirmsIt() {
+    void restartedAgentSendsNoHeartbeatsUntilAPeerConfirmsItsRestoredEpoch() {
         LoneMember lone = restarted(kept(FuseState.INTACT));
         lone.receive(peer(1), list(true, 0, EPOCH));
         lone.receive(peer(2), list(false, 0, EPOCH));
@@ -72,14 +72,14 @@ class RestartTest {
     }
 
     @Test
-    void itsListsSayThatItKnewTheEpochBefore() {
+    void restartedAgentMarksRestoredEpochsAsPersistedInItsEpochLists() {
         LoneMember lone = restarted(kept(FuseState.INTACT));
         assertThat(lone.sent(EpochList.class)).isNotEmpty().allMatch(l -> l.entries().stream()
                 .allMatch(AdvertisedEpoch::kept));
     }
 
     @Test
-    void aBurntEpochStaysBurntIsNotToldAgainAndIsShownToNoMember() {
+    void burntEpochStaysBurntAfterARestartAndIsNeitherRenotifiedNorAdvertised() {
         LoneMember lone = restarted(kept(FuseState.BURNT, EPOCH));
         lone.run(1_000);
         assertThat(lone.view().fuse()).isEqualTo(FuseState.BURNT);
@@ -89,7 +89,7 @@ class RestartTest {
     }
 
     @Test
-    void anEpochThatBurntBeforeTheRestartIsNotTakenAgain() {
+    void restartedAgentRefusesTheRosterOfAnEpochThatBurntBeforeTheRestart() {
         PersistedState tombstoneOnly = new PersistedState(41, 6, new PersistedEpochs(List.of(), List.of(EPOCH)));
         LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), tombstoneOnly);
         lone.give(new Input.RosterReceived(LoneMember.roster(3)));
@@ -98,7 +98,7 @@ class RestartTest {
     }
 
     @Test
-    void whatBurnsIsKeptAsATombstone() {
+    void memberPersistsATombstoneWhenItsEpochBurns() {
         LoneMember lone = LoneMember.formed(3);
         lone.give(new Input.Signalled("g", "test"));
         List<Effect.Persist> states = lone.effects(Effect.Persist.class);
@@ -106,7 +106,7 @@ class RestartTest {
     }
 
     @Test
-    void aPeerThatRestartedGetsWhatItHasNotAcknowledgedUnderNewNumbers() {
+    void restartedPeerIsResentUnacknowledgedMessagesNumberedFromOne() {
         LoneMember lone = LoneMember.formed(2);
         lone.talking.clear();
         lone.give(new Input.Signalled("g", "test"));
@@ -119,7 +119,7 @@ class RestartTest {
 
     /** A helper says within 80 % of the round what it found. */
     @Test
-    void aHelperAnswersWhateverItFinds() {
+    void indirectProbeHelperReportsExactlyOneOutcomePerRequestBeforeTheDeadline() {
         LoneMember lone = LoneMember.formed(4);
         lone.log.clear();
         for (long nonce = 1; nonce <= 4; nonce++) {

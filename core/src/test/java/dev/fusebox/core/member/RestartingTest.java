@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** A member that restarts because its group burnt. */
 class RestartingTest {
     @Test
-    void itTakesLeaveOfBurntEpochsFromEverybodyInThem() {
+    void memberRestartingInPlaceSendsEveryPeerALeaveForTheBurntEpoch() {
         LoneMember lone = LoneMember.formed(4);
         lone.give(new Input.Signalled("g", "over"));
         lone.log.clear();
@@ -21,7 +21,7 @@ class RestartingTest {
     }
 
     @Test
-    void inAnEpochThatIsNotBurntItsEndIsAFailure() {
+    void memberRestartingInPlaceSendsNoLeaveWhileTheEpochIsIntact() {
         LoneMember lone = LoneMember.formed(4);
         lone.log.clear();
         lone.give(new Input.Restarting("in place"));
@@ -29,7 +29,7 @@ class RestartingTest {
     }
 
     @Test
-    void peersDoNotTakeItForAnotherFailure() {
+    void peersSeeARestartInPlaceAfterABurnAsALeaveAndNotAsAFailure() {
         VirtualGroup group = new VirtualGroup(4, 4, 3).formed();
         group.give(0, new Input.Signalled("g", "over"));
         group.run(100);

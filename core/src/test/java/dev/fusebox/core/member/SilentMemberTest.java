@@ -38,7 +38,7 @@ class SilentMemberTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 5})
-    void aSuspendedHostIsNotifiedAfterTheOthersHaveMovedOn(int suspended) {
+    void suspendedMemberLearnsOfTheBurnOnResumingAfterPeersBeganANewEpoch(int suspended) {
         group.formed().pause(suspended);
         group.cut(Set.of(m(suspended)));
         group.run(3_000);
@@ -52,20 +52,20 @@ class SilentMemberTest {
     }
 
     @Test
-    void aLongerIntervalWithinAnEpochCausesNoProbes() {
+    void raisingTheHeartbeatIntervalWithinAnEpochTriggersNoProbes() {
         group.formed().formed(roster(2, 1_000, 2_000));
         assertThat(group.count(0, MetricCounter.PROBE_ROUNDS)).isZero();
     }
 
     @Test
-    void aLongerUnresponsiveTimeoutWithinAnEpochApplies() {
+    void unresponsiveTimeoutRaisedWithinAnEpochToleratesALongerFreeze() {
         group.formed().formed(roster(2, 200, 30_000)).pause(5);
         group.run(5_000);
         assertThat(group.burns(0)).isEmpty();
     }
 
     @Test
-    void probesOfAFrozenProcessFitIntoASmallListenBacklog() {
+    void processFrozenForAMinuteReceivesFewerThan128ProbeConnections() {
         group.formed(roster(1, 200, 60_000)).pause(5);
         group.node(5).probeConnections = 0;
         group.run(59_500);
@@ -76,7 +76,7 @@ class SilentMemberTest {
     }
 
     @Test
-    void probesAreFrequentAgainAfterALongFreeze() {
+    void memberCutOffAfterRecoveringFromALongFreezeIsDetectedWithinASecond() {
         group.formed(roster(1, 200, 60_000)).pause(5);
         group.run(25_000);
         group.resume(5);
@@ -87,7 +87,7 @@ class SilentMemberTest {
     }
 
     @Test
-    void aProbeThatWasNotSentIsNoVoteBeforeTheUnresponsiveTimeout() {
+    void probeSkippedAtTheProbeLimitCausesNoVoteBeforeTheUnresponsiveTimeout() {
         group.formed().pause(5);
         group.nodes.values().forEach(node -> node.atProbeLimit = true);
         group.run(1_500);

@@ -38,14 +38,14 @@ class StallTest {
     }
 
     @Test
-    void itAsksItsPeersAndSaysThatItIsUnsure() {
+    void memberAsksEveryPeerToRevalidateTheEpochAfterItsOwnStall() {
         LoneMember lone = stalled();
         assertThat(lone.counted(MetricCounter.OWN_STALLS)).isEqualTo(1);
         assertThat(lone.sent(EpochList.class)).hasSize(2).allMatch(l -> l.reply() && l.validating() && l.nonce() != 0);
     }
 
     @Test
-    void itSendsNoHeartbeatBeforeItIsConfirmed() {
+    void stalledMemberSendsNoHeartbeatsUntilAPeerConfirmsTheEpoch() {
         LoneMember lone = stalled();
         lone.run(450);
         assertThat(lone.sent(Heartbeat.class)).isEmpty();
@@ -55,7 +55,7 @@ class StallTest {
     }
 
     @Test
-    void answersThatWereQueuedBeforeAreNotBelieved() {
+    void stalledMemberIgnoresEpochConfirmationsWithoutItsCurrentNonce() {
         LoneMember lone = stalled();
         lone.receive(peer(1), list(false, 0, EPOCH));
         lone.receive(peer(1), list(false, question(lone) + 2, EPOCH));
@@ -64,7 +64,7 @@ class StallTest {
     }
 
     @Test
-    void theAnswerOfAPeerThatIsUnsureItselfIsNotEnough() {
+    void stalledMemberNeedsAllPeersToConfirmTheEpochWhenTheyStalledToo() {
         LoneMember lone = stalled();
         lone.receive(peer(1), list(true, question(lone), EPOCH));
         lone.run(50);
@@ -75,7 +75,7 @@ class StallTest {
     }
 
     @Test
-    void anAnswerWithoutTheEpochBurnsIt() {
+    void stalledMemberBurnsTheEpochWhenAPeersAnswerNoLongerListsIt() {
         LoneMember lone = stalled();
         lone.receive(peer(1), list(false, question(lone)));
         assertThat(lone.view().fuse()).isEqualTo(FuseState.BURNT);
@@ -83,7 +83,7 @@ class StallTest {
     }
 
     @Test
-    void itIsIsolatedIfNoMemberAnswers() {
+    void stalledMemberBurnsTheEpochWhenNoPeerAnswersWithinTheIsolationTimeout() {
         LoneMember lone = stalled();
         lone.run(1_160);
         assertThat(lone.view().fuse()).isEqualTo(FuseState.BURNT);
@@ -91,7 +91,7 @@ class StallTest {
 
     /** Messages sent during the stall wait in the sockets, so the peers were not silent. */
     @Test
-    void anOwnStallDoesNotCountAsSilenceOfPeers() {
+    void memberDoesNotProbePeersForSilenceCausedByItsOwnStall() {
         LoneMember lone = stalled();
         assertThat(lone.counted(MetricCounter.PROBE_ROUNDS)).isZero();
         lone.receive(peer(1), list(false, question(lone), EPOCH));
@@ -101,7 +101,7 @@ class StallTest {
     }
 
     @Test
-    void shortPausesAreNoStallAndCountAsStrain() {
+    void shortPausesRaiseTheLocalHealthScoreButDoNotCountAsStalls() {
         LoneMember lone = LoneMember.formed(3);
         for (int i = 1; i <= 4; i++) {
             lone.now = lone.member.nextDeadlineNanos() + 150 * MS;
@@ -112,7 +112,7 @@ class StallTest {
     }
 
     @Test
-    void itVouchesForNoMemberItHasNotHeardSince() {
+    void stalledMemberDoesNotVouchForAPeerItHasNotHeardSinceTheStall() {
         LoneMember lone = stalled();
         lone.receive(peer(1), list(false, question(lone), EPOCH));
         lone.receive(peer(1), lone.vote(peer(1), peer(2), 1, 0));
@@ -120,7 +120,7 @@ class StallTest {
     }
 
     @Test
-    void onePauseCostsHealthOnceHoweverMuchHasComeMeanwhile() {
+    void onePauseRaisesTheLocalHealthScoreOnceHoweverManyInputsWereQueued() {
         LoneMember lone = LoneMember.formed(3);
         long late = lone.member.nextDeadlineNanos() + 150 * MS;
         for (int i = 0; i < 5; i++) {
@@ -132,7 +132,7 @@ class StallTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 6})
-    void whenAllStandStillTogetherNothingBurns(int members) {
+    void epochStaysIntactWhenAllMembersStallAndResumeTogether(int members) {
         VirtualGroup group = new VirtualGroup(members, members, 4).formed();
         for (int i = 0; i < members; i++) {
             group.pause(i);
@@ -153,7 +153,7 @@ class StallTest {
     /** On one slow machine all members stalled, and one never came back. No peer can confirm the epoch by itself. */
     @ParameterizedTest
     @CsvSource({"3, 3", "4, 4", "6, 3", "6, 6"})
-    void whenAllStandStillTogetherAndOneIsDeadTheOthersAreTold(int members, int nodes) {
+    void survivorsAreNotifiedWhenAllMembersStallAndOneNeverResumes(int members, int nodes) {
         for (int seed = 0; seed < 5; seed++) {
             VirtualGroup group = new VirtualGroup(members, nodes, seed).formed();
             for (int i = 0; i < members; i++) {
@@ -173,7 +173,7 @@ class StallTest {
     }
 
     @Test
-    void aMemberThatWakesUpDoesNotProtectTheDead() {
+    void memberResumingFromAStallDoesNotVouchForAnUnreachablePeer() {
         for (int seed = 0; seed < 10; seed++) {
             VirtualGroup group = new VirtualGroup(4, 4, seed).formed();
             List<Evidence> vouches = new ArrayList<>();

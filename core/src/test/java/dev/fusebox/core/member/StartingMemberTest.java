@@ -31,7 +31,7 @@ class StartingMemberTest {
     }
 
     @Test
-    void itsPodMayGoWithoutAFailure() {
+    void deletingThePodOfAMemberThatNeverStartedLetsTheGroupFormWithoutAFailure() {
         for (int i = 0; i < 2; i++) {
             group.give(i, new Input.FactReported(EPOCH, m(2), Input.FactReported.Fact.POD_GONE, "deleted"));
             group.give(i, new Input.RosterReceived(group.roster(1, 2, 0, 1)));
@@ -46,7 +46,7 @@ class StartingMemberTest {
     }
 
     @Test
-    void aMemberThatDialsItKnowsThatThereIsNoConnection() {
+    void memberReportsThatItCannotConnectToAPeerUntilThatPeerStarts() {
         assertThat(group.node(0).member.cannotConnect(m(2))).isTrue();
         assertThat(group.node(0).member.cannotConnect(m(1))).isFalse();
 
@@ -71,7 +71,7 @@ class StartingMemberTest {
     }
 
     @Test
-    void aMemberThatHasHeardNoMemberYetIsNotCutOff() {
+    void newMemberIsNotDeclaredIsolatedWhileStillWaitingForItsFirstContact() {
         VirtualGroup others = joined();
         others.run(10_000);
         assertThat(others.fuse(3)).isEqualTo(FuseState.INTACT);
@@ -87,7 +87,7 @@ class StartingMemberTest {
 
     /** As in the rolling update of a small StatefulSet. */
     @Test
-    void aMemberThatIsLeftWithOneThatStartsIsNotCutOff() {
+    void memberIsNotDeclaredIsolatedWhenItsOnlyRemainingPeerIsStillStarting() {
         VirtualGroup pair = new VirtualGroup(2, 2, 1).formed();
         pair.add(2);
         RosterMember starting = pair.entry(2, 2);
@@ -109,7 +109,7 @@ class StartingMemberTest {
 
     /** A restarted member knows that its peers had joined, and gives them no startup grace period. */
     @Test
-    void aMemberThatWasRestartedAndIsCutOffLearnsItSoon() {
+    void restartedMemberDetectsItsIsolationWithoutWaitingForTheStartupGrace() {
         VirtualGroup three = new VirtualGroup(3, 3, 1).formed();
         three.cut(Set.of(m(2)));
         three.restart(2);
@@ -118,7 +118,7 @@ class StartingMemberTest {
     }
 
     @Test
-    void aMemberThatHearsNoPeerWithinItsGraceIsCutOff() {
+    void newMemberThatHearsNoPeerWithinTheStartupGraceDeclaresItselfIsolated() {
         VirtualGroup others = joined();
         others.run(32_000);
         assertThat(others.burns(3).getFirst().cause().verdict()).contains(VerdictKind.ISOLATED);

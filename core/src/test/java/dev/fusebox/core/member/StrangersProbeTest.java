@@ -22,12 +22,12 @@ class StrangersProbeTest {
     }
 
     @Test
-    void aStrangerIsToldThatThisMemberLives() {
+    void memberAnswersAProbeFromASenderOutsideItsGroup() {
         assertThat(answers(1)).isEqualTo(1);
     }
 
     @Test
-    void strangersAreAnsweredSoOftenInASecond() {
+    void answersToProbesFromNonMembersAreRateLimitedPerSecond() {
         assertThat(answers(100)).isEqualTo(MessageReceiver.MAX_STRANGERS);
         lone.run(1_000);
         assertThat(answers(1)).isEqualTo(1);

@@ -118,7 +118,7 @@ class VerdictsTravelTest {
     }
 
     @Test
-    void aVerdictHoldsAtNonObserversIfNoObserverObjects() {
+    void nonObserverAdoptsAReceivedVerdictIfNoObserverObjectsIn100Milliseconds() {
         hearVerdict(far);
         hearVerdict(far);
         lone.run(99);
@@ -129,7 +129,7 @@ class VerdictsTravelTest {
     }
 
     @Test
-    void itIsPassedOnAtOnceAndOnce() {
+    void receivedVerdictIsForwardedToNeighboursImmediatelyAndOnlyOnce() {
         hearVerdict(far);
         hearVerdict(far);
         assertThat(sentTo(Burn.class)).containsExactlyInAnyOrderElementsOf(neighboursButTeller());
@@ -137,7 +137,7 @@ class VerdictsTravelTest {
 
     /** The subject's observers have the best and earliest information. */
     @Test
-    void anObjectionInTimePreventsIt() {
+    void timelyObjectionFromAnObserverStopsAReceivedVerdictFromBeingAdopted() {
         hearVerdict(far);
         hearThatItLives(far);
         lone.run(1_000);
@@ -147,7 +147,7 @@ class VerdictsTravelTest {
     }
 
     @Test
-    void aLaterObjectionTakesItBackAndIsPassedOnOnce() {
+    void lateObjectionFromAnObserverRevokesAnAdoptedVerdictAndIsForwardedOnce() {
         hearVerdict(far);
         lone.run(1_000);
         lone.log.clear();
@@ -159,14 +159,14 @@ class VerdictsTravelTest {
     }
 
     @Test
-    void theWordOfOneObserverIsNotEnoughWhereOthersAreLeft() {
+    void uncorroboratedVerdictFromAPeerIsNotAdoptedWhileOtherObserversRemain() {
         hearVerdict(sender, far, true);
         lone.run(1_000);
         assertThat(lone.told(Notice.MemberFailed.class)).isEmpty();
     }
 
     @Test
-    void aMemberThatHasJustHeardTheConvictedMemberObjectsToEverybodyAndNotAgainAtOnce() {
+    void observerThatJustHeardTheSubjectObjectsOnceToAVerdictAndDoesNotForwardIt() {
         lone.beat(near);
         hearVerdict(near);
         hearVerdict(near);
@@ -179,7 +179,7 @@ class VerdictsTravelTest {
 
     /** An observer relies on its own probes. */
     @Test
-    void anObserverDoesNotAdoptAPeersVerdict() {
+    void observerOfASubjectDoesNotAdoptAPeersVerdictAboutThatSubject() {
         lone.talking.remove(near);
         lone.run(300);
         hearVerdict(near);
@@ -189,7 +189,7 @@ class VerdictsTravelTest {
 
     /** A member that is cut off declares all others failed. */
     @Test
-    void aConvictedMemberIsNotBelieved() {
+    void verdictSentByAMemberThatIsItselfDeclaredFailedIsIgnored() {
         hearVerdict(graph.subjectsOf(SELF).iterator().next(), sender, false);
         lone.run(200);
         assertThat(state(sender)).isEqualTo(GroupView.MemberState.FAILED);
@@ -199,7 +199,7 @@ class VerdictsTravelTest {
     }
 
     @Test
-    void aMemberOfAnotherGroupIsNotBelieved() {
+    void verdictSentByAMemberOfAnotherGroupIsNeitherAdoptedNorForwarded() {
         RosterMember outsider = new RosterMember(new MemberId("x"), "x", "x:1", "nx", "", 1);
         List<RosterMember> pair = List.of(ROSTER.member(SELF).orElseThrow(), outsider);
         GroupEpoch other = new GroupEpoch("other", 1);
@@ -216,7 +216,7 @@ class VerdictsTravelTest {
 
     /** The fuse does not burn here, so the verdict needs a broadcast of its own. */
     @Test
-    void aMemberThatConvictsAMemberTellsEverybodyOnce() {
+    void observerSendsItsOwnFailureVerdictOnceToEachReachableNeighbour() {
         add(near);
         Set<MemberId> reachable = neighboursButTeller();
         reachable.add(sender);
@@ -228,7 +228,7 @@ class VerdictsTravelTest {
 
     /** Only observers can see the recovery themselves. */
     @Test
-    void aMemberThatTrustsAConvictedMemberAgainTellsEverybody() {
+    void observerFloodsTheRecoveryOfAFailedMemberToAllNeighbours() {
         add(near);
         graph.observersOf(near)
                 .forEach(observer ->
@@ -244,7 +244,7 @@ class VerdictsTravelTest {
     }
 
     @Test
-    void noMemberIsToldThatItIsDeadItself() {
+    void memberIgnoresAReceivedVerdictThatDeclaresItselfUnreachable() {
         hearVerdict(SELF);
         lone.run(1_000);
         assertThat(state(SELF)).isEqualTo(GroupView.MemberState.HEALTHY);
@@ -252,7 +252,7 @@ class VerdictsTravelTest {
 
     /** A burn caused by a failed application, a leave or a signal says nothing about reachability. */
     @Test
-    void otherBurnsConvictNoMember() {
+    void burnCausedByASignalDoesNotMarkTheSignallingMemberAsFailed() {
         BurnCause signal = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(far), far, "test");
         hear(sender, new Burn(EPOCH, signal));
         lone.run(1_000);

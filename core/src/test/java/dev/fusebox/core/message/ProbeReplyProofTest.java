@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ProbeReplyProofTest {
     @Test
-    void isAValueThatKeepsItsBytes() {
+    void probeReplyProofKeepsItsBytesAndIsEqualByValue() {
         byte[] bytes = {0, 1, (byte) 0xff, 127, -128};
         assertThat(ProbeReplyProof.of(bytes)).isEqualTo(ProbeReplyProof.of(bytes.clone()));
         assertThat(ProbeReplyProof.of(bytes).bytes()).isEqualTo(bytes);
@@ -15,7 +15,7 @@ class ProbeReplyProofTest {
     }
 
     @Test
-    void longerThan256BytesIsRefused() {
+    void probeReplyProofLongerThan2048BytesIsRejected() {
         assertThat(ProbeReplyProof.of(new byte[2048]).hex()).hasSize(4096);
         assertThatThrownBy(() -> ProbeReplyProof.of(new byte[2049])).hasMessageContaining("at most 4096 characters");
     }

@@ -11,14 +11,14 @@ class StableHashTest {
 
     /** The function is part of the wire protocol: these values were computed apart from this code and must never change. */
     @Test
-    void givesTheSameValueInEveryVersion() {
+    void stableHashMatchesTheFixedValuesOfTheWireProtocol() {
         assertThat(StableHash.of()).isEqualTo(EMPTY);
         assertThat(StableHash.of("a")).isEqualTo(A);
         assertThat(StableHash.of("ns/group", 3L, 0, "m1")).isEqualTo(RING);
     }
 
     @Test
-    void partsDoNotRunTogether() {
+    void stableHashDependsOnTheOrderAndBoundariesOfItsParts() {
         assertThat(StableHash.of("ab", "c")).isNotEqualTo(StableHash.of("a", "bc"));
         assertThat(StableHash.of("a", "b")).isNotEqualTo(StableHash.of("b", "a"));
         assertThat(StableHash.of("")).isNotEqualTo(StableHash.of());

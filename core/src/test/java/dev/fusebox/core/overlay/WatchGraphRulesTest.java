@@ -27,7 +27,7 @@ class WatchGraphRulesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void isWhatThePlainRulesGive(long seed) {
+    void watchGraphMatchesTheReferenceImplementationForRandomGroups(long seed) {
         Random random = new Random(seed);
         for (int run = 0; run < 250; run++) {
             int size = 2 + random.nextInt(run < 200 ? 40 : 150);
@@ -43,7 +43,7 @@ class WatchGraphRulesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {5, 6, 7, 8})
-    void aMemberThatTakesNoPartIsPassedOverAsIfItWereNotThere(long seed) {
+    void watchGraphWithInactiveMembersEqualsTheGraphBuiltWithoutThem(long seed) {
         Random random = new Random(seed);
         for (int run = 0; run < 150; run++) {
             int size = 2 + random.nextInt(40);
@@ -63,7 +63,7 @@ class WatchGraphRulesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {9, 10, 11})
-    void observersAndSubjectsAreTwoViewsOfTheSameEdges(long seed) {
+    void observerAndSubjectListsOfTheWatchGraphDescribeTheSameEdges(long seed) {
         Random random = new Random(seed);
         for (int run = 0; run < 60; run++) {
             int size = 1 + random.nextInt(60);
@@ -81,7 +81,7 @@ class WatchGraphRulesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 6, 7, 40, 333, 1000})
-    void everyoneHasExactlyKDistinctObserversWhereEveryMemberHasItsOwnNode(int size) {
+    void membersOnSeparateNodesGetOneObserverPerRingAndOnlyAFewGetMore(int size) {
         for (int rings : new int[] {2, 3, 5, 10, 16}) {
             List<RosterMember> members = Groups.members(size, i -> i);
             WatchGraph graph = new WatchGraph(new GroupEpoch("ns/g", 7), members, rings);
@@ -105,7 +105,7 @@ class WatchGraphRulesTest {
     /** One ring alone would give each member one subject: then a single death would leave another one blind. */
     @ParameterizedTest
     @ValueSource(ints = {3, 6, 7, 40, 333})
-    void withOneRingEveryoneStillHasTwoSubjects(int size) {
+    void watchGraphWithOneRingStillGivesEachMemberTwoSubjectsAndTwoObservers(int size) {
         List<RosterMember> members = Groups.members(size, i -> i);
         WatchGraph graph = new WatchGraph(new GroupEpoch("ns/g", 7), members, 1);
         assertThat(members).allMatch(m -> graph.subjectsOf(m.id()).size() == 2);
@@ -115,7 +115,7 @@ class WatchGraphRulesTest {
     /** Every edge that changes has the joiner at an end, or gives way to one that has, but for a few that shift between rings. */
     @ParameterizedTest
     @ValueSource(ints = {50, 200, 1000})
-    void aJoinOrALeaveChangesSoManyEdgesThatTheSizeOfTheGroupDoesNotMatter(int size) {
+    void oneJoinChangesAtMostSixWatchGraphEdgesPerRingWhateverTheGroupSize(int size) {
         int rings = 5;
         for (int seed = 0; seed < 40; seed++) {
             GroupEpoch epoch = new GroupEpoch("g" + seed, 1);
@@ -129,7 +129,7 @@ class WatchGraphRulesTest {
     }
 
     @Test
-    void aMemberCannotStandInARosterTwice() {
+    void watchGraphRejectsAMemberThatIsListedTwice() {
         List<RosterMember> twice = new ArrayList<>(Groups.members(3, i -> i));
         twice.add(Groups.member(1, 9));
         assertThatIllegalArgumentException()
@@ -138,7 +138,7 @@ class WatchGraphRulesTest {
     }
 
     @Test
-    void atLeastOneRingIsNeeded() {
+    void watchGraphRejectsARingCountOfZero() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new WatchGraph(new GroupEpoch("g", 2), Groups.members(3, i -> i), 0))
                 .withMessage("a group has at least 1 ring, not 0");

@@ -51,7 +51,7 @@ class WatchGraphTest {
 
     @ParameterizedTest
     @MethodSource("layouts")
-    void holdsItsRulesForEverySizeUpTo200(Layout layout) {
+    void everyMemberHasEnoughObserversOnOtherNodesInGroupsOfUpTo200(Layout layout) {
         for (int size = 1; size <= 200; size++) {
             List<RosterMember> members = Groups.members(size, layout.node);
             Map<MemberId, String> nodes = nodes(members);
@@ -81,7 +81,7 @@ class WatchGraphTest {
 
     @ParameterizedTest
     @MethodSource("layouts")
-    void observersAreOnAsManyNodesAsThereAre(Layout layout) {
+    void observersOfAMemberAreSpreadOverAsManyNodesAsPossible(Layout layout) {
         for (int size = 2; size <= 60; size++) {
             List<RosterMember> members = Groups.members(size, layout.node);
             Map<MemberId, String> nodes = nodes(members);
@@ -100,7 +100,7 @@ class WatchGraphTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 5, 6})
-    void aSmallGroupIsAFullMeshOverNodes(int size) {
+    void everyMemberObservesEveryOtherInAGroupOfUpToSixOnSeparateNodes(int size) {
         List<RosterMember> members = Groups.members(size, i -> i);
         WatchGraph graph = new WatchGraph(EPOCH, members, RINGS);
         for (RosterMember member : members) {
@@ -111,7 +111,7 @@ class WatchGraphTest {
 
     @ParameterizedTest
     @MethodSource("layouts")
-    void everyMemberComputesTheSameGraphInWhateverOrderItKnowsTheOthers(Layout layout) {
+    void watchGraphIsTheSameWhateverTheOrderOfTheMemberList(Layout layout) {
         Random random = new Random(1);
         for (int size : new int[] {2, 3, 7, 16, 64, 200}) {
             List<RosterMember> members = Groups.members(size, layout.node);
@@ -130,7 +130,7 @@ class WatchGraphTest {
 
     @ParameterizedTest
     @MethodSource("layouts")
-    void aJoinChangesFewEdgesHoweverLargeTheGroup(Layout layout) {
+    void oneJoinChangesFewWatchGraphEdgesOnAverageForEveryNodeLayout(Layout layout) {
         for (int size : new int[] {10, 50, 100, 200}) {
             double changed = 0;
             int joins = 20;
@@ -150,7 +150,7 @@ class WatchGraphTest {
     }
 
     @Test
-    void anotherEpochHasAnotherGraph() {
+    void watchGraphsOfConsecutiveEpochsShareFewerThanAQuarterOfTheirEdges() {
         List<RosterMember> members = Groups.members(100, i -> i);
         Set<List<MemberId>> here = Groups.edges(new WatchGraph(EPOCH, members, RINGS), members);
         Set<List<MemberId>> next = Groups.edges(new WatchGraph(new GroupEpoch("ns/group", 4), members, RINGS), members);
@@ -159,7 +159,7 @@ class WatchGraphTest {
     }
 
     @Test
-    void whereTheSameTakePartTheGraphIsTheSame() {
+    void filteredWatchGraphRegainsItsOriginalEdgesWhenAllMembersAreActiveAgain() {
         List<RosterMember> members = Groups.members(9, i -> i);
         MemberId first = members.getFirst().id();
         WatchGraph everyone = new WatchGraph(EPOCH, members, RINGS);
@@ -170,7 +170,7 @@ class WatchGraphTest {
     }
 
     @Test
-    void aMemberOutsideTheGraphHasNoSubjects() {
+    void memberOutsideTheWatchGraphHasNoObserversAndNoSubjects() {
         WatchGraph graph = new WatchGraph(EPOCH, Groups.members(3, i -> i), RINGS);
         assertThat(graph.observersOf(new MemberId("stranger"))).isEmpty();
         assertThat(graph.subjectsOf(new MemberId("stranger"))).isEmpty();

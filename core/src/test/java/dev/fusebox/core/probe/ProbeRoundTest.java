@@ -47,20 +47,20 @@ class ProbeRoundTest {
     }
 
     @Test
-    void asksHelpersAfterAQuarter() {
+    void probeRoundAsksHelpersAfterAQuarterOfItsLengthWithoutAnAnswer() {
         assertThat(silentRun(round(H1, H2, H3)))
                 .containsExactly("0 direct", "25 ask h1", "25 ask h2", "25 ask h3", "100 SILENT");
     }
 
     @Test
-    void repeatsTheDirectProbeAtEachQuarterWhenThereAreFewHelpers() {
+    void probeRoundRepeatsTheDirectProbeEachQuarterWhenHelpersAreFew() {
         assertThat(silentRun(round(H1)))
                 .containsExactly("0 direct", "25 direct", "25 ask h1", "50 direct", "75 direct", "100 SILENT");
         assertThat(silentRun(round())).containsExactly("0 direct", "25 direct", "50 direct", "75 direct", "100 SILENT");
     }
 
     @Test
-    void aLateWakeUpDoesNotMakeUpForWhatWasMissed() {
+    void probeRoundSendsOnlyOneProbeAfterALateWakeUpInsteadOfCatchingUp() {
         ProbeRound round = round();
         assertThat(at(round, 0)).hasSize(1);
         assertThat(at(round, 80)).hasSize(1);
@@ -68,7 +68,7 @@ class ProbeRoundTest {
     }
 
     @Test
-    void anAnswerThroughAHelperShowsABadLink() {
+    void probeRoundEndsAsIndirectWhenTheSubjectAnswersThroughAHelper() {
         ProbeRound round = round(H1, H2, H3);
         at(round, 0);
         round.answeredThroughHelper();
@@ -78,7 +78,7 @@ class ProbeRoundTest {
     }
 
     @Test
-    void aRefusalEndsItAtOnce() {
+    void probeRoundEndsAtOnceWhenTheConnectionIsRefused() {
         ProbeRound round = round(H1, H2, H3);
         at(round, 0);
         round.refused();
@@ -87,7 +87,7 @@ class ProbeRoundTest {
     }
 
     @Test
-    void aHostThatTookTheConnectionIsToldFromASilentOne() {
+    void probeRoundEndsAsAcceptedWhenTheHostConnectsButTheProcessNeverAnswers() {
         ProbeRound round = round(H1, H2, H3);
         at(round, 0);
         round.accepted();
@@ -97,7 +97,7 @@ class ProbeRoundTest {
     }
 
     @Test
-    void aHostThatTookTheQuestionIsNotAskedAgain() {
+    void probeRoundStopsRepeatingTheDirectProbeOnceTheHostAcceptsTheConnection() {
         ProbeRound round = round();
         assertThat(at(round, 0)).containsExactly(new DirectProbe());
         round.accepted();
@@ -109,12 +109,12 @@ class ProbeRoundTest {
     /** max(50 ms, 10 x round trip). */
     @ParameterizedTest
     @CsvSource({"0, 50", "1, 50", "5, 50", "6, 60", "50, 500"})
-    void itsLengthFollowsTheRoundTrip(long roundTripMillis, long lengthMillis) {
+    void probeRoundLastsTenRoundTripsAndAtLeastFiftyMilliseconds(long roundTripMillis, long lengthMillis) {
         assertThat(ProbeRound.lengthNanos(roundTripMillis * MS)).isEqualTo(lengthMillis * MS);
     }
 
     @Test
-    void aLengthThatFourDoesNotDivideMissesNoQuarter() {
+    void probeRoundSendsAllItsProbesWhenItsLengthIsNotDivisibleByFour() {
         ProbeRound round = new ProbeRound(1, START, 100 * MS + 3, List.of(H1), 3);
         assertThat(silentRun(round)).hasSize(6);
     }

@@ -49,7 +49,7 @@ class DetectionSettingsTest {
         "startupGraceSeconds, 1, 3600",
         "timeoutMilliseconds, 10, 60000",
     })
-    void takesItsRangeAndRefusesWhatLiesOutsideByNameAndRange(String name, int min, int max) {
+    void detectionSettingOutsideItsRangeIsRejectedWithItsNameAndRange(String name, int min, int max) {
         assertThatCode(() -> with(name, min)).doesNotThrowAnyException();
         assertThatCode(() -> with(name, max)).doesNotThrowAnyException();
         for (int outside : new int[] {min - 1, max + 1, Integer.MIN_VALUE, Integer.MAX_VALUE}) {
@@ -60,7 +60,7 @@ class DetectionSettingsTest {
     }
 
     @Test
-    void theDefaultsAreThoseOfTheProtocol() {
+    void defaultDetectionSettingsHaveTheValuesThatTheProtocolSpecifies() {
         DetectionSettings d = DetectionSettings.DEFAULTS;
         assertThat(d)
                 .isEqualTo(new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, 250, 30, false));
@@ -71,7 +71,7 @@ class DetectionSettingsTest {
     }
 
     @Test
-    void aDeadlineIsAtLeastOneInterval() {
+    void deadlineDetectorTimeoutShorterThanTheHeartbeatIntervalIsRejected() {
         assertThat(DetectionSettings.DEFAULTS
                         .with(DetectorKind.HEARTBEAT_DEADLINE, 200)
                         .timeoutNanos())
@@ -83,13 +83,13 @@ class DetectionSettingsTest {
     }
 
     @Test
-    void theDetectorIsPhiAccrualUnlessItIsSaid() {
+    void detectionSettingsDefaultToPhiAccrualAndATimeoutOfOneSecond() {
         assertThat(DetectionSettings.DEFAULTS.detector()).isEqualTo(DetectorKind.PHI_ACCRUAL);
         assertThat(DetectionSettings.DEFAULTS.timeoutMilliseconds()).isEqualTo(1_000);
     }
 
     @Test
-    void theLongestGraceDoesNotOverflow() {
+    void longestStartupGraceConvertsToNanosecondsWithoutOverflow() {
         assertThat(with("startupGraceSeconds", 3_600).startupGraceNanos()).isEqualTo(3_600_000_000_000L);
     }
 }

@@ -27,13 +27,14 @@ class RosterTest {
         "2, 1, 1, 9, true",
         "1, 9, 2, 1, false",
     })
-    void aLaterEpochOrRevisionIsNewer(long epoch, long revision, long otherEpoch, long otherRevision, boolean newer) {
+    void rosterIsNewerIfItHasALaterEpochOrALaterRevisionOfTheSameEpoch(
+            long epoch, long revision, long otherEpoch, long otherRevision, boolean newer) {
         assertThat(roster(epoch, revision, List.of()).isNewerThan(roster(otherEpoch, otherRevision, List.of())))
                 .isEqualTo(newer);
     }
 
     @Test
-    void numbersItsMembersInTheOrderOfTheirIds() {
+    void rosterNumbersItsMembersInTheOrderOfTheirIds() {
         Roster roster = roster(1, 1, List.of(member("c"), member("a"), member("b")));
         assertThat(IntStream.range(0, 3).mapToObj(n -> roster.byNumber(n).id().value()))
                 .containsExactly("a", "b", "c");
@@ -43,7 +44,7 @@ class RosterTest {
     }
 
     @Test
-    void equalsWhatSaysTheSame() {
+    void rostersAreEqualOnlyIfTheirRevisionAndMembersMatch() {
         List<RosterMember> members = List.of(member("a"), member("b"));
         assertThat(roster(1, 1, members)).isEqualTo(roster(1, 1, members)).hasSameHashCodeAs(roster(1, 1, members));
         assertThat(roster(1, 1, members)).isNotEqualTo(roster(1, 2, members));
@@ -51,20 +52,20 @@ class RosterTest {
     }
 
     @Test
-    void findsItsMembers() {
+    void rosterFindsAMemberByIdAndReturnsEmptyForAnUnknownId() {
         Roster roster = roster(1, 1, List.of(member("a"), member("b")));
         assertThat(roster.member(new MemberId("b"))).contains(member("b"));
         assertThat(roster.member(new MemberId("c"))).isEmpty();
     }
 
     @Test
-    void aMemberThatStandsTwiceIsRefused() {
+    void rosterRejectsAMemberThatIsListedTwice() {
         List<RosterMember> twice = List.of(member("a"), member("b"), member("a"));
         assertThatThrownBy(() -> roster(1, 1, twice)).hasMessage("member a is listed twice in g#1");
     }
 
     @Test
-    void moreThanAThousandMembersAreRefused() {
+    void rosterRejectsMoreThanAThousandMembers() {
         List<RosterMember> members =
                 IntStream.range(0, 1_001).mapToObj(i -> member("m" + i)).toList();
         assertThat(roster(1, 1, members.subList(0, 1_000)).members()).hasSize(1_000);
@@ -72,7 +73,7 @@ class RosterTest {
     }
 
     @Test
-    void numbersBelowOneAreRefused() {
+    void epochRevisionAndSessionNumbersBelowOneAreRejected() {
         assertThatThrownBy(() -> roster(1, 0, List.of())).hasMessageContaining("revision is at least 1, not 0");
         assertThatThrownBy(() -> roster(0, 1, List.of())).hasMessageContaining("epoch is at least 1, not 0");
         assertThatThrownBy(() -> new RosterMember(new MemberId("a"), "a", "a:1", "n", "", 0))
@@ -81,7 +82,7 @@ class RosterTest {
     }
 
     @Test
-    void namesHaveBounds() {
+    void emptyOrOverlongMemberIdsAndGroupNamesAreRejected() {
         assertThatThrownBy(() -> new MemberId("")).hasMessageContaining("1 to 63 characters");
         assertThatThrownBy(() -> new MemberId("x".repeat(64))).hasMessageContaining("1 to 63 characters");
         assertThat(new MemberId("x".repeat(63)).value()).hasSize(63);

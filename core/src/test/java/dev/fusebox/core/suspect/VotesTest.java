@@ -41,7 +41,7 @@ class VotesTest {
     }
 
     @Test
-    void theNewestWordOfEachObserverCounts() {
+    void onlyTheNewestVoteOrWithdrawalOfEachObserverCounts() {
         hear(A, vote(1));
         hear(B, vote(1));
         assertThat(votes.voters()).containsExactly(A, B);
@@ -54,7 +54,7 @@ class VotesTest {
     }
 
     @Test
-    void aMemberThatBeganANewSessionHasSaidNothing() {
+    void forgettingAnObserverDiscardsItsVoteAndResetsItsSequenceNumbers() {
         hear(A, vote(1));
         votes.forget(A);
         assertThat(votes.voters()).isEmpty();
@@ -63,14 +63,14 @@ class VotesTest {
 
     /** Agents of the first release send weight 0 when starved of CPU. */
     @Test
-    void aVoteWithoutWeightCountsNowhere() {
+    void voteWithWeightZeroIsNotCountedTowardsTheQuorum() {
         hear(A, vote(0));
         assertThat(votes.voters()).isEmpty();
         assertThat(count().votes()).isZero();
     }
 
     @Test
-    void aVouchLivesForThreeHeartbeats() {
+    void vouchForASubjectExpiresAfter600Milliseconds() {
         hear(A, new Evidence.Vouch());
         assertThat(votes.vouchers(599_999_999)).containsExactly(A);
         assertThat(votes.vouchEndsNanos(0)).isEqualTo(600_000_000);
@@ -78,14 +78,14 @@ class VotesTest {
     }
 
     @Test
-    void onlyObserversCount() {
+    void voteFromAMemberThatIsNotAnObserverOfTheSubjectIsNotCounted() {
         hear(new MemberId("x"), vote(1));
         assertThat(count().votes()).isZero();
     }
 
     /** The observer is probably dead, and its missing vote must not protect a subject that failed with it. */
     @Test
-    void anUnreachableObserverCountsBesideAnExplicitVoteOnly() {
+    void unreachableObserverCountsAsAnImplicitVoteOnlyBesideAnExplicitVote() {
         assertThat(count(C).votes()).isZero();
         hear(A, vote(1));
         assertThat(count(C).votes()).isEqualTo(2);
@@ -93,7 +93,7 @@ class VotesTest {
     }
 
     @Test
-    void whatAnUnreachableObserverSaidIsVoid() {
+    void votesAndVouchesOfAnUnreachableObserverAreDisregarded() {
         hear(A, vote(1));
         hear(C, new Evidence.Vouch());
         assertThat(count().vouchers()).containsExactly(C);
@@ -102,7 +102,7 @@ class VotesTest {
     }
 
     @Test
-    void aRepeatedVouchIsIgnoredAndExpiresWithTheFirstCopy() {
+    void duplicateVouchIsIgnoredAndDoesNotExtendTheExpiryOfTheFirst() {
         Evidence vouch = evidence(A, 1, new Evidence.Vouch());
         assertThat(votes.record(vouch, 100)).isTrue();
         assertThat(votes.record(vouch, 200)).isFalse();
@@ -112,13 +112,13 @@ class VotesTest {
     }
 
     @Test
-    void anExpiredVouchSetsNoDeadline() {
+    void expiredVouchSchedulesNoFurtherExpiryDeadline() {
         hear(A, new Evidence.Vouch());
         assertThat(votes.vouchEndsNanos(Votes.VOUCH_LIFE_NANOS)).isEqualTo(Nanos.NEVER);
     }
 
     @Test
-    void aVoteIsNoVouch() {
+    void voteAgainstASubjectIsNotCountedAsAVouchForIt() {
         hear(A, vote(1));
         assertThat(votes.vouchers(0)).isEmpty();
         assertThat(votes.vouchEndsNanos(0)).isEqualTo(Nanos.NEVER);

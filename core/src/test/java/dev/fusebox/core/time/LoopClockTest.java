@@ -17,7 +17,7 @@ class LoopClockTest {
     }
 
     @Test
-    void itsTimePassesWhileItListens() {
+    void loopClockFollowsRealTimeWhileTheLoopWakesOnSchedule() {
         clock.expect(1_200 * MS);
         assertThat(clock.wake(1_200 * MS)).isZero();
         assertThat(clock.nowNanos()).isEqualTo(1_200 * MS);
@@ -26,7 +26,7 @@ class LoopClockTest {
     }
 
     @Test
-    void itStandsStillWhileItWaitedForAProcessor() {
+    void loopClockExcludesTheTimeByWhichTheLoopWokeLate() {
         assertThat(late(1_100, 400)).isEqualTo(400);
         assertThat(clock.nowNanos()).isEqualTo(1_100 * MS);
         assertThat(clock.wake(1_600 * MS)).isZero();
@@ -37,7 +37,7 @@ class LoopClockTest {
 
     /** An input woke the loop before its deadline. */
     @Test
-    void anEarlyWakeUpLosesNoTime() {
+    void loopClockLosesNoTimeWhenTheLoopWakesBeforeItsDeadline() {
         clock.expect(1_500 * MS);
         assertThat(clock.wake(1_300 * MS)).isZero();
         assertThat(clock.wake(1_800 * MS)).isZero();
@@ -45,14 +45,14 @@ class LoopClockTest {
     }
 
     @Test
-    void timersAreNeverExact() {
+    void loopClockDoesNotCountLatenessOfUpToFiveMillisecondsAsAStall() {
         assertThat(late(1_100, 5)).isZero();
         assertThat(clock.nowNanos()).isEqualTo(1_105 * MS);
         assertThat(late(1_200, 6)).isEqualTo(6);
     }
 
     @Test
-    void strainIsLatenessOfATenthOfASecondAgainAndAgainAndIsForgotten() {
+    void lagScoreRisesWithEachWakeUp100MillisecondsLateAndDecaysOverTime() {
         late(1_100, 99);
         assertThat(clock.lagScore()).isZero();
         for (int i = 1; i <= 10; i++) {

@@ -24,7 +24,7 @@ class FlapDampingTest {
     }
 
     @Test
-    void aMemberThatIsBackAtOnceGetsFourTimesThePatienceAndSixteenTimesAtMost() {
+    void flapDampingQuadruplesTheTimeoutAfterEachQuickReturnUpToSixteenTimes() {
         backAfter(0, 1);
         assertThat(patience(1)).isEqualTo(1_000);
         assertThat(flapDamping.dampedTimeoutNanos(B, 250, 1)).as("another").isEqualTo(250);
@@ -35,13 +35,13 @@ class FlapDampingTest {
     }
 
     @Test
-    void aMemberThatIsBackLaterDidFail() {
+    void flapDampingKeepsTheBaseTimeoutWhenAMemberReturnsAfterTheFlapWindow() {
         backAfter(0, SOON + 1);
         assertThat(patience(SOON + 1)).isEqualTo(250);
     }
 
     @Test
-    void aMemberThatWasRestartedDidFail() {
+    void flapDampingResetsTheTimeoutWhenTheMemberTurnsOutToHaveRestarted() {
         backAfter(0, 1);
         flapDamping.restarted(A);
         assertThat(patience(1)).isEqualTo(250);
@@ -49,14 +49,14 @@ class FlapDampingTest {
 
     /** Each observer reports the same failure, in each group. */
     @Test
-    void verdictsThatFollowEachOtherAreOne() {
+    void flapDampingCountsVerdictsInQuickSuccessionAsOneFlap() {
         backAfter(0, 1);
         backAfter(2, 1);
         assertThat(patience(3)).isEqualTo(1_000);
     }
 
     @Test
-    void theHistoryExpiresUnlessTheMemberWasSuspectedAgain() {
+    void flapDampingExpiresAfterAQuietPeriodThatANewSuspicionExtends() {
         backAfter(0, 0);
         assertThat(patience(FORGET - 1)).isEqualTo(1_000);
         assertThat(patience(FORGET)).isEqualTo(250);

@@ -60,7 +60,7 @@ class JoinTrackerTest {
     }
 
     @Test
-    void aMemberThatIsBehindIsAskedTwiceASecondAndAfterTenSecondsNowAndThen() {
+    void memberThatHasNotAcknowledgedTheRosterIsAskedTwiceASecondThenLessOften() {
         members.acknowledge(m(1), 1);
         until(1_000);
         assertThat(advertised).containsExactly("0 ask m2", "500 ask m2", "1000 ask m2");
@@ -75,7 +75,7 @@ class JoinTrackerTest {
     }
 
     @Test
-    void anotherRosterIsShownAtOnce() {
+    void newRosterRevisionIsAdvertisedToPeersImmediately() {
         members.acknowledge(m(1), 1);
         members.acknowledge(m(2), 1);
         until(60_000);
@@ -88,7 +88,7 @@ class JoinTrackerTest {
 
     /** It may wait for a node: that is no failure. */
     @Test
-    void aMemberThatDoesNotComeWithinItsGraceIsNamedOnce() {
+    void memberThatDoesNotJoinWithinTheStartupGraceIsReportedMissingOnce() {
         members.acknowledge(m(1), 1);
         until(29_999);
         assertThat(missing()).isEmpty();
@@ -99,7 +99,7 @@ class JoinTrackerTest {
     }
 
     @Test
-    void neighboursLearnOfJoinsInOneMessage() {
+    void joinsInQuickSuccessionAreAnnouncedToEachNeighbourInOneMessage() {
         members.acknowledge(m(1), 1);
         members.acknowledge(m(2), 1);
         call.onJoin(now);

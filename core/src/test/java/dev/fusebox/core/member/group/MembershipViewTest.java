@@ -36,7 +36,7 @@ class MembershipViewTest {
     }
 
     @Test
-    void membersThatNeverJoinedAreNotWatched() {
+    void memberIsMonitoredOnlyAfterItHasAcknowledgedTheRoster() {
         assertThat(members.subjects()).isEmpty();
         assertThat(members.acknowledge(m(2), 1)).isTrue();
         assertThat(members.acknowledge(m(2), 1)).as("the first time only").isFalse();
@@ -44,7 +44,7 @@ class MembershipViewTest {
     }
 
     @Test
-    void foundersHaveTheirObserversFromTheStartAndJoinersOnceTheyCome() {
+    void initialMembersHaveObserversAtOnceAndLaterMembersOnlyAfterJoining() {
         assertThat(members.observersOf(m(3))).contains(SELF, m(1), m(2));
         revise(withJoiner());
         assertThat(members.observersOf(m(4))).isEmpty();
@@ -53,7 +53,7 @@ class MembershipViewTest {
     }
 
     @Test
-    void aJoinSurvivesRevisionsButEachMustBeAcknowledged() {
+    void memberStaysJoinedAcrossARosterRevisionButMustAcknowledgeTheNewOne() {
         members.acknowledge(m(1), 1);
         revise(withJoiner());
         assertThat(members.hasJoined(m(1))).isTrue();
@@ -64,7 +64,7 @@ class MembershipViewTest {
     }
 
     @Test
-    void joinsReportedByPeersCountForTheSameRosterOnly() {
+    void joinsReportedByPeersCountOnlyForTheSameRosterRevision() {
         AdvertisedEpoch known = new AdvertisedEpoch(EPOCH, 1, false, List.of(0b0110L));
         assertThat(members.acknowledgeAll(known)).containsExactly(m(1), m(2));
         assertThat(members.acknowledgeAll(known)).isEmpty();
@@ -74,7 +74,7 @@ class MembershipViewTest {
     }
 
     @Test
-    void aMemberThatLeftIsWatchedByNoMemberAndBackWithItsNextLife() {
+    void memberThatLeftIsNotMonitoredUntilItReturns() {
         members.acknowledge(m(2), 1);
         fuseTable.left(EPOCH, m(2));
         members.leftOrReturned();
@@ -88,7 +88,7 @@ class MembershipViewTest {
 
     /** Of members that are gone nothing is kept, however long an epoch lives. */
     @Test
-    void aMemberThatIsInTheRosterNoMoreIsForgotten() {
+    void membershipViewForgetsTheStateOfMembersRemovedFromTheRoster() {
         fuseTable.left(EPOCH, m(3));
         members.moveOn(m(2));
         revise(GroupFixture.roster(2, 2));
@@ -99,7 +99,7 @@ class MembershipViewTest {
     }
 
     @Test
-    void aMemberThatTakesPartInALaterEpochIsMissedByNoMemberInThisOne() {
+    void memberThatMovedToALaterEpochIsNoLongerMonitoredButStaysAContact() {
         members.acknowledge(m(2), 1);
         members.moveOn(m(2));
         assertThat(members.subjects()).isEmpty();
@@ -107,7 +107,7 @@ class MembershipViewTest {
     }
 
     @Test
-    void upToSixtyFourTalkToEverybodyAndAboveToAFew() {
+    void memberContactsAllPeersInGroupsOfUpTo64AndOnlySomeInLargerGroups() {
         assertThat(of(64, new FuseTable(SELF)).contacts()).hasSize(63);
         MembershipView large = of(200, new FuseTable(SELF));
         assertThat(large.contacts()).hasSizeLessThan(50).containsAll(large.neighbours());

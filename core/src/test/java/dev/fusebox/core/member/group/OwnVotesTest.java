@@ -46,7 +46,7 @@ class OwnVotesTest {
     }
 
     @Test
-    void aVoteGoesOnceToTheOtherObserversAndToTheOperator() {
+    void failureVoteIsSentOnceToTheOtherObserversAndToTheOperator() {
         fixture.silent(subject, 1);
         fixture.speak(subject);
         List<Effect> effects = MemberFixtures.empty(fixture.out);
@@ -57,7 +57,7 @@ class OwnVotesTest {
     }
 
     @Test
-    void aVoteIsTakenBackAtTheFirstWord() {
+    void observerWithdrawsItsVoteAsSoonAsItHearsTheSubjectAgain() {
         fixture.silent(subject, 1);
         fixture.speak(subject);
         fixture.heard(subject);
@@ -68,7 +68,7 @@ class OwnVotesTest {
     }
 
     @Test
-    void aMemberThatIsCutOffAccusesNoMemberAndTakesBackWhatItSaid() {
+    void isolatedObserverCastsNoVoteAndWithdrawsItsEarlierVote() {
         fixture.silent(subject, 1);
         fixture.speak(subject, true);
         assertThat(said()).isEmpty();
@@ -78,7 +78,7 @@ class OwnVotesTest {
     }
 
     @Test
-    void aMemberThatWatchesASubjectNoLongerTakesItsVoteBack() {
+    void observerSendsOnlyOneWithdrawalWhenItsVoteIsWithdrawnTwice() {
         fixture.silent(subject, 1);
         fixture.speak(subject);
         said();
@@ -88,7 +88,7 @@ class OwnVotesTest {
     }
 
     @Test
-    void aMemberThatHeardTheSubjectVouchesAgainstTheVotesOfOthersFiveTimesASecond() {
+    void observerThatHearsASuspectedSubjectVouchesForItAtMostFiveTimesASecond() {
         fixture.heard(subject);
         fixture.speak(subject);
         assertThat(said()).as("nobody doubts it").isEmpty();
@@ -106,7 +106,7 @@ class OwnVotesTest {
 
     /** The subject may have died since its last message. */
     @Test
-    void aMemberThatHeardNothingLatelyAsksFirst() {
+    void observerProbesASubjectItHasNotHeardRecentlyBeforeVouchingForIt() {
         fixture.heard(subject);
         later(300);
         fixture.vote(subject, fellow());
@@ -119,7 +119,7 @@ class OwnVotesTest {
     }
 
     @Test
-    void anObjectionIsForEverybody() {
+    void objectionToAVerdictIsAVouchThatIsFloodedToAllMembers() {
         fixture.heard(subject);
         Evidence word = fixture.ownVotes.objection(m(subject));
         assertThat(word.flooded()).isTrue();

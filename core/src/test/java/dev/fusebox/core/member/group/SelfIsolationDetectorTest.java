@@ -48,7 +48,7 @@ class SelfIsolationDetectorTest {
     }
 
     @Test
-    void aMemberThatHearsNoMemberForItsTimeoutIsIsolated() {
+    void memberThatHearsNoPeerForTheIsolationTimeoutDeclaresItselfIsolated() {
         assertThat(at(1_110)).isEmpty();
         assertThat(at(1_149)).isEmpty();
         assertThat(at(1_150))
@@ -56,13 +56,13 @@ class SelfIsolationDetectorTest {
     }
 
     @Test
-    void aMemberThatHearsLessThanHalfOfItsSubjectsIsIsolated() {
+    void memberThatHearsFewerThanHalfOfItsSubjectsIsIsolated() {
         hearAt(1_000, 1);
         assertThat(isolatedAt(1_150)).isTrue();
     }
 
     @Test
-    void aMemberThatHearsHalfOfItsSubjectsIsNotIsolated() {
+    void memberThatHearsMostOfItsSubjectsIsNotIsolatedUntilTheyFallSilentToo() {
         hearAt(1_000, 1, 2);
         assertThat(isolatedAt(1_150)).isFalse();
         assertThat(isolatedAt(2_150)).isTrue();
@@ -70,7 +70,7 @@ class SelfIsolationDetectorTest {
 
     /** The processes may all be starved of CPU while the network works. */
     @Test
-    void aHostThatTakesAConnectionIsCompany() {
+    void connectionsAcceptedByPeerHostsPostponeTheSelfIsolationVerdict() {
         for (int subject : new int[] {1, 2}) {
             fixture.monitor(subject).accepted(1, start + Nanos.ofMillis(1_100));
         }
@@ -81,7 +81,7 @@ class SelfIsolationDetectorTest {
 
     /** Their silence is known and explained. */
     @Test
-    void theDeadDoNotIsolateTheLiving() {
+    void silenceOfPeersAlreadyDeclaredFailedDoesNotCountTowardsSelfIsolation() {
         fixture.verdicts.record(new Verdict(m(2), VerdictKind.UNREACHABLE, false, ""), 0, start);
         fixture.verdicts.record(new Verdict(m(3), VerdictKind.UNREACHABLE, false, ""), 0, start);
         hearAt(1_000, 1);
@@ -89,7 +89,7 @@ class SelfIsolationDetectorTest {
     }
 
     @Test
-    void itCallsEverybodyOnceFortyMillisecondsBefore() {
+    void finalProbeOfAllPeersIsSentOnceFortyMillisecondsBeforeSelfIsolation() {
         at(1_109);
         assertThat(calls).isEmpty();
         at(1_110);
@@ -103,7 +103,7 @@ class SelfIsolationDetectorTest {
 
     /** The kernel kept receiving during the stall. The final probe still precedes the verdict. */
     @Test
-    void silenceDuringAShortStallCounts() {
+    void silenceDuringAShortOwnStallCountsTowardsTheIsolationTimeout() {
         at(600);
         late(700);
         assertThat(at(610)).isEmpty();
@@ -115,7 +115,7 @@ class SelfIsolationDetectorTest {
     }
 
     @Test
-    void whatHadBeenWaitingEndsTheSilence() {
+    void messagesQueuedDuringAStallRestartTheIsolationTimeout() {
         late(3_000);
         hearAt(10, 1, 2, 3);
         at(10);
@@ -127,7 +127,7 @@ class SelfIsolationDetectorTest {
 
     /** The whole machine may have been paused, including the kernel. */
     @Test
-    void aLongStallRestartsTheTimeout() {
+    void longOwnStallRestartsTheIsolationTimeout() {
         late(5_000);
         isolation.onLongStall(start + Nanos.ofMillis(1_000));
         assertThat(at(1_000)).isEmpty();
@@ -141,7 +141,7 @@ class SelfIsolationDetectorTest {
 
     /** A brief isolation of this member disrupted the whole group. */
     @Test
-    void aMemberThatWasBackAtOnceIsMorePatientWithItselfTheNextTime() {
+    void memberThatRecoveredQuicklyFromIsolationGetsALongerIsolationTimeout() {
         fixture.flapDamping.declaredFailed(SELF, start);
         fixture.flapDamping.onContact(SELF, start);
         at(1_860);
@@ -150,7 +150,7 @@ class SelfIsolationDetectorTest {
     }
 
     @Test
-    void itSaysSoOnceAndKnowsForHowLongItIsSo() {
+    void selfIsolationIsDeclaredOnceAndLastsUntilPeersAreHeardAgain() {
         at(1_110);
         fixture.verdicts.record(at(1_150).orElseThrow(), 0, start);
         assertThat(at(1_160)).isEmpty();

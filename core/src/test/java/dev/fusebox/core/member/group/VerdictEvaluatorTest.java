@@ -30,7 +30,7 @@ class VerdictEvaluatorTest {
     }
 
     @Test
-    void aQuorumThatStandsForItsDwellConvicts() {
+    void quorumOfVotesHeldForTheSuspicionTimeoutGivesExactlyOneVerdict() {
         quorumAgainst5();
         assertThat(fixture.judge(249)).isEmpty();
         assertThat(fixture.judge(1)).containsExactly(new Verdict(m(5), VerdictKind.UNREACHABLE, false, "4 of 5 votes"));
@@ -39,7 +39,7 @@ class VerdictEvaluatorTest {
 
     /** Late or false votes cause no verdict at an observer that reaches the subject. */
     @Test
-    void votesOfOthersAloneDeclareNoMemberFailed() {
+    void quorumOfOtherObserversGivesNoVerdictUntilTheOwnProbeFailsToo() {
         fixture.vote(5, 1, 2, 3, 4);
         assertThat(fixture.judge(5_000)).as("whom it does not watch").isEmpty();
         fixture.heard(5);
@@ -50,7 +50,7 @@ class VerdictEvaluatorTest {
 
     /** Nine members that lag one after the other are no quorum. */
     @Test
-    void votesCountThatStandAtTheSameTimeForTheWholeDwell() {
+    void suspicionTimeoutRestartsWhenTheVotesBrieflyDropBelowTheQuorum() {
         quorumAgainst5();
         assertThat(fixture.judge(200)).isEmpty();
         fixture.withdraw(5, 3);
@@ -61,7 +61,7 @@ class VerdictEvaluatorTest {
     }
 
     @Test
-    void aVouchInterruptsTheDwellForAsLongAsItLives() {
+    void vouchForASubjectDelaysTheFailureVerdictUntilTheVouchExpires() {
         quorumAgainst5();
         fixture.judge(200);
         fixture.vouch(5, 4);
@@ -71,7 +71,7 @@ class VerdictEvaluatorTest {
 
     /** A subject that only one observer reaches cannot count as healthy for ever. */
     @Test
-    void fiveFailedRoundsOfItsOwnVoidWhatOthersVouch() {
+    void fiveFailedOwnProbeRoundsOverrideTheVouchOfAnotherObserver() {
         fixture.silent(5, 4);
         fixture.vote(5, 0, 1);
         fixture.vouch(5, 4);
@@ -83,7 +83,7 @@ class VerdictEvaluatorTest {
 
     /** In a small group one vote reaches L, but must not override all observers that hear the subject. */
     @Test
-    void aMemberThatIsAloneWithFailedRoundsHasABadLinkOfItsOwn() {
+    void failedProbesOfASingleObserverDoNotOverrideAVouchInASmallGroup() {
         GroupFixture small = new GroupFixture(4);
         small.silent(3, 9);
         small.vote(3, 0);
@@ -92,7 +92,7 @@ class VerdictEvaluatorTest {
     }
 
     @Test
-    void aMemberThatIsNotSureOfItselfConvictsNoMember() {
+    void silentEvaluatorDeclaresNoMemberFailedDespiteAQuorumOfVotes() {
         fixture.evaluatorSilent = true;
         quorumAgainst5();
         assertThat(fixture.judge(10_000)).isEmpty();
@@ -101,7 +101,7 @@ class VerdictEvaluatorTest {
     // ---- notices ----
 
     @Test
-    void aSuspicionIsToldAndTakenBack() {
+    void suspicionIsNotifiedOnTheFirstVoteAndRefutedWhenAllVotesAreWithdrawn() {
         fixture.vote(5, 1);
         fixture.judge(10);
         fixture.vote(5, 2);
@@ -116,7 +116,7 @@ class VerdictEvaluatorTest {
     }
 
     @Test
-    void aMemberThatOnlySomeObserversReachHasBadLinks() {
+    void linksAreReportedDegradedWhileSomeObserversVoteAndAnotherVouches() {
         fixture.heard(5);
         fixture.vote(5, 1, 2);
         fixture.vouch(5, 0);
@@ -132,7 +132,7 @@ class VerdictEvaluatorTest {
     // ---- recovery ----
 
     @Test
-    void aConvictedMemberIsTrustedOnceItHasLivedForThirtySecondsAndEverybodyIsToHearOfIt() {
+    void failedMemberIsAnnouncedAsRecoveredAfterThirtySecondsOfBeingReachable() {
         declaredFailed();
         fixture.withdraw(5, 0, 1, 2, 3);
         fixture.lively.add(5);
@@ -147,7 +147,7 @@ class VerdictEvaluatorTest {
     }
 
     @Test
-    void newSilenceRestartsTheHoldDown() {
+    void renewedSilenceOfAFailedMemberRestartsItsRecoveryHoldDown() {
         declaredFailed();
         fixture.withdraw(5, 0, 1, 2, 3);
         fixture.lively.add(5);
@@ -160,7 +160,7 @@ class VerdictEvaluatorTest {
     }
 
     @Test
-    void aMemberThatEnoughOthersCannotReachIsNotTrusted() {
+    void failedMemberDoesNotRecoverWhileOtherObserversStillVoteAgainstIt() {
         declaredFailed();
         fixture.lively.add(5);
         fixture.judge(60_000);
@@ -169,7 +169,7 @@ class VerdictEvaluatorTest {
 
     /** A slightly longer timeout would have avoided the burn. */
     @Test
-    void aMemberThatWasBackAtOnceGetsFourTimesThePatienceTheNextTime() {
+    void memberThatReturnedRightAfterAVerdictGetsFourTimesTheSuspicionTimeout() {
         declaredFailed();
         fixture.flapDamping.onContact(m(5), fixture.now);
         fixture.verdicts.forget(m(5));
@@ -179,7 +179,7 @@ class VerdictEvaluatorTest {
     }
 
     @Test
-    void aMemberThatIsCutOffItselfTakesThatBackByTheSameRule() {
+    void selfIsolationVerdictIsClearedAfterTheThirtySecondHoldDown() {
         fixture.verdicts.record(new Verdict(SELF, VerdictKind.ISOLATED, true, "nobody answers"), 0, fixture.now);
         fixture.judge(29_900);
         assertThat(fixture.verdicts.verdict(SELF)).isPresent();
@@ -189,7 +189,7 @@ class VerdictEvaluatorTest {
 
     /** In Kubernetes the name of a pod comes back with another pod. */
     @Test
-    void aMemberThatIsNoLongerInTheRosterIsForgotten() {
+    void verdictIsForgottenWhenItsSubjectIsRemovedFromTheRoster() {
         declaredFailed();
         fixture.fuseTable.rosterReceived(GroupFixture.roster(2, 5), fixture.now);
         fixture.members.revised(fixture.now);

@@ -22,7 +22,7 @@ class HeartbeatScheduleTest {
     }
 
     @Test
-    void comesEarlyWhereTheLoopRunsAnywayByAQuarterAtMost() {
+    void heartbeatMayBeSentAtMostAQuarterOfAnIntervalEarly() {
         schedule.start(1_000 * MS);
         assertThat(due(949)).isFalse();
         assertThat(due(950)).isTrue();
@@ -30,14 +30,14 @@ class HeartbeatScheduleTest {
     }
 
     @Test
-    void theNextComesAnIntervalAfterTheLastHoweverLateThatWas() {
+    void nextHeartbeatIsScheduledOneIntervalAfterALateHeartbeatWasSent() {
         schedule.start(1_000 * MS);
         assertThat(due(1_700)).isTrue();
         assertThat(schedule.nextNanos() / MS).isBetween(1_890L, 1_910L);
     }
 
     @Test
-    void hasALittleJitter() {
+    void heartbeatPeriodVariesRandomlyByUpToFivePercent() {
         schedule.start(0);
         List<Long> periods = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
@@ -50,7 +50,7 @@ class HeartbeatScheduleTest {
     }
 
     @Test
-    void whatIsNotPlannedNeverComes() {
+    void heartbeatIsNeverDueWhenNoneIsScheduled() {
         schedule.start(Nanos.NEVER);
         assertThat(due(1_000_000)).isFalse();
         assertThat(schedule.exceeds(INTERVAL, 0)).isTrue();
@@ -60,7 +60,7 @@ class HeartbeatScheduleTest {
      * Each heartbeat wakes its receivers half a millisecond later, and they send their own at once if it is nearly due.
      */
     @Test
-    void membersThatHearEachOtherFallIntoStep() {
+    void heartbeatSchedulesOfMembersThatWakeEachOtherBecomeSynchronised() {
         List<HeartbeatSchedule> members =
                 IntStream.range(0, 5).mapToObj(i -> new HeartbeatSchedule()).toList();
         members.forEach(member -> member.start(random.nextLong(INTERVAL)));

@@ -46,20 +46,20 @@ class PeerHandshakeTest {
     }
 
     @Test
-    void aSessionIsTheFirstThenKnownThenAnother() {
+    void handshakeDistinguishesFirstContactSameSessionAndNewSession() {
         assertThat(hello(FIFTH, 1)).isEqualTo(Result.FIRST_CONTACT);
         assertThat(hello(FIFTH, 1)).isEqualTo(Result.SAME_SESSION);
         assertThat(hello(new Session(6, 66), 1)).isEqualTo(Result.NEW_SESSION);
     }
 
     @Test
-    void aPeerThatForgotThisMemberNumbersFromOneAgain() {
+    void handshakeReportsALinkResetForANewLinkIdInTheSameSession() {
         hello(FIFTH, 1);
         assertThat(hello(FIFTH, 2)).isEqualTo(Result.LINK_RESET);
     }
 
     @Test
-    void anEarlierLifeOfTheSameAgentIsRefused() {
+    void handshakeRefusesAHelloFromAnEarlierSessionAndDropsTheStream() {
         hello(FIFTH, 1);
         MemberFixtures.empty(out);
         assertThat(hello(new Session(4, 44), 1)).isEqualTo(Result.REFUSED);
@@ -70,13 +70,13 @@ class PeerHandshakeTest {
 
     /** The peer lost its state file and counts sessions from 1 again. */
     @Test
-    void aFirstStartIsNoEarlierLife() {
+    void handshakeAcceptsSessionOneAsNewFromAPeerThatLostItsState() {
         hello(FIFTH, 1);
         assertThat(hello(new Session(1, 99), 1)).isEqualTo(Result.NEW_SESSION);
     }
 
     @Test
-    void aWrongAddresseeOrProtocolIsRefused() {
+    void handshakeRefusesAWrongSenderOrAddresseeOrAnOlderProtocolVersion() {
         int version = PeerConnections.PROTOCOL_VERSION;
         assertThat(hello(new Hello(version, B, B, FIFTH, 0, 1))).isEqualTo(Result.REFUSED);
         assertThat(hello(new Hello(version, A, A, FIFTH, 0, 1))).isEqualTo(Result.REFUSED);
@@ -86,7 +86,7 @@ class PeerHandshakeTest {
 
     /** Only unacknowledged messages are sent to the new session, numbered from 1. */
     @Test
-    void aNewLifeGetsWhatTheOldOneNeverAcknowledged() {
+    void handshakeWithANewPeerSessionResendsOnlyUnacknowledgedMessages() {
         hello(FIFTH, 1);
         burn(1);
         burn(2);

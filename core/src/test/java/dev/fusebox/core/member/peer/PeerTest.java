@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class PeerTest {
     @Test
-    void aShorterRoundTripCountsAtOnceAndALongerOneSlowly() {
+    void roundTripEstimateDropsAtOnceOnAShorterSampleAndRisesSlowlyOnALongerOne() {
         Peer peer = new Peer(new MemberId("m1"), "m1:1", 1, 0, 0);
         peer.roundTrip(800);
         assertThat(peer.roundTripNanos()).isEqualTo(800);

@@ -34,7 +34,7 @@ class ProbeHelperSelectorTest {
     }
 
     @Test
-    void neverTheSubjectNorItsNodeNorSomeoneDistrusted() {
+    void probeHelpersExcludeTheSubjectMembersOnItsNodeAndDistrustedMembers() {
         for (int seed = 0; seed < 100; seed++) {
             assertThat(choose(9, seed, Set.of(id("d")), "b@2", "c@3", "d@4", "e@5"))
                     .containsExactlyInAnyOrder(id("c"), id("e"));
@@ -42,7 +42,7 @@ class ProbeHelperSelectorTest {
     }
 
     @Test
-    void theAskersOwnNodeComesLast() {
+    void probeHelpersOnTheRequestersOwnNodeAreChosenLast() {
         for (int seed = 0; seed < 100; seed++) {
             assertThat(choose(2, seed, Set.of(), "b@1", "c@3", "d@4")).containsExactlyInAnyOrder(id("c"), id("d"));
             assertThat(choose(3, seed, Set.of(), "b@1", "c@3", "d@4")).endsWith(id("b"));
@@ -50,7 +50,7 @@ class ProbeHelperSelectorTest {
     }
 
     @Test
-    void asManyAsWantedAtRandomAndTheSameForTheSameSeed() {
+    void requestedNumberOfProbeHelpersIsChosenAtRandomAndRepeatablyPerSeed() {
         Set<List<MemberId>> seen = new HashSet<>();
         for (int seed = 0; seed < 100; seed++) {
             List<MemberId> chosen = choose(2, seed, Set.of(), "b@3", "c@4", "d@5", "e@6");
@@ -62,7 +62,7 @@ class ProbeHelperSelectorTest {
     }
 
     @Test
-    void theOrderOfTheRosterAndTheSeedAloneDecide() {
+    void probeHelperOrderIsASeededShuffleOfTheRosterOrder() {
         List<MemberId> others = Stream.of("b", "c", "d", "e", "f", "g", "h", "i")
                 .map(ProbeHelperSelectorTest::id)
                 .toList();
@@ -74,19 +74,19 @@ class ProbeHelperSelectorTest {
     }
 
     @Test
-    void noHelperIfNoneIsWanted() {
+    void noProbeHelperIsChosenWhenZeroAreRequested() {
         assertThat(choose(0, 1, Set.of(), "b@3")).isEmpty();
     }
 
     @Test
-    void aHelperOnTheSubjectsNodeIfThereIsNoOther() {
+    void probeHelpersOnTheSubjectsNodeAreChosenOnlyIfThereAreNoOthers() {
         assertThat(choose(3, 1, Set.of(), "b@2", "c@2")).containsExactlyInAnyOrder(id("b"), id("c"));
         assertThat(choose(3, 1, Set.of(), "b@2", "c@3")).containsExactly(id("c"));
     }
 
     /** One seed, one choice: in every process, whatever order its hash tables have. */
     @Test
-    void dependsOnTheOrderGivenAndOnTheSeedAndOnNothingElse() {
+    void probeHelperChoiceAmongManyNodesDependsOnlyOnInputOrderAndSeed() {
         List<MemberId> others =
                 IntStream.range(0, 30).mapToObj(i -> new MemberId("other-" + i)).toList();
         Map<MemberId, String> nodes = new HashMap<>();

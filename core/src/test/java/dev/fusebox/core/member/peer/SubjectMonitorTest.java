@@ -90,7 +90,7 @@ class SubjectMonitorTest {
     }
 
     @Test
-    void aHelpersAnswerCountsUntilTheNextRoundHasEnded() {
+    void lateHelperAnswerToTheLatestProbeRoundMarksTheSubjectIndirectlyReachable() {
         until(1_950);
         assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
         assertThat(monitor.wasHelpRequested(H1, nonces - 1)).isFalse();
@@ -103,7 +103,7 @@ class SubjectMonitorTest {
     // ---- when probes are sent ----
 
     @Test
-    void aMemberThatIsHeardIsNotAsked() {
+    void subjectThatSendsRegularHeartbeatsIsNeverProbed() {
         for (int i = 0; i < 100; i++) {
             until(now + 200);
             beat();
@@ -113,7 +113,7 @@ class SubjectMonitorTest {
     }
 
     @Test
-    void aMemberThatIsSilentIsAskedOncePerIntervalAndAfterFiveOfTheSameOutcomeOncePerSecond() {
+    void silentSubjectIsProbedEachIntervalForFiveRoundsAndThenOncePerSecond() {
         until(4_500);
         assertThat(asked)
                 .containsExactly(
@@ -128,7 +128,7 @@ class SubjectMonitorTest {
     }
 
     @Test
-    void aBrokenStreamIsAskedAboutAtOnce() {
+    void subjectIsProbedImmediatelyWhenItsStreamBreaks() {
         monitor.streamBroken(now * MS);
         until(1_000);
         assertThat(asked).containsExactly("1000 round");
@@ -136,7 +136,7 @@ class SubjectMonitorTest {
 
     /** Heartbeats resume as soon as the process runs; a request would only add load. */
     @Test
-    void theProcessIsAskedWhereThereIsNoOtherWayAndBeforeItIsGivenUp() {
+    void probeGoesToTheProcessNotJustTheHostOnABrokenStreamOrNearTheTimeout() {
         until(2_700, () -> monitor.accepted(nonces, now * MS));
         assertThat(questions).isNotEmpty().containsOnly("host");
         until(3_000, () -> monitor.accepted(nonces, now * MS));
@@ -149,7 +149,7 @@ class SubjectMonitorTest {
     }
 
     @Test
-    void requestedProbesAreSentOncePerInterval() {
+    void repeatedRequestsToCheckASubjectStartAtMostOneProbeRoundPerInterval() {
         until(2_000, () -> {
             monitor.check();
             monitor.answered(now * MS);
@@ -164,7 +164,7 @@ class SubjectMonitorTest {
     // ---- results of a round ----
 
     @Test
-    void aRoundWithoutAnyReplyMeansSilent() {
+    void subjectIsMarkedSilentWhenAProbeRoundEndsWithoutAnyReply() {
         until(1_699);
         assertThat(monitor.reachability()).isEqualTo(Reachability.REACHABLE);
         until(1_700);
@@ -172,7 +172,7 @@ class SubjectMonitorTest {
     }
 
     @Test
-    void itAnswers() {
+    void silentSubjectBecomesReachableAgainWhenItAnswersAProbe() {
         until(1_750);
         monitor.answered(now * MS);
         assertThat(monitor.reachability()).isEqualTo(Reachability.REACHABLE);
@@ -182,7 +182,7 @@ class SubjectMonitorTest {
 
     /** A subject that sends heartbeats is alive, even if it cannot receive. */
     @Test
-    void aHeartbeatEndsTheRound() {
+    void heartbeatDuringAProbeRoundKeepsTheSubjectReachable() {
         until(1_650);
         beat();
         until(1_710);
@@ -190,14 +190,14 @@ class SubjectMonitorTest {
     }
 
     @Test
-    void aHeartbeatThatWasOvertakenProvesNothing() {
+    void heartbeatWithAnOldSequenceNumberDoesNotMakeASilentSubjectReachable() {
         until(1_710);
         monitor.heartbeat(beats, now * MS);
         assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
     @Test
-    void onlyAHelperGetsThrough() {
+    void subjectThatAnswersOnlyThroughAHelperIsMarkedIndirectlyReachable() {
         until(1_650);
         onHelpResult(H1, Outcome.ANSWERED);
         until(1_660);
@@ -209,7 +209,7 @@ class SubjectMonitorTest {
     }
 
     @Test
-    void aHelperThatWasNotAskedIsIgnored() {
+    void probeResultFromAHelperThatWasNotAskedIsIgnored() {
         until(1_650);
         onHelpResult(new MemberId("x"), Outcome.ANSWERED);
         until(1_710);
@@ -217,7 +217,7 @@ class SubjectMonitorTest {
     }
 
     @Test
-    void itsHostRefusesEverybodySoThatTheProcessIsGone() {
+    void subjectIsMarkedSilentAtOnceWhenItsHostRefusesEveryProbeConnection() {
         until(1_630);
         monitor.refused(nonces);
         onHelpResult(H1, Outcome.REFUSED);
@@ -228,7 +228,7 @@ class SubjectMonitorTest {
 
     /** The process is starved of CPU or frozen. */
     @Test
-    void aHostThatTakesConnectionsGetsTwoSecondsSinceTheLastWord() {
+    void subjectWhoseHostAcceptsConnectionsIsMarkedSilentOnlyAfterTwoSeconds() {
         until(2_999, () -> monitor.accepted(nonces, now * MS));
         assertThat(monitor.reachability()).isEqualTo(Reachability.UNRESPONSIVE);
         assertThat(monitor.failedRounds()).isZero();
@@ -238,7 +238,7 @@ class SubjectMonitorTest {
 
     /** In this case the network fails intermittently. */
     @Test
-    void aHostThatWasSilentGetsNoPatienceBeforeItsProcessSaysAWord() {
+    void silentSubjectStaysSilentWhenOnlyItsHostStartsAcceptingConnections() {
         until(1_700);
         until(2_000, () -> monitor.accepted(nonces, now * MS));
         assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
@@ -246,7 +246,7 @@ class SubjectMonitorTest {
 
     /** One helper that lies would delay each verdict by that time. */
     @Test
-    void aHelperThatSaysThatTheHostTakesConnectionsBuysTheSubjectNoTime() {
+    void subjectIsMarkedSilentEvenIfHelpersClaimThatItsHostAcceptsConnections() {
         until(1_650);
         onHelpResult(H1, Outcome.ACCEPTED);
         onHelpResult(H2, Outcome.ACCEPTED);
@@ -255,7 +255,7 @@ class SubjectMonitorTest {
     }
 
     @Test
-    void aMemberThatKnowsOfTheHostIsNotCutOffFromIt() {
+    void acceptedProbeConnectionCountsAsHostContactButNotAsASignOfLife() {
         until(1_650);
         monitor.accepted(nonces, now * MS);
         assertThat(monitor.lastHostContactNanos()).isEqualTo(1_650 * MS);
@@ -264,7 +264,7 @@ class SubjectMonitorTest {
 
     /** The kernel would have received any message sent during the stall. */
     @Test
-    void silenceIncludesTheObserversOwnStall() {
+    void timeSinceTheLastHostContactIncludesTheObserversOwnStalls() {
         monitor.onStall(300 * MS, now * MS);
         monitor.onStall(3 * MS, now * MS);
         assertThat(monitor.lastHostContactNanos()).isEqualTo(697 * MS);
@@ -276,13 +276,13 @@ class SubjectMonitorTest {
     // ---- freshness ----
 
     @Test
-    void aWordIsFreshForAnIntervalAndAQuarter() {
+    void contactWithASubjectCountsAsFreshForOneAndAQuarterIntervals() {
         assertThat(monitor.isFresh(1_250 * MS)).isTrue();
         assertThat(monitor.isFresh(1_251 * MS)).isFalse();
     }
 
     @Test
-    void noWordIsFreshWhereTheStreamBrokeSince() {
+    void contactWithASubjectIsNotFreshWhileItsStreamIsBroken() {
         monitor.streamBroken(now * MS);
         assertThat(monitor.isFresh(now * MS)).isFalse();
         monitor.streamRestored();
@@ -291,7 +291,7 @@ class SubjectMonitorTest {
 
     /** Loop time hides the age of earlier messages, and the backlog may be as old as the stall. */
     @Test
-    void messagesFromBeforeAStallAreNotFresh() {
+    void heartbeatsFromBeforeOrJustAfterAnOwnStallDoNotCountAsFresh() {
         monitor.onStall(99 * MS, now * MS);
         assertThat(monitor.isFresh(now * MS)).isTrue();
         monitor.onStall(100 * MS, now * MS);
@@ -303,7 +303,7 @@ class SubjectMonitorTest {
     }
 
     @Test
-    void aNewSessionNumbersFromOne() {
+    void subjectMonitorAcceptsHeartbeatNumberOneAfterTheSubjectRestarts() {
         beat();
         monitor.senderRestarted();
         now = 1_500;
@@ -313,7 +313,7 @@ class SubjectMonitorTest {
 
     /** A forwarded counter is a reason to probe, not a proof of life. */
     @Test
-    void aCounterThatGrewIsNoWordOfTheSubject() {
+    void forwardedHeartbeatCounterDoesNotCountAsFreshContactWithTheSubject() {
         SubjectMonitor counted = monitor(false);
         counted.grown(now * MS);
         assertThat(counted.isFresh(now * MS)).isFalse();
