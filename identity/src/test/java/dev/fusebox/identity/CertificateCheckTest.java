@@ -43,14 +43,14 @@ class CertificateCheckTest {
     }
 
     @Test
-    void anAgentOfOursIsAccepted() {
+    void agentCertificateFromTheTrustedAuthorityIsAccepted() {
         assertThat(refusal(good)).isEmpty();
         assertThat(SpiffeId.of(good)).contains(AGENT);
         assertThat(AGENT.pod()).contains(POD);
     }
 
     @Test
-    void anotherAuthorityCountsForNothingThoughItHasTheSameName() {
+    void certificateFromAForeignAuthorityWithTheSameNameIsRejected() {
         CertificateAuthority foreign = CertificateAuthority.create("cluster.local", NOW, DAY);
 
         assertThat(refusal(foreign.issue(AGENT, keys.getPublic(), NOW, DAY)))
@@ -58,7 +58,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void anAgentsOwnCertificateSignsNoOthers() {
+    void certificateSignedWithAnAgentsOwnKeyIsRejected() {
         CertificateAuthority pretender = new CertificateAuthority(keys.getPrivate(), ours.certificate());
         KeyPair others = Credential.newKeys();
 
@@ -67,14 +67,14 @@ class CertificateCheckTest {
     }
 
     @Test
-    void aCertificateHoldsForItsTime() {
+    void certificateIsRejectedBeforeAndAfterItsValidityPeriod() {
         assertThat(refusal(good, NOW.minus(Duration.ofMinutes(4)))).isEmpty();
         assertThat(refusal(good, NOW.minus(DAY))).contains(CertificateRejection.NOT_YET_VALID);
         assertThat(refusal(good, NOW.plus(DAY).plusSeconds(1))).contains(CertificateRejection.EXPIRED);
     }
 
     @Test
-    void whoseMayBeExpiredIsAcceptedWhileItsAuthorityHolds() {
+    void expiredCertificateOfAnExemptIdentityIsAcceptedWhileItsAuthorityIsValid() {
         assertThat(expiredToo(NOW.plus(DAY.multipliedBy(30)))).isEmpty();
         assertThat(expiredToo(NOW.minus(DAY))).contains(CertificateRejection.NOT_YET_VALID);
         assertThat(expiredToo(NOW.plus(DAY.multipliedBy(366)))).contains(CertificateRejection.FOREIGN_AUTHORITY);
@@ -87,7 +87,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void anAuthorityThatEndedIsNotBelieved() {
+    void certificateIsRejectedOnceItsAuthorityHasExpired() {
         CertificateAuthority ending = CertificateAuthority.create("cluster.local", NOW, Duration.ofHours(1));
         CertificateCheck check = new CertificateCheck(
                 List.of(ending.certificate()), name -> true, () -> NOW.plusSeconds(3_601), r -> {});
@@ -97,12 +97,12 @@ class CertificateCheckTest {
     }
 
     @Test
-    void whoMaySignOthersIsNoEndOfAConnection() {
+    void authorityCertificateIsRejectedAsThePeerCertificateOfAConnection() {
         assertThat(refusal(ours.certificate())).contains(CertificateRejection.IS_AN_AUTHORITY);
     }
 
     @Test
-    void theNameMustBeOfWhoIsWantedHere() {
+    void operatorAndAgentCertificatesAreRejectedWhereTheOtherRoleIsExpected() {
         X509Certificate operator = ours.issue(SpiffeId.ofOperator("cluster.local"), keys.getPublic(), NOW, DAY);
         CertificateCheck ofOperator =
                 new CertificateCheck(List.of(ours.certificate()), SpiffeId::isOperator, () -> NOW, r -> {});
@@ -113,13 +113,13 @@ class CertificateCheckTest {
     }
 
     @Test
-    void anAuthoritySpeaksForItsOwnDomain() {
+    void certificateForAnotherTrustDomainThanItsAuthoritysIsRejected() {
         assertThat(refusal(ours.issue(SpiffeId.of("elsewhere", POD), keys.getPublic(), NOW, DAY)))
                 .contains(CertificateRejection.OTHER_TRUST_DOMAIN);
     }
 
     @Test
-    void aKeyOfAnotherKindIsRefused() throws Exception {
+    void certificateWithAnRsaOrP384KeyIsRejected() throws Exception {
         KeyPairGenerator larger = KeyPairGenerator.getInstance("EC");
         larger.initialize(new ECGenParameterSpec("secp384r1"));
         KeyPairGenerator rsa = KeyPairGenerator.getInstance("RSA");
@@ -132,7 +132,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void twoNamesAreNone() throws Exception {
+    void certificateIsRejectedUnlessItsOnlyAlternativeNameIsOneUri() throws Exception {
         GeneralName uri = new GeneralName(GeneralName.uniformResourceIdentifier, AGENT.toString());
         GeneralName dns = new GeneralName(GeneralName.dNSName, "pod.team");
 

@@ -27,14 +27,14 @@ class CredentialTest {
     }
 
     @Test
-    void itIsTheSameAfterItWasKept() throws GeneralSecurityException {
+    void credentialIsUnchangedByARoundTripThroughPem() throws GeneralSecurityException {
         Credential credential = credential();
 
         assertThat(Credential.ofPem(credential.pem())).isEqualTo(credential);
     }
 
     @Test
-    void halfOfItIsNothing() {
+    void truncatedOrEmptyPemIsRejectedAsACredential() {
         String text = credential().pem();
 
         assertThatThrownBy(() -> Credential.ofPem(text.substring(0, text.length() / 2)))
@@ -43,7 +43,7 @@ class CredentialTest {
     }
 
     @Test
-    void itIsRenewedHalfwayThroughItsLife() {
+    void credentialIsDueForRenewalHalfwayThroughItsLifetime() {
         Credential credential = credential();
 
         assertThat(credential.halfLife()).isBetween(NOW.plus(Duration.ofHours(11)), NOW.plus(Duration.ofHours(12)));
@@ -51,7 +51,7 @@ class CredentialTest {
 
     /** Any text is a credential or refused in the one way that callers expect. */
     @FuzzTest
-    void anyTextIsReadOrRefused(byte[] bytes) {
+    void fuzzedPemTextIsParsedAsACredentialOrRejectedWithASecurityException(byte[] bytes) {
         String text = new String(bytes, java.nio.charset.StandardCharsets.ISO_8859_1);
         try {
             assertThat(Credential.ofPem(text).authorities()).isNotEmpty();

@@ -19,7 +19,7 @@ class CertificateAuthoritiesTest {
     private static final Duration DAY = Duration.ofDays(1);
 
     @Test
-    void theyAreTheSameAfterTheyWereKept() throws GeneralSecurityException {
+    void certificateAuthoritiesAreUnchangedByARoundTripThroughPem() throws GeneralSecurityException {
         CertificateAuthorities two =
                 CertificateAuthorities.first("cluster.local", BEGIN).at(BEGIN.plus(DAY.multipliedBy(200)));
 
@@ -28,7 +28,7 @@ class CertificateAuthoritiesTest {
     }
 
     @Test
-    void nothingChangesWhileNothingIsDue() {
+    void certificateAuthorityIsNotRotatedBeforeHalfOfItsLifetime() {
         CertificateAuthorities first = CertificateAuthorities.first("cluster.local", BEGIN);
 
         assertThat(first.at(BEGIN.plus(DAY.multipliedBy(180)))).isSameAs(first);
@@ -39,7 +39,7 @@ class CertificateAuthoritiesTest {
      * one agent up to a day late. Every certificate in use is accepted by all other agents.
      */
     @Test
-    void nobodyIsEverRefusedWhileTheAuthoritiesChange() {
+    void noAgentCertificateIsRejectedDuringThreeYearsOfAuthorityRotation() {
         PublicKey key = Credential.newKeys().getPublic();
         CertificateAuthorities now = CertificateAuthorities.first("cluster.local", BEGIN);
         CertificateAuthorities dayBefore = now;
@@ -71,7 +71,7 @@ class CertificateAuthoritiesTest {
     }
 
     @Test
-    void aNewOneSignsOnlyOnceItIsKnown() {
+    void newCertificateAuthorityStartsSigningOnlyAfterADistributionDelay() {
         Instant half = BEGIN.plus(DAY.multipliedBy(183));
         CertificateAuthorities two =
                 CertificateAuthorities.first("cluster.local", BEGIN).at(half);
