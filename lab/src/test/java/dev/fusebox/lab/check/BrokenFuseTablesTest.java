@@ -58,7 +58,7 @@ class BrokenFuseTablesTest {
     }
 
     @Test
-    void tellingBeforeTheDiskKnows() {
+    void modelCheckerCatchesABurnThatIsNotifiedBeforeItIsPersisted() {
         FuseTableRules wrong = new DelegatingRules() {
             @Override
             public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {
@@ -75,7 +75,7 @@ class BrokenFuseTablesTest {
     }
 
     @Test
-    void returningFromASignalBeforeTheDiskKnows() {
+    void modelCheckerCatchesASignalCallThatReturnsBeforeTheBurnIsPersisted() {
         FuseTableRules wrong = new DelegatingRules() {
             @Override
             public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {
@@ -88,7 +88,7 @@ class BrokenFuseTablesTest {
     }
 
     @Test
-    void passingABurnOnBeforeTheDiskKnows() {
+    void modelCheckerCatchesABurnThatIsForwardedBeforeItIsPersisted() {
         FuseTableRules wrong = new DelegatingRules() {
             @Override
             public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {
@@ -103,7 +103,7 @@ class BrokenFuseTablesTest {
     }
 
     @Test
-    void showingABurntEpoch() {
+    void modelCheckerCatchesAMemberThatAdvertisesABurntEpoch() {
         FuseTableRules wrong = new DelegatingRules() {
             @Override
             public EpochAdvertisement show(FuseTable table, MemberId to, boolean reply, long nonce) {
@@ -114,7 +114,7 @@ class BrokenFuseTablesTest {
     }
 
     @Test
-    void takingAnEpochThatAPeerNoLongerShowsForOneItStillHas() {
+    void modelCheckerCatchesAMemberThatOverlooksAPeerDroppingAnEpoch() {
         FuseTableRules wrong = new DelegatingRules() {
             @Override
             public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {
@@ -132,7 +132,7 @@ class BrokenFuseTablesTest {
     }
 
     @Test
-    void takingAnotherLifeOfAPeerForTheSame() {
+    void modelCheckerCatchesAMemberThatMistakesARestartedPeerForItsOldSession() {
         FuseTableRules wrong = new DelegatingRules() {
             @Override
             public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {
@@ -149,7 +149,7 @@ class BrokenFuseTablesTest {
     }
 
     @Test
-    void believingAnAnswerThatWasOnItsWayBeforeTheQuestion() {
+    void modelCheckerCatchesAMemberThatAcceptsAStaleReplyToARevalidation() {
         FuseTableRules wrong = new DelegatingRules() {
             @Override
             public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {
@@ -173,7 +173,7 @@ class BrokenFuseTablesTest {
     }
 
     @Test
-    void forgettingTombstones() {
+    void modelCheckerCatchesAFuseTableThatForgetsTombstonesOfBurntEpochs() {
         FuseTableRules wrong = new DelegatingRules() {
             @Override
             public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {
@@ -187,7 +187,7 @@ class BrokenFuseTablesTest {
     }
 
     @Test
-    void restoringABurntEpochAsIntact() {
+    void modelCheckerCatchesABurntEpochThatIsRestoredAsIntact() {
         FuseTableRules wrong = new DelegatingRules() {
             @Override
             public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {
@@ -211,7 +211,7 @@ class BrokenFuseTablesTest {
     }
 
     @Test
-    void burningForNoReasonButAStall() {
+    void modelCheckerCatchesAnEpochThatBurnsOnlyBecauseOfAStall() {
         FuseTableRules wrong = new DelegatingRules() {
             @Override
             public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {
@@ -223,7 +223,7 @@ class BrokenFuseTablesTest {
     }
 
     @Test
-    void tellingTwice() {
+    void modelCheckerCatchesABurnThatIsNotifiedTwice() {
         FuseTableRules wrong = new DelegatingRules() {
             @Override
             public Outcome apply(MemberId self, FuseTable before, FuseTableInput input) {

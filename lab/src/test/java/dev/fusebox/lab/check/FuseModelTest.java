@@ -16,7 +16,7 @@ class FuseModelTest {
         "3, true, 1", // one fault in a formed group of three
         "3, false, 0", // three members form with delay and loss only: no burn
     })
-    void noRuleIsBrokenAndEveryoneIsTold(int members, boolean formed, int faults) {
+    void modelCheckerFindsNoViolationInTheRealFuseTableForSmallGroups(int members, boolean formed, int faults) {
         SearchBounds bounds = SearchBounds.of(members, formed, faults);
         FuseModel model = new FuseModel(bounds, new RealFuseTable(ModelGroup.rosters(bounds)));
         SearchResult found = new StateSpaceSearch(model, 1_000_000, states -> {}).run();
@@ -28,7 +28,7 @@ class FuseModelTest {
     }
 
     @Test
-    void aStateIsTheSameAfterItWasPacked() {
+    void modelCheckerStateIsUnchangedByPackingAndUnpacking() {
         GroupState w = new GroupState(4);
         for (int i = 0; i < 4; i++) {
             w.up[i] = i % 2 == 0;
@@ -55,7 +55,7 @@ class FuseModelTest {
     }
 
     @Test
-    void theCommandSaysHowMuchItSaw() {
+    void checkCommandPrintsTheNumberOfStatesAndTransitionsAndTheSearchDepth() {
         CommandRun run = CommandRun.of("", "check", "--members", "2", "--faults", "1", "--from", "formed");
         assertThat(run.code()).isZero();
         assertThat(run.out())
@@ -71,21 +71,21 @@ class FuseModelTest {
         "--crashes, 4, '--crashes must be 0 to 3, not 4'",
         "--in-flight, 0, '--in-flight must be 1 to 6, not 0'",
     })
-    void aBoundOutOfRangeIsRefused(String option, String value, String line) {
+    void checkCommandRejectsAnOutOfRangeSearchBoundWithExitCodeTwo(String option, String value, String line) {
         CommandRun run = CommandRun.of("", "check", "--from", "formed", option, value);
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err().trim()).isEqualTo("./fusebox lab check: " + line);
     }
 
     @Test
-    void aBeginningThatThereIsNotIsRefused() {
+    void checkCommandRejectsAnUnknownStartStateWithExitCodeTwo() {
         CommandRun run = CommandRun.of("", "check", "--from", "middle");
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err().trim()).isEqualTo("./fusebox lab check: --from must be formed or beginning, not middle");
     }
 
     @Test
-    void aLaterEpochBesideAnEarlierOne() {
+    void modelCheckerFindsNoViolationWhenTwoEpochsOverlap() {
         SearchBounds bounds = new SearchBounds(2, 2, true, 2, 1, 0, 1, 0, 0, 0, 1);
         SearchResult found = new StateSpaceSearch(
                         new FuseModel(bounds, new RealFuseTable(ModelGroup.rosters(bounds))), 1_000_000, states -> {})

@@ -11,7 +11,7 @@ class StateSpaceSearchTest {
     }
 
     @Test
-    void countsStatesStepsAndTheDepth() {
+    void stateSpaceSearchCountsStatesTransitionsAndDepth() {
         SearchResult found = search(
                 new TinyModel('A').edge(1, "AB").edge(1, "BC").edge(2, "AC").edge(1, "CA"));
         assertThat(found.states()).isEqualTo(3);
@@ -22,7 +22,7 @@ class StateSpaceSearchTest {
     }
 
     @Test
-    void findsTheShortestWayToWhatMustNotBe() {
+    void stateSpaceSearchReportsTheShortestTraceToAForbiddenState() {
         TinyModel model = new TinyModel('A')
                 .edge(1, "AB")
                 .edge(1, "BC")
@@ -35,14 +35,14 @@ class StateSpaceSearchTest {
     }
 
     @Test
-    void endsAtALimitAndSaysSo() {
+    void stateSpaceSearchReportsAnIncompleteResultAtItsStateLimit() {
         TinyModel model = new TinyModel('A').edge(1, "AB").edge(1, "BC").edge(1, "CD");
         assertThat(new StateSpaceSearch(model, 2, states -> {}).run().complete())
                 .isFalse();
     }
 
     @Test
-    void aRunMayNotEndUnsettled() {
+    void livenessCheckFailsWhenARunEndsWithAMemberNotYetNotified() {
         SearchResult.Violation violation =
                 search(new TinyModel('A').edge(1, "Ab")).violation().orElseThrow();
         assertThat(violation.rule()).isEqualTo("somebody is never told");
@@ -50,39 +50,39 @@ class StateSpaceSearchTest {
     }
 
     @Test
-    void aRunDoesNotEndWhereAStepIsOwed() {
+    void livenessCheckPassesWhenAFairStepLeadsOutOfTheUnsettledState() {
         assertThat(search(new TinyModel('A').edge(1, "Ab").edge(2, "bC").owes(2, "b"))
                         .violation())
                 .isEmpty();
     }
 
     @Test
-    void aRoundThatOwesNothingIsATrap() {
+    void livenessCheckFailsForAnUnsettledCycleWithoutAFairnessConstraint() {
         TinyModel round = new TinyModel('a').edge(1, "ab").edge(1, "ba").edge(2, "bC");
         assertThat(search(round).violation()).isPresent();
     }
 
     @Test
-    void aRoundInWhichAnotherStepStaysOwedIsLeft() {
+    void livenessCheckPassesWhenAFairExitStepIsEnabledThroughoutACycle() {
         TinyModel round =
                 new TinyModel('a').edge(1, "ab").edge(1, "ba").edge(2, "aC").edge(2, "bC");
         assertThat(search(round.owes(2, "ab")).violation()).isEmpty();
     }
 
     @Test
-    void aRoundInWhichItIsOwedOnlyNowAndThenIsATrap() {
+    void livenessCheckFailsWhenAFairExitStepIsEnabledInOnlyPartOfACycle() {
         TinyModel round = new TinyModel('a').edge(1, "ab").edge(1, "ba").edge(2, "aC");
         assertThat(search(round.owes(2, "a")).violation()).isPresent();
     }
 
     @Test
-    void aRoundThatTakesWhatItOwesIsATrap() {
+    void livenessCheckFailsWhenAnUnsettledCycleItselfTakesTheFairStep() {
         TinyModel round = new TinyModel('a').edge(1, "ab").edge(1, "ba").edge(1, "bC");
         assertThat(search(round.owes(1, "ab")).violation()).isPresent();
     }
 
     @Test
-    void aFaultIsNoWayOut() {
+    void livenessCheckFailsWhenOnlyAFaultLeadsOutOfTheUnsettledState() {
         assertThat(search(new TinyModel('A').edge(1, "Ab").edge(0, "bC")).violation())
                 .isPresent();
     }

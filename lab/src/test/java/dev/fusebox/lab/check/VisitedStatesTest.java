@@ -10,7 +10,7 @@ class VisitedStatesTest {
     }
 
     @Test
-    void numbersStatesInTheOrderTheyCameAndEachOnce() {
+    void visitedStatesAreNumberedInInsertionOrderAndStoredOnlyOnce() {
         VisitedStates store = new VisitedStates(3);
         for (int i = 0; i < 200_000; i++) {
             assertThat(store.add(state(i))).isEqualTo(-1 - i);

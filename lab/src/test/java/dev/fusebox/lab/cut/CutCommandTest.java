@@ -46,7 +46,7 @@ class CutCommandTest {
 
     /** The verdict comes after 250 ms, and is reported after 500 ms without another verdict. */
     @Test
-    void enoughVotesConvictWhenTheyHaveStoodFor250Milliseconds() {
+    void cutCommandPrintsAVerdict750MillisecondsAfterAQuorumOfVotes() {
         prints(votes("x", 0, 8) + "time 749");
         prints(votes("x", 0, 8) + "time 750", "verdict x");
         prints(votes("x", 0, 8) + "time 60000", "verdict x");
@@ -56,37 +56,37 @@ class CutCommandTest {
 
     /** The dwell starts with the vote that completes the quorum, not with the first vote. */
     @Test
-    void theDwellCountsFromWhenThereWereEnough() {
+    void cutCommandStartsTheSuspicionTimeoutAtTheVoteThatCompletesTheQuorum() {
         prints(votes("x", 0, 7) + "time 300\n" + votes("x", 7, 8) + "time 1049");
         prints(votes("x", 0, 7) + "time 300\n" + votes("x", 7, 8) + "time 1050", "verdict x");
     }
 
     @Test
-    void theDwellBeginsAnewWhenThereWereTooFewInBetween() {
+    void cutCommandRestartsTheSuspicionTimeoutWhenVotesDropBelowTheQuorum() {
         String broken = votes("x", 0, 8) + "time 200\nwithdraw xo0 x\ntime 210\nvote xo0 x\n";
         prints(broken + "time 959");
         prints(broken + "time 960", "verdict x");
     }
 
     @Test
-    void aRepeatedVoteCountsOnce() {
+    void cutCommandCountsARepeatedVoteOfOneObserverOnlyOnce() {
         prints(votes("x", 0, 7) + votes("x", 0, 7) + "time 1000");
     }
 
     @Test
-    void nothingHappensAfterTheLastLine() {
+    void cutCommandDoesNotAdvanceTimeBeyondTheLastInputLine() {
         prints(votes("x", 0, 10));
     }
 
     @Test
-    void verdictsOfHalfASecondAreReportedTogether() {
+    void cutCommandPrintsVerdictsLessThanHalfASecondApartOnOneLine() {
         prints(votes("x", 0, 8) + "time 499\n" + votes("y", 0, 8) + "time 1248");
         prints(votes("x", 0, 8) + "time 499\n" + votes("y", 0, 8) + "time 1249", "verdict x,y");
         prints(votes("x", 0, 8) + "time 501\n" + votes("y", 0, 8) + "time 1251", "verdict x", "verdict y");
     }
 
     @Test
-    void theReportWaitsASecondAndAHalfAndNoLonger() {
+    void cutCommandDelaysABatchOfVerdictsByAtMostOneAndAHalfSeconds() {
         String rows = votes("x", 0, 8) + "time 450\n" + votes("y", 0, 8) + "time 900\n" + votes("z", 0, 8)
                 + "time 1350\n" + observers("w") + votes("w", 0, 8);
         prints(rows + "time 1749");
@@ -94,21 +94,21 @@ class CutCommandTest {
     }
 
     @Test
-    void twoOrMoreVotesWithoutAVouchConvictAfterTheUnstableTimeout() {
+    void cutCommandTurnsLowThresholdVotesIntoAVerdictAfterTheUnstableTimeout() {
         prints(votes("x", 0, 2) + "time 1999");
         prints(votes("x", 0, 2) + "time 2000", "verdict x");
         prints(votes("x", 0, 1) + "time 9999");
     }
 
     @Test
-    void votesAndAVouchMakeALinkAndNoVerdictHoweverManyTheyAre() {
+    void cutCommandReportsABadLinkInsteadOfAVerdictWhenAnObserverVouches() {
         prints("vouch xo9 x\n" + votes("x", 0, 1) + "time 900");
         prints("vouch xo9 x\n" + votes("x", 0, 2) + "time 900", "link x xo0,xo1");
         prints(votes("x", 0, 9) + "vouch xo9 x\ntime 900", "link x " + names("x", 9));
     }
 
     @Test
-    void aVouchLastsASecond() {
+    void cutCommandLetsAVouchBlockAVerdictForOneSecondUnlessItIsRenewed() {
         prints(votes("x", 0, 8) + "vouch xo9 x\ntime 1749", "link x " + names("x", 8));
         prints(votes("x", 0, 8) + "vouch xo9 x\ntime 1750", "link x " + names("x", 8), "verdict x");
         String renewed = votes("x", 0, 2) + "vouch xo9 x\ntime 800\nvouch xo9 x\ntime 3799\n";
@@ -117,13 +117,13 @@ class CutCommandTest {
     }
 
     @Test
-    void theNewestWordOfAnObserverCounts() {
+    void cutCommandCountsOnlyTheLatestVoteOrVouchOfEachObserver() {
         prints(votes("x", 0, 8) + "vouch xo7 x\ntime 500", "link x " + names("x", 7));
         prints("vouch xo0 x\n" + votes("x", 0, 8) + "time 750", "verdict x");
     }
 
     @Test
-    void aLinkIsNamedAgainWhenThoseWhoCannotSeeChange() {
+    void cutCommandReportsABadLinkAgainWhenTheSetOfVotersChanges() {
         prints(
                 votes("x", 0, 2) + "vouch xo9 x\n" + votes("x", 2, 3) + "withdraw xo0 x\n",
                 "link x xo0,xo1",
@@ -133,7 +133,7 @@ class CutCommandTest {
 
     /** y and z died and cannot vote about x: six explicit votes are enough, and five are not. */
     @Test
-    void convictedObserversCountBesideExplicitVotes() {
+    void cutCommandCountsFailedObserversAsImplicitVotesBesideExplicitOnes() {
         String watched = "observers x y,z," + names("x", 8) + "\n" + observers("y") + observers("z");
         String dead = votes("y", 0, 8) + votes("z", 0, 8) + "time 800\n";
         assertThat(run(watched + dead + votes("x", 0, 5) + "time 1550").out()).isEqualTo("verdict y,z\n");
@@ -141,14 +141,14 @@ class CutCommandTest {
     }
 
     @Test
-    void convictedObserversAloneConvictNobody() {
+    void cutCommandGivesNoVerdictFromFailedObserversWithoutAnExplicitVote() {
         String watched = "observers x y,z\n" + observers("y") + observers("z");
         String dead = votes("y", 0, 8) + votes("z", 0, 8);
         assertThat(run(watched + dead + "time 5000").out()).isEqualTo("verdict y,z\n");
     }
 
     @Test
-    void theVouchOfAConvictedObserverIsVoid() {
+    void cutCommandIgnoresTheVouchOfAnObserverThatWasDeclaredFailed() {
         String watched = "observers x y," + names("x", 9) + "\n" + observers("y");
         assertThat(run(watched + votes("y", 0, 8) + "time 300\nvouch y x\n" + votes("x", 0, 8) + "time 1050")
                         .out())
@@ -156,14 +156,14 @@ class CutCommandTest {
     }
 
     @Test
-    void whoDoesNotObserveTheSubjectDoesNotCount() {
+    void cutCommandIgnoresVotesAndVouchesFromNonObserversOfTheSubject() {
         prints(votes("x", 0, 7) + "vote yo0 x\nvote y x\ntime 1499");
         prints(votes("x", 0, 8) + "vouch yo0 x\ntime 750", "verdict x");
     }
 
     /** The protocol's quorum applies: four of five observers quickly, two of five eventually, or a sole observer. */
     @Test
-    void withoutMarksTheNumberOfObserversDecides() {
+    void cutCommandDerivesTheQuorumFromTheObserverCountWhenNoThresholdsAreGiven() {
         String five = "observers x a,b,c,d,e\nvote a x\nvote b x\nvote c x\n";
         assertThat(CommandRun.of(five + "time 300\nvote d x\ntime 1050", "cut").out())
                 .isEqualTo("verdict x\n");
@@ -175,7 +175,7 @@ class CutCommandTest {
     }
 
     @Test
-    void emptyLinesAndRemarksArePassedOver() {
+    void cutCommandSkipsBlankLinesAndComments() {
         prints("\n  # eight of ten\n" + votes("x", 0, 8) + "\ntime 750", "verdict x");
     }
 
@@ -193,7 +193,7 @@ class CutCommandTest {
             time -1             | not '-1'
             time 4000000000001  | not '4000000000001'
             """)
-    void aBadLineIsNamed(String line, String message) {
+    void cutCommandRejectsAMalformedInputLineWithItsLineNumberAndExitCodeTwo(String line, String message) {
         CommandRun run = run(GROUP + line + "\n");
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.out()).isEmpty();
@@ -202,7 +202,7 @@ class CutCommandTest {
     }
 
     @Test
-    void timeDoesNotFall() {
+    void cutCommandRejectsATimeThatGoesBackwards() {
         CommandRun run = run(GROUP + "time 5\ntime 5\ntime 4\n");
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
@@ -212,7 +212,7 @@ class CutCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--high 8", "--low 2", "--high 1 --low 2", "--high 1 --low 0", "--high many --low 2"})
-    void badMarksAreRefused(String marks) {
+    void cutCommandRejectsIncompleteOrInvalidHighAndLowThresholds(String marks) {
         CommandRun run = CommandRun.of("", ("cut " + marks).split(" ", -1));
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err().lines()).hasSize(1);

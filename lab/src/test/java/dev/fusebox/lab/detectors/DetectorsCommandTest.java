@@ -14,7 +14,7 @@ class DetectorsCommandTest {
     private final CommandRun json = CommandRun.of("", "detectors", "--json");
 
     @Test
-    void jsonNamesEveryDetector() throws Exception {
+    void detectorsCommandListsAllSixDetectorsInItsJsonOutput() throws Exception {
         assertThat(new ObjectMapper().readTree(json.out()).findValuesAsText("name"))
                 .containsExactly(
                         "Ping", "HeartbeatDeadline", "PhiAccrual", "ChenEstimate", "HeartbeatPath", "GossipCounter");
@@ -22,7 +22,7 @@ class DetectorsCommandTest {
     }
 
     @Test
-    void eachParameterHasKeyDefaultRangeAndUnit() throws Exception {
+    void detectorsCommandGivesEachParameterAKeyDefaultRangeAndUnitInJson() throws Exception {
         for (JsonNode detector : new ObjectMapper().readTree(json.out())) {
             assertThat(detector.path("source").asText()).isNotBlank();
             assertThat(detector.path("parameters")).isNotEmpty();
@@ -39,7 +39,7 @@ class DetectorsCommandTest {
     }
 
     @Test
-    void thePhiDetectorsDefaultsAreThoseOfTheProtocol() throws Exception {
+    void detectorsCommandReportsTheProtocolDefaultsForPhiAccrual() throws Exception {
         JsonNode phi = new ObjectMapper().readTree(json.out()).path(2).path("parameters");
         Map<String, String> expected = Map.of(
                 "threshold", "8",
@@ -58,7 +58,8 @@ class DetectorsCommandTest {
 
     @ParameterizedTest
     @CsvSource({"Ping, ping", "HeartbeatDeadline, deadline", "PhiAccrual, phi", "ChenEstimate, chen"})
-    void everyRangeIsTheOneThatReplayEnforces(String name, String replayed) throws Exception {
+    void replayCommandEnforcesTheParameterRangesThatTheDetectorsCommandLists(String name, String replayed)
+            throws Exception {
         for (JsonNode detector : new ObjectMapper().readTree(json.out())) {
             if (detector.path("name").asText().equals(name)) {
                 detector.path("parameters").forEach(p -> enforced(replayed, p));
@@ -89,7 +90,7 @@ class DetectorsCommandTest {
     }
 
     @Test
-    void forPeopleEachParameterIsALine() {
+    void detectorsCommandPrintsParametersWithDefaultAndRangeAsPlainText() {
         CommandRun text = CommandRun.of("", "detectors");
         assertThat(text.out())
                 .contains(

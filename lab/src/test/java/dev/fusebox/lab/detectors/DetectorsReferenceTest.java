@@ -24,7 +24,7 @@ class DetectorsReferenceTest {
             Map.of("firstIntervalMillis", "follows `intervalMillis`", "minStdDevMillis", "a fifth of the interval");
 
     @TestFactory
-    Stream<DynamicTest> everyParameterHasItsRow() throws IOException {
+    Stream<DynamicTest> detectorsPageDocumentsEveryParameterWithTheDefaultAndRangeOfTheCode() throws IOException {
         Map<String, List<String>> rows = rowsByDetector();
         return DetectorCatalogue.all().stream().flatMap(d -> d.parameters().stream()
                 .filter(p -> !p.key().equals("intervalMillis"))
@@ -34,7 +34,7 @@ class DetectorsReferenceTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> everyDetectorSaysWhomItFollows() throws IOException {
+    Stream<DynamicTest> detectorsPageHasATableRowForEveryDetector() throws IOException {
         String page = Files.readString(PAGE);
         return DetectorCatalogue.all().stream()
                 .map(DetectorDescription::name)

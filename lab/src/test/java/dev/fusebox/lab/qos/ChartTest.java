@@ -20,21 +20,21 @@ class ChartTest {
     }
 
     @Test
-    void isWellFormedWhateverItIsCalled() throws Exception {
+    void svgChartIsWellFormedXmlWhenItsLabelsContainSpecialCharacters() throws Exception {
         Chart chart = chart(new Point(10, 1, true, "\"tip\" & <tip>"), new Point(100, 0, false, ""));
         wellFormed(chart.svg());
         wellFormed(chart.file());
     }
 
     @Test
-    void labelsAndUnitsAreOnIt() {
+    void svgChartShowsItsTitleAxisLabelsTicksAndLegend() {
         assertThat(chart(new Point(10, 1, true, "t"), new Point(100, 20, false, "u"))
                         .file())
                 .contains("A &amp; B", "x, ms", "y per hour", "none", ">10<", ">100<", ">1<", ">20<", "&lt;one&gt;");
     }
 
     @Test
-    void pointsWithoutAValueLieInTheLaneAndNotOnTheCurve() {
+    void svgChartDrawsZeroAndNaNPointsButLeavesThemOffTheCurve() {
         String svg = chart(
                         new Point(10, 5, false, "t"),
                         new Point(20, 0, false, "u"),
@@ -47,7 +47,7 @@ class ChartTest {
     }
 
     @Test
-    void nothingAtAllCanBeDrawn() throws Exception {
+    void svgChartIsWellFormedWhenItHasNoPlottablePoints() throws Exception {
         wellFormed(chart().svg());
         wellFormed(chart(new Point(10, 0, false, "t")).svg());
     }

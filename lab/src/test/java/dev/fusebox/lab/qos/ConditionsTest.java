@@ -23,7 +23,7 @@ class ConditionsTest {
 
     @ParameterizedTest
     @EnumSource(ExperimentConditions.class)
-    void theSameSeedGivesTheSameArrivalsInOrder(ExperimentConditions conditions) {
+    void simulatedHeartbeatArrivalsAreSortedByTimeAndRepeatableForASeed(ExperimentConditions conditions) {
         HeartbeatArrivals arrivals = hour(conditions);
         assertThat(hour(conditions)).isEqualTo(arrivals);
         for (int i = 1; i < arrivals.beats().size(); i++) {
@@ -42,7 +42,8 @@ class ConditionsTest {
         "THROTTLED, 14000, 17500, 700, 2500",
         "OUTAGE, 17600, 17750, 60000, 60300",
     })
-    void theyAreWhatTheySay(ExperimentConditions conditions, int fewest, int most, long shortest, long longest) {
+    void eachSimulatedConditionYieldsItsExpectedHeartbeatCountAndLongestSilence(
+            ExperimentConditions conditions, int fewest, int most, long shortest, long longest) {
         HeartbeatArrivals arrivals = hour(conditions);
         long silence = 0;
         for (int i = 1; i < arrivals.beats().size(); i++) {
@@ -56,7 +57,7 @@ class ConditionsTest {
     }
 
     @Test
-    void ofAGivenTraceTheIntervalIsTheMedian() {
+    void heartbeatIntervalOfARecordedTraceIsTheMedianGapBetweenBeats() {
         String trace = "0 beat\n100 beat\n200 level\n210 beat\n5000 beat\n5100 beat\n";
         HeartbeatArrivals arrivals = HeartbeatArrivals.of("t", new TraceReader(new StringReader(trace), "t"));
         assertThat(arrivals.intervalNanos()).isEqualTo(110 * MS);
@@ -64,7 +65,7 @@ class ConditionsTest {
     }
 
     @Test
-    void aTraceOfTwoBeatsIsTooShort() {
+    void traceWithFewerThanThreeHeartbeatsIsRejected() {
         TraceReader reader = new TraceReader(new StringReader("0 beat\n1 beat\n"), "t");
         Assertions.assertThatThrownBy(() -> HeartbeatArrivals.of("t", reader))
                 .isInstanceOf(BadInput.class)

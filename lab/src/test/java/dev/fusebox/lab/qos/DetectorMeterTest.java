@@ -27,7 +27,7 @@ class DetectorMeterTest {
     }
 
     @Test
-    void aSuspicionAboutALiveSubjectIsAMistakeThatLastsToTheNextHeartbeat() {
+    void detectorMeterCountsSuspicionOfALiveSubjectAsAMistakeUntilTheNextHeartbeat() {
         QosMetrics quality = measure(List.of(), 0, 200, 1_000, 1_200, 1_900, 2_000);
         assertThat(quality.mistakes()).isEqualTo(2);
         assertThat(quality.durationMillis()).isEqualTo((300 + 200) / 2.0);
@@ -38,31 +38,31 @@ class DetectorMeterTest {
     }
 
     @Test
-    void aHeartbeatAtTheDeadlineIsInTime() {
+    void detectorMeterCountsNoMistakeForAHeartbeatExactlyAtTheDeadline() {
         assertThat(measure(List.of(), 0, 500, 1_000).mistakes()).isZero();
     }
 
     @Test
-    void detectionTimeIsFromACrashAtARandomMomentToTheSuspicion() {
+    void detectorMeterMeasuresDetectionTimeFromARandomCrashToTheSuspicion() {
         QosMetrics quality = measure(List.of(), 0, 200, 400, 600, 800, 1_000);
         assertThat(quality.detectionMeanNanos()).isEqualTo(400.0 * MS);
         assertThat(quality.detectionP99Nanos()).isBetween(470.0 * MS, 500.0 * MS);
     }
 
     @Test
-    void aCrashWhileTheSubjectIsSuspectedAlreadyIsDetectedAtOnce() {
+    void detectorMeterCountsZeroDetectionTimeForACrashDuringASuspicion() {
         assertThat(measure(List.of(), 0, 1_000).detectionMeanNanos()).isEqualTo(125.0 * MS);
     }
 
     @Test
-    void aSuspicionDuringAnOutageIsRightAndItsTimeIsNotCounted() {
+    void detectorMeterCountsARealOutageNeitherAsAMistakeNorAsUptime() {
         QosMetrics quality = measure(List.of(new TimeSpan(250 * MS, 5_000 * MS)), 0, 200, 5_100, 5_300);
         assertThat(quality.mistakes()).isZero();
         assertThat(quality.upNanos()).isEqualTo((200 + 50 + 100 + 200.0) * MS);
     }
 
     @Test
-    void anOvertakenHeartbeatChangesNothing() {
+    void detectorMeterIgnoresAHeartbeatThatArrivesOutOfOrder() {
         List<Beat> beats = List.of(
                 new Beat(1, 0, 0),
                 new Beat(3, 400 * MS, 400 * MS),

@@ -51,13 +51,13 @@ class QosCommandTest {
     }
 
     @Test
-    void saysWhereThePageIs() {
+    void qosCommandPrintsThePathOfTheGeneratedHtmlReport() {
         assertThat(run.code()).isZero();
         assertThat(run.out().strip()).isEqualTo(folder.resolve("out/index.html").toString());
     }
 
     @Test
-    void theTableHasEveryDetectorUnderAllConditionsAndTheGivenTrace() throws IOException {
+    void qosCsvHasRowsForEveryDetectorUnderEveryConditionAndTheGivenTrace() throws IOException {
         List<String[]> rows = rows("qos.csv");
         assertThat(String.join(",", rows.getFirst()))
                 .isEqualTo("level,conditions,detector,threshold,usual,detection_mean_ms,detection_p99_ms,mistakes,"
@@ -80,7 +80,7 @@ class QosCommandTest {
     }
 
     @Test
-    void aHigherThresholdIsNeverQuickerAndErrsNoLonger() throws IOException {
+    void higherThresholdOfANonAdaptiveDetectorIsNeverFasterOrLessAccurate() throws IOException {
         double detection = 0;
         double accuracy = 0;
         String curve = "";
@@ -98,7 +98,7 @@ class QosCommandTest {
     }
 
     @Test
-    void eachCurveHasOnePointAtTheUsualThreshold() throws IOException {
+    void qosCsvMarksExactlyOneDefaultThresholdPerDetectorAndCondition() throws IOException {
         Map<String, Long> usual = rows("qos.csv").stream()
                 .filter(r -> r[4].equals("yes"))
                 .collect(Collectors.groupingBy(r -> r[1] + r[2], Collectors.counting()));
@@ -107,7 +107,7 @@ class QosCommandTest {
     }
 
     @Test
-    void theSameSeedGivesTheSameTable() throws IOException {
+    void qosCommandWritesIdenticalFilesForTheSameSeed() throws IOException {
         qos(folder.resolve("again"), "--trace", folder.resolve("given.txt").toString());
         for (String file : List.of("qos.csv", "intervals.csv", "index.html")) {
             assertThat(folder.resolve("again").resolve(file))
@@ -116,7 +116,7 @@ class QosCommandTest {
     }
 
     @Test
-    void thePageNeedsNothingElseAndItsChartsAreWellFormed() throws Exception {
+    void qosHtmlReportIsSelfContainedAndItsChartsAreWellFormed() throws Exception {
         String page = Files.readString(folder.resolve("out/index.html"));
         assertThat(page).doesNotContain("http", "<script", "<link", "src=", "NaN", "Infinity");
         Matcher charts = Pattern.compile("<svg viewBox=\"0 0 480.*?</svg>", Pattern.DOTALL)
@@ -133,7 +133,7 @@ class QosCommandTest {
     }
 
     @Test
-    void badInputIsOneLineAndCodeTwo() throws IOException {
+    void qosCommandRejectsABadOrMissingTraceFileAndWritesNoOutput() throws IOException {
         Path bad = Files.writeString(folder.resolve("bad.txt"), "0 beat\n1 beet\n");
         CommandRun wrong = qos(folder.resolve("none"), "--trace", bad.toString());
         assertThat(wrong.code()).isEqualTo(2);
@@ -174,7 +174,7 @@ class QosCommandTest {
     }
 
     @Test
-    void groupsHaveTheSameColumnsAndWhatBecameOfRealFailures() throws IOException {
+    void qosCsvForGroupsHasTheUsualColumnsPlusFailuresInjectedAndFound() throws IOException {
         for (String level : List.of("verdict", "fuse")) {
             List<String> rows = groupRows(level);
             assertThat(rows.getFirst())
@@ -190,7 +190,7 @@ class QosCommandTest {
     }
 
     @Test
-    void aBadOptionIsOneLineAndCodeTwo() {
+    void qosCommandRejectsAnInvalidOptionWithOneLineAndExitCodeTwo() {
         assertRefused("--level: expected pair or verdict or fuse, not group", "--level", "group");
         assertRefused("--trace: a trace has no group; leave out --level fuse", "--level", "fuse", "--trace", "t");
         assertRefused("--detector: goes with --level verdict or fuse", "--detector", "Ping");
@@ -213,7 +213,7 @@ class QosCommandTest {
     }
 
     @Test
-    void pairsCanBeAskedForUnderSomeConditionsOnly() throws IOException {
+    void qosCommandMeasuresOnlyTheConditionsSelectedOnTheCommandLine() throws IOException {
         qos(folder.resolve("some"), "--conditions", "lossy,quiet");
         assertThat(Files.readAllLines(folder.resolve("some/qos.csv")).stream()
                         .skip(1)

@@ -30,7 +30,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void eachQuestionIsAnsweredWithTimeLevelAndVerdict() {
+    void replayCommandAnswersEachLevelQueryWithTimeLevelAndTrustOrSuspect() {
         CommandRun run =
                 replay("0 level\n100 beat\n300.5 beat\n600.50 level\n1300.5 level\n", "deadline", "timeoutMillis=1000");
         assertThat(run.out()).isEqualTo("0\t0\ttrust\n600.50\t0.3\ttrust\n1300.5\t1\tsuspect\n");
@@ -40,14 +40,14 @@ class ReplayCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"phi", "deadline", "ping", "chen"})
-    void beforeTheFirstBeatTheLevelIsZero(String detector) {
+    void replayCommandReportsSuspicionLevelZeroBeforeTheFirstHeartbeat(String detector) {
         assertThat(replay("0 level\n5000 level\n9000000 level\n", detector).out())
                 .isEqualTo("0\t0\ttrust\n5000\t0\ttrust\n9000000\t0\ttrust\n");
     }
 
     /** Uses the textbook mean and population deviation of the two initial samples and the trace's intervals. */
     @Test
-    void phiOfANormalWindowIsWhatTheFormulaSays() {
+    void replayedPhiMatchesTheNormalTailOfTheObservedHeartbeatIntervals() {
         String trace = "0 beat\n1000 beat\n1900 beat\n3100 beat\n4100 beat\n5500 level\n6100 level\n";
         double[] samples = {750, 1250, 1000, 900, 1200, 1000};
         double mean = Stream.of(750, 1250, 1000, 900, 1200, 1000)
@@ -81,7 +81,7 @@ class ReplayCommandTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1_100, 1_350, 1_600, 2_100})
-    void firstEstimateIsTheIntervalAndAQuarterOfIt(long silence) {
+    void replayedPhiStartsWithTheFirstIntervalAsMeanAndAQuarterOfItAsDeviation(long silence) {
         double z = (silence - 1_000) / 250.0;
         assertThat(levels("0 beat\n" + silence + " level\n", "phi", "firstIntervalMillis=1000")
                         .getFirst())
@@ -89,7 +89,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void logisticIsTheCubicInDeviations() {
+    void replayedPhiFollowsTheCubicLogisticFormulaWhenLogisticIsSelected() {
         double y = (1_700 - 1_000) / 250.0;
         double expected = Math.log10(1 + Math.exp(y * (1.5976 + 0.070566 * y * y)));
         assertThat(levels("0 beat\n1700 level\n", "phi", "firstIntervalMillis=1000", "distribution=logistic"))
@@ -98,20 +98,20 @@ class ReplayCommandTest {
     }
 
     @Test
-    void exponentialIsElapsedByMeanTimes4343() {
+    void replayedPhiIsProportionalToElapsedTimeWhenExponentialIsSelected() {
         assertThat(levels("0 beat\n3500 level\n", "phi", "firstIntervalMillis=1000", "distribution=exponential"))
                 .containsExactly(1.52005);
     }
 
     @Test
-    void theAcceptablePauseIsAddedToTheMean() {
+    void replayedPhiIsDelayedByTheConfiguredAcceptablePause() {
         List<Double> without = levels("0 beat\n1600 level\n", "phi", "firstIntervalMillis=1000");
         assertThat(levels("0 beat\n4600 level\n", "phi", "firstIntervalMillis=1000", "acceptablePauseMillis=3000"))
                 .isEqualTo(without);
     }
 
     @Test
-    void theFloorIsAFifthOfTheIntervalUnlessItIsSet() {
+    void replayedPhiUsesAMinimumDeviationOfAFifthOfTheIntervalUnlessOneIsSet() {
         StringBuilder regular = new StringBuilder();
         for (int i = 0; i <= 400; i++) {
             regular.append(i * 1_000L).append(" beat\n");
@@ -127,7 +127,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void theIntervalThatEndsASuspectedSilenceIsNotAdded() {
+    void replayedPhiDoesNotLearnFromASilenceThatCrossedTheThreshold() {
         String before = "0 beat\n1000 beat\n2000 beat\n";
         String after = "5500 beat\n6900 level\n";
         List<Double> calm = levels(before + "3400 level\n", "phi", "firstIntervalMillis=1000");
@@ -140,7 +140,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void duplicatesAndBurstsAfterAStallChangeNothing() {
+    void replayedPhiIgnoresDuplicateHeartbeatsAndTheBurstAfterAStall() {
         String before = "0 beat 1\n1000 beat 2\n2000 beat 3\n";
         List<Double> calm = levels(before + "3400 level\n", "phi", "firstIntervalMillis=1000");
         assertThat(levels(before + "2300 beat 3\n2600 beat 2\n3400 level\n", "phi", "firstIntervalMillis=1000"))
@@ -153,7 +153,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void shortIntervalsInAPlainTraceAreSamples() {
+    void replayedPhiLearnsFromShortIntervalsThatFollowNoStall() {
         StringBuilder fast = new StringBuilder();
         for (int i = 0; i <= 300; i++) {
             fast.append(i * 100L).append(" beat\n");
@@ -164,27 +164,27 @@ class ReplayCommandTest {
 
     @ParameterizedTest
     @CsvSource({"1400, 0", "1500, 1", "2499, 1", "2500, 2", "9500, 9"})
-    void pingCountsMissedReplies(long millis, double missed) {
+    void replayedPingDetectorReportsTheNumberOfMissedRepliesAsItsLevel(long millis, double missed) {
         assertThat(levels("0 beat\n" + millis + " level\n", "ping", "intervalMillis=1000", "timeoutMillis=500"))
                 .containsExactly(missed);
     }
 
     @Test
-    void pingIsSuspiciousAtSoManyMisses() {
+    void replayedPingDetectorSuspectsAtTheConfiguredNumberOfMissedReplies() {
         CommandRun run = replay(
                 "0 beat\n2500 level\n3500 level\n", "ping", "intervalMillis=1000", "timeoutMillis=500", "threshold=3");
         assertThat(run.out()).isEqualTo("2500\t2\ttrust\n3500\t3\tsuspect\n");
     }
 
     @Test
-    void chenExpectsByTheSendersNumbers() {
+    void replayedChenDetectorPredictsArrivalsFromTheSendersSequenceNumbers() {
         String trace = "0 beat 1\n1010 beat 2\n5020 beat 6\n6000 level\n6110 level\n6260 level\n";
         CommandRun run = replay(trace, "chen", "intervalMillis=1000", "alphaMillis=200");
         assertThat(run.out()).isEqualTo("6000\t0\ttrust\n6110\t0.5\ttrust\n6260\t1.25\tsuspect\n");
     }
 
     @Test
-    void numbersMayBeginAtZeroAndMayBeMissing() {
+    void replayGivesTheSameOutputWithZeroBasedAndWithOmittedSequenceNumbers() {
         String with = "0 beat 0\n1000 beat 1\n2000 beat 2\n3300 level\n";
         String without = "0 beat\n1000 beat\n2000 beat\n3300 level\n";
         for (String detector : List.of("phi", "deadline", "ping", "chen")) {
@@ -194,7 +194,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void noTraceGivesANumberThatIsNone() {
+    void replayOfARandomTraceKeepsEverySuspicionLevelBetweenZeroAnd300() {
         Random random = new Random(9);
         StringBuilder trace = new StringBuilder();
         long now = 0;
@@ -222,7 +222,7 @@ class ReplayCommandTest {
             ping | timeoutMillis=0      | --set timeoutMillis must be 1 to 86400000 ms, not 0
             swim | threshold=8          | --detector: expected phi or deadline or ping or chen, not 'swim'
             """)
-    void whatCannotBeSetIsOneLineAndCodeTwo(String detector, String set, String message) {
+    void replayCommandRejectsAnInvalidDetectorOrSettingWithExitCodeTwo(String detector, String set, String message) {
         CommandRun run = replay("", detector, set);
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).isEqualToIgnoringNewLines("./fusebox lab replay: " + message);
@@ -230,7 +230,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void aBadLineIsOneLineAndCodeTwo() {
+    void replayCommandStopsAtAnInvalidTraceLineWithItsNumberAndExitCodeTwo() {
         CommandRun run = replay("0 beat\n10 level\n5 beat\n", "phi");
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
@@ -240,21 +240,21 @@ class ReplayCommandTest {
     }
 
     @Test
-    void aKeyOfAnotherDetectorIsSaidToBeOfNoUse() {
+    void replayCommandWarnsAboutASettingThatTheChosenDetectorDoesNotUse() {
         CommandRun run = replay("0 beat\n", "ping", "windowSize=10");
         assertThat(run.code()).isZero();
         assertThat(run.err()).isEqualToIgnoringNewLines("ping does not use windowSize");
     }
 
     @Test
-    void theDetectorMustBeNamed() {
+    void replayCommandFailsWithExitCodeTwoWhenNoDetectorIsGiven() {
         CommandRun run = CommandRun.of("", "replay");
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err().strip()).hasLineCount(1).contains("--detector");
     }
 
     @Test
-    void helpSaysTheFormat() {
+    void replayCommandHelpDescribesTheTraceFormatAndTheSettingSyntax() {
         assertThat(CommandRun.of("", "replay", "--help").out()).contains("  MILLIS beat [SEQUENCE]", "KEY=VALUE");
     }
 }

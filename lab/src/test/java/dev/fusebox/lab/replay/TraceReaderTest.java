@@ -17,7 +17,7 @@ class TraceReaderTest {
     }
 
     @Test
-    void linesAreBeatsAndQuestionsAboutTheLevel() {
+    void traceReaderParsesBeatAndLevelLinesAndSkipsBlankLinesAndComments() {
         TraceReader reader = reader("0 beat\n\n# a remark\n 1000\tbeat  7 \r\n1000.000001 level");
         assertThat(reader.next()).contains(new TraceLine.Beat("0", 0, OptionalLong.empty()));
         assertThat(reader.next()).contains(new TraceLine.Beat("1000", 1_000_000_000L, OptionalLong.of(7)));
@@ -43,14 +43,14 @@ class TraceReaderTest {
             5 beat 1000000000000000000   | expected a sequence number of up to 18 digits, not '1000000000000000000'
             2 beat                       | expected a time of at least 3 ms, which is that before, not 2
             """)
-    void aBadLineIsNamedWithWhatWasExpected(String line, String message) {
+    void traceReaderRejectsAMalformedLineWithItsLocationAndTheExpectedFormat(String line, String message) {
         TraceReader reader = reader("3 beat\n" + line + "\n");
         reader.next();
         assertThatThrownBy(reader::next).isInstanceOf(BadInput.class).hasMessage("t.txt:2: " + message);
     }
 
     @Test
-    void aLongBadLineIsCut() {
+    void traceReaderTruncatesAVeryLongBadLineInItsErrorMessage() {
         assertThatThrownBy(reader("x".repeat(10_000))::next)
                 .isInstanceOf(BadInput.class)
                 .hasMessageContaining("xxx...'")

@@ -19,7 +19,7 @@ class RingsCommandTest {
     }
 
     @Test
-    void theKeysAreThoseOfTheContractInItsOrder() throws Exception {
+    void ringsCommandPrintsTheDocumentedJsonKeysInOrder() throws Exception {
         assertThat(counts("--members 40 --observers 5").fieldNames())
                 .toIterable()
                 .containsExactly(
@@ -40,7 +40,8 @@ class RingsCommandTest {
         "'--members 4 --observers 5', 3",
         "'--members 2 --observers 1', 1"
     })
-    void everyoneHasKObserversOnOtherNodesAndTwoSubjects(String options, int observers) throws Exception {
+    void ringsCommandShowsThatEveryMemberHasEnoughObserversAllOnOtherNodes(String options, int observers)
+            throws Exception {
         JsonNode counts = counts(options);
         assertThat(counts.get("observersMin").asInt()).isEqualTo(observers);
         assertThat(counts.get("observersMax").asInt()).isBetween(observers, observers + 2);
@@ -51,7 +52,7 @@ class RingsCommandTest {
 
     /** Five members on one node each watch four peers; a sixth member adds edges in both directions. */
     @Test
-    void onOneNodeNeighboursWatchEachOther() throws Exception {
+    void ringsCommandShowsMembersObservingEachOtherWhenAllShareOneNode() throws Exception {
         JsonNode counts = counts("--members 5 --observers 5 --nodes 1");
         assertThat(counts.get("observersMin").asInt()).isEqualTo(4);
         assertThat(counts.get("sameNode").asInt()).isEqualTo(20);
@@ -59,7 +60,7 @@ class RingsCommandTest {
     }
 
     @Test
-    void withoutJsonItIsForPeople() {
+    void ringsCommandPrintsAPlainTextSummaryWithoutTheJsonOption() {
         CommandRun run = CommandRun.of("", "rings", "--members", "3");
         assertThat(run.out().lines())
                 .containsExactly(
@@ -82,7 +83,7 @@ class RingsCommandTest {
                 "--members 9 --nodes 10",
                 "--members 9 --what"
             })
-    void badOptionsAreOneLine(String options) {
+    void ringsCommandRejectsInvalidOptionsWithOneLineAndExitCodeTwo(String options) {
         CommandRun run = CommandRun.of("", ("rings " + options).strip().split(" ", -1));
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.out()).isEmpty();
@@ -90,7 +91,7 @@ class RingsCommandTest {
     }
 
     @Test
-    void aBadRangeIsNamed() {
+    void ringsCommandNamesTheOptionAndItsRangeWhenAValueIsOutOfRange() {
         assertThat(CommandRun.of("", "rings", "--members", "9", "--observers", "17")
                         .err())
                 .isEqualTo("./fusebox lab rings: --observers must be 1 to 16, not 17" + System.lineSeparator());

@@ -27,12 +27,12 @@ class DeterminismTest {
             """;
 
     @Test
-    void one_seed_does_one_thing() {
+    void simulationGivesTheSameReportForTheSameSeed() {
         assertThat(JsonReport.line(Scenarios.run(SCENARIO, 4))).isEqualTo(JsonReport.line(Scenarios.run(SCENARIO, 4)));
     }
 
     @Test
-    void another_seed_does_another() {
+    void simulationGivesADifferentEventHashForEachSeed() {
         assertThat(List.of(1, 2, 3, 4).stream()
                         .map(seed -> Scenarios.run(SCENARIO, seed).hash())
                         .toList())
@@ -41,7 +41,7 @@ class DeterminismTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void random_scenarios_repeat(long seed) {
+    void randomScenarioAndItsSimulationAreRepeatableForTheSameSeed(long seed) {
         assertThat(RandomScenario.of(seed)).isEqualTo(RandomScenario.of(seed));
         assertThat(ScenarioRun.of(RandomScenario.of(seed), seed).hash())
                 .isEqualTo(ScenarioRun.of(RandomScenario.of(seed), seed).hash());
@@ -49,7 +49,8 @@ class DeterminismTest {
 
     /** The iteration order of the JDK's sets and maps differs between JVMs; a run must not depend on it. */
     @Test
-    void another_process_does_the_same(@TempDir Path folder) throws IOException, InterruptedException {
+    void simulationGivesTheSameReportInASeparateJvmProcess(@TempDir Path folder)
+            throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("s.yaml"), SCENARIO);
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -71,7 +72,7 @@ class DeterminismTest {
     }
 
     @Test
-    void a_fault_changes_nothing_that_was_before_it() {
+    void changingALaterFaultLeavesTheEarlierSimulationTimelineUnchanged() {
         String other = SCENARIO.replace("- {at: 20s, restart: [m3]}", "- {at: 20s, pause: [m1]}");
 
         assertThat(before20s(Scenarios.timeline(SCENARIO, 4))).isEqualTo(before20s(Scenarios.timeline(other, 4)));

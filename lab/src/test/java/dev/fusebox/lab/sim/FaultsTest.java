@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Injects each kind of fault alone, and checks its effect through the members' reactions. */
 class FaultsTest {
     @Test
-    void without_a_fault_nobody_is_told_anything() {
+    void simulationWithoutFaultsProducesNoVerdictsAndNoBurns() {
         RunReport report = run("", 30);
 
         assertThat(report.burns().told()).isZero();
@@ -23,7 +23,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_host_that_vanishes_is_noticed_by_silence() {
+    void simulatedHostCrashIsNotifiedToAllSurvivorsWithinASecond() {
         FaultReport crash = first(run("- {at: 10s, crash: [m3]}", 60));
 
         assertThat(crash.firstVerdictMillis().orElseThrow()).isBetween(400.0, 800.0);
@@ -32,7 +32,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_killed_process_is_refused_and_noticed_at_once() {
+    void simulatedProcessKillIsSuspectedAtOnceAndDeclaredWithin300Milliseconds() {
         RunReport report = run("- {at: 10s, kill: [m3]}", 60);
 
         assertThat(first(report).firstSuspicionMillis().orElseThrow()).isLessThan(10);
@@ -42,7 +42,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_restarted_member_that_lost_its_state_burns_the_epoch_and_is_in_the_next() {
+    void simulatedRestartWithoutStateBurnsTheEpochAndRemovesNoHealthyMember() {
         RunReport report = run("- {at: 10s, restart: [m3]}", 60);
 
         assertThat(first(report).notice().last().orElseThrow()).isLessThan(50);
@@ -50,7 +50,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_restarted_member_that_kept_its_state_goes_on() {
+    void simulatedRestartWithPersistedStateDoesNotBurnTheEpoch() {
         RunReport report = run("- {at: 10s, restart: [m3], keepState: true}", 60);
 
         assertThat(report.burns().told()).isZero();
@@ -58,7 +58,7 @@ class FaultsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_suspended_host_is_notified_without_the_operator(boolean clockStops) {
+    void simulatedSuspendedHostLearnsOfTheBurnOnResumingWhileTheOperatorIsDown(boolean clockStops) {
         RunReport report = run(
                 "- {at: 10s, until: 20s, suspend: [m7], clockStops: " + clockStops + "}\n- {at: 15s, operator: down}",
                 23);
@@ -69,7 +69,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_frozen_member_keeps_its_streams_and_answers_nothing() {
+    void simulatedFrozenProcessIsDeclaredFailedAfterAboutTwoSeconds() {
         RunReport report = run("- {at: 10s, until: 14s, pause: [m3]}", 60);
 
         assertThat(first(report).firstSuspicionMillis().orElseThrow())
@@ -81,7 +81,7 @@ class FaultsTest {
     }
 
     @Test
-    void members_that_blink_fast_are_suspected_and_not_convicted() {
+    void simulatedMembersThatPauseFor300MillisecondsEachSecondAreNotDeclaredFailed() {
         RunReport report =
                 run("- {at: 10s, until: 20s, blink: {members: [m3, m4], stopped: 300ms, running: 700ms}}", 60);
 
@@ -90,7 +90,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_starved_member_is_slow_at_everything() {
+    void simulatedCpuStarvationAppearsInTheTimelineAtItsStartAndEnd() {
         String timeline =
                 Scenarios.timeline(yaml("- {at: 10s, until: 11s, starve: {members: [m3], cost: 40ms}}", 12), 1);
 
@@ -103,7 +103,7 @@ class FaultsTest {
 
     /** The operator learns of the failure only when it is back, and by then the pod is ready again. */
     @Test
-    void an_operator_that_was_down_goes_by_what_pods_are_now() {
+    void operatorBackFromAnOutageKeepsAMemberThatFailedAndRecoveredMeanwhile() {
         RunReport report =
                 run("- {at: 10s, until: 20s, application: [m3]}\n- {at: 9s, until: 20s, operator: down}", 60);
 
@@ -112,7 +112,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_deaf_member_isolates_itself() {
+    void simulatedMemberThatCannotReceiveDeclaresItselfIsolated() {
         // A running operator would inform m3 of the next epoch first.
         String timeline = Scenarios.timeline(
                 yaml("- {at: 10s, until: 20s, dropIngress: [m3]}\n- {at: 9s, until: 20s, operator: down}", 15), 1);
@@ -121,21 +121,21 @@ class FaultsTest {
     }
 
     @Test
-    void a_mute_member_is_convicted_by_the_others() {
+    void simulatedMemberThatCannotSendIsDeclaredUnreachableByItsPeers() {
         String timeline = Scenarios.timeline(yaml("- {at: 10s, until: 20s, dropEgress: [m3]}", 15), 1);
 
         assertThat(timeline).containsPattern("m[^3] +MemberFailed.*subject=m3, kind=UNREACHABLE");
     }
 
     @Test
-    void losses_can_come_and_go() {
+    void simulatedBriefPeriodicPacketLossDoesNotBurnTheEpoch() {
         RunReport report = run("- {at: 10s, until: 30s, dropIngress: [m3], on: 100ms, off: 5s}", 60);
 
         assertThat(report.burns().told()).isZero();
     }
 
     @Test
-    void a_bad_link_is_named_and_convicts_nobody() {
+    void simulatedBrokenLinkIsReportedAndNeitherEndIsDeclaredFailed() {
         RunReport report = run("- {at: 10s, until: 20s, link: [m3, m5]}", 60);
 
         assertThat(report.links())
@@ -146,7 +146,7 @@ class FaultsTest {
 
     /** Helpers connect and get a reply before the round ends, even if every link is slow. */
     @Test
-    void a_bad_link_convicts_nobody_where_the_network_is_slow() {
+    void simulatedBrokenLinkDoesNotBurnTheEpochOnAHighLatencyNetwork() {
         String slow = """
                 members: 4
                 duration: 60s
@@ -158,7 +158,7 @@ class FaultsTest {
     }
 
     @Test
-    void one_direction_of_a_link_can_be_bad() {
+    void simulatedLinkFaultGivesDifferentRunsForItsTwoDirections() {
         assertThat(run("- {at: 10s, until: 20s, link: [m3, m5], direction: forward}", 30)
                         .hash())
                 .isNotEqualTo(run("- {at: 10s, until: 20s, link: [m3, m5], direction: back}", 30)
@@ -166,7 +166,7 @@ class FaultsTest {
     }
 
     @Test
-    void both_sides_of_a_partition_are_told() {
+    void bothSidesOfASimulatedPartitionAreNotifiedWithinOneAndAHalfSeconds() {
         RunReport report = run("- {at: 10s, until: 20s, partition: [[m0, m1, m2, m3, m4, m5], [m6, m7]]}", 60);
 
         assertThat(first(report).notice().missing()).isZero();
@@ -175,14 +175,14 @@ class FaultsTest {
     }
 
     @Test
-    void what_comes_too_late_is_missed() {
+    void simulatedMemberWhoseMessagesAreFiveSecondsLateIsDeclaredFailed() {
         FaultReport delay = first(run("- {at: 10s, until: 20s, delay: {members: [m3], add: 5s}}", 60));
 
         assertThat(delay.firstVerdictMillis().orElseThrow()).isBetween(400.0, 900.0);
     }
 
     @Test
-    void a_drifting_clock_disturbs_nobody() {
+    void simulatedClockDriftAndClockJumpDoNotBurnTheEpoch() {
         RunReport report = run("- {at: 10s, until: 40s, clock: {members: [m3], rate: 1.05, jump: -30s}}", 60);
 
         assertThat(report.burns().told()).isZero();
@@ -190,7 +190,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_liar_accuses_in_vain() {
+    void falseVotesOfOneLyingMemberCauseNoVerdictOnAHealthyMember() {
         String yaml = yaml("- {at: 10s, until: 12s, lie: {members: [m3], about: [m5], say: accuse}}", 20);
 
         assertThat(Scenarios.timeline(yaml, 1)).containsPattern("m[0-9] +hears from m3: m3 about m5.*Vote\\[weight=1");
@@ -198,7 +198,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_liar_vouches_with_words_that_it_cannot_prove() {
+    void falseVouchesOfOneLyingMemberDoNotPreventTheVerdictOnACrashedMember() {
         String yaml = yaml("""
                 - {at: 9s, until: 20s, lie: {members: [m3], about: [m5], say: vouch}}
                 - {at: 10s, crash: [m5]}""", 60);
@@ -209,7 +209,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_signal_burns_at_once() {
+    void simulatedFailureSignalNotifiesAllWithinFiveMillisecondsWithoutAVerdict() {
         FaultReport signal = first(run("- {at: 10s, signal: [m3]}", 60));
 
         assertThat(signal.notice().last().orElseThrow()).isLessThan(5);
@@ -217,7 +217,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_member_that_leaves_is_no_failure() {
+    void simulatedPlannedLeaveDoesNotBurnTheEpoch() {
         RunReport report = run("- {at: 10s, leave: [m3]}", 60);
 
         assertThat(report.burns().told()).isZero();
@@ -225,7 +225,7 @@ class FaultsTest {
     }
 
     @Test
-    void a_failed_application_is_out_until_it_is_ready_again() {
+    void simulatedApplicationFailureNotifiesAllAndRemovesNoHealthyMember() {
         RunReport report = run("- {at: 10s, until: 20s, application: [m3]}", 60);
 
         assertThat(report.burns().told()).isEqualTo(8);
@@ -237,7 +237,7 @@ class FaultsTest {
 
     /** One member returns while the operator finds out that another is gone. */
     @Test
-    void who_joins_a_group_that_forms_stays_in_it() {
+    void simulatedMemberThatRecoversWhileTheGroupIsReformingStaysInTheGroup() {
         RunReport report = run("- {at: 10s, until: 23s, application: [m2]}\n- {at: 11s, crash: [m3]}", 60);
 
         assertThat(report.outcome().healthyRemoved()).isEmpty();
@@ -245,7 +245,7 @@ class FaultsTest {
 
     /** All messages from m3 are late: the operator knows that m3 is in the epoch, but the peers never learn it. */
     @Test
-    void a_group_that_forms_waits_for_nobody_who_died_before_the_others_heard_it() {
+    void invariantsHoldWhenAMemberCrashesBeforePeersHearItJoinTheNewEpoch() {
         run("""
                 - {at: 9900ms, until: 12s, delay: {members: [m3], add: 3s}}
                 - {at: 10s, signal: [m0]}
@@ -253,7 +253,7 @@ class FaultsTest {
     }
 
     @Test
-    void members_that_join_are_in_the_group() {
+    void simulatedNewMembersAreAddedToTheRosterAndSeeAnIntactEpoch() {
         String timeline = Scenarios.timeline(yaml("- {at: 10s, join: [m8, m9]}", 20), 1);
 
         assertThat(timeline)
@@ -262,7 +262,7 @@ class FaultsTest {
     }
 
     @Test
-    void while_the_operator_is_down_members_are_told_and_no_epoch_follows() {
+    void crashDuringAnOperatorOutageIsNotifiedButNoNewEpochStartsUntilItEnds() {
         String yaml = yaml("- {at: 10s, until: 30s, operator: down}\n- {at: 12s, crash: [m3]}", 120);
         String timeline = Scenarios.timeline(yaml, 1);
 

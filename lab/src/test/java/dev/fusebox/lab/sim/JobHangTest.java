@@ -53,7 +53,7 @@ class JobHangTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"AllReduce", "Pipeline", "Server"})
-    void eachHungMemberIsNamedToAllAndNothingBurns(String pattern) {
+    void hungMemberOfAJobIsNamedToAllMembersWithoutABurnByDefault(String pattern) {
         for (int seed = 0; seed < 18; seed++) {
             Notices notices = run(
                     "{members: 6, duration: 30s, job: {pattern: %s, step: 50ms, pauses: [{at: 15s, members: [m%d]}]}}"
@@ -66,7 +66,7 @@ class JobHangTest {
     }
 
     @Test
-    void onlyTheFirstCheckpointIsReportedAndOnlyTheHangBurns() throws IOException {
+    void onlyTheFirstCheckpointPauseIsReportedAsAHangAndOnlyARealHangBurns() throws IOException {
         for (int seed = 0; seed < 5; seed++) {
             Notices notices = run(Files.readString(Path.of("scenarios/job-hangs.yaml")), seed);
 
@@ -76,7 +76,7 @@ class JobHangTest {
     }
 
     @Test
-    void aPauseIsRememberedInTheNextEpochButAHangIsNot() {
+    void hangDetectionLearnsAHarmlessPauseAcrossEpochsButNotAPauseThatBurnt() {
         Notices notices = run("""
                 members: 4
                 duration: 100s
@@ -88,7 +88,7 @@ class JobHangTest {
     }
 
     @Test
-    void noShorterPauseIsReportedOrBurns() {
+    void jobPauseShorterThanReportAfterSecondsIsNeitherReportedNorBurnsTheEpoch() {
         run(
                         "{members: 4, detection: {hang: {reportAfterSeconds: 30, burnAfterSeconds: 5}}, job: {pauses: [{at: 15s, members: [m1], for: 29s}]}}",
                         1)
@@ -97,7 +97,7 @@ class JobHangTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"AllReduce", "Pipeline", "Server"})
-    void slowStepsAreNoHangs(String pattern) {
+    void slowTrainingStepsAreNotReportedAsHangsButARealHangIs(String pattern) {
         run(
                         "{members: 4, duration: 20min, job: {pattern: %s, step: 10s, pauses: [{at: 15min, members: [m2]}]}}"
                                 .formatted(pattern),
@@ -106,7 +106,7 @@ class JobHangTest {
     }
 
     @Test
-    void aLargeGroupReportsThroughATree() {
+    void hungMemberInAGroupOf150IsNamedToAllWithinFiveSeconds() {
         Notices notices = run("{members: 150, duration: 22s, job: {pauses: [{at: 15s, members: [m77]}]}}", 1);
 
         notices.allAre("hang [m77]");
@@ -114,7 +114,7 @@ class JobHangTest {
     }
 
     @Test
-    void anotherMemberCoordinatesWhenTheFirstLeaves() {
+    void hangIsStillDetectedAfterTheCoordinatingMemberLeaves() {
         Notices notices =
                 run("{members: 6, faults: [{at: 15s, leave: [m0]}], job: {pauses: [{at: 20s, members: [m3]}]}}", 1);
         notices.byMember.remove(0);

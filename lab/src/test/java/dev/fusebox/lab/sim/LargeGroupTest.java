@@ -12,7 +12,7 @@ class LargeGroupTest {
      * and 112 when votes without weight were answered.
      */
     @Test
-    void two_members_that_lose_what_is_sent_to_them_and_hear_again_cost_no_storm() {
+    void intermittentInboundLossAtTwoMembersCausesNoMessageStormInALargeGroup() {
         RunReport report = Scenarios.run(of100("until: 34s, dropIngress: [m1, m2], on: 20s, off: 20s"), 1);
 
         assertThat(report.verdicts().healthyAboutHealthy()).isZero();
@@ -24,7 +24,7 @@ class LargeGroupTest {
      * each vote is flooded.
      */
     @Test
-    void two_members_that_lose_most_of_what_they_send_cost_no_storm() {
+    void heavyOutboundLossAtTwoMembersCausesNoMessageStormInALargeGroup() {
         RunReport report = Scenarios.run(of100("dropEgress: [m1, m2], probability: 0.8"), 1);
 
         assertThat(report.verdicts().healthyAboutHealthy()).isZero();
@@ -35,7 +35,7 @@ class LargeGroupTest {
      * 45 messages per member and second; it was 389 when observers found no helpers and flooded each short-lived vote.
      */
     @Test
-    void two_members_that_hear_little_of_what_is_sent_to_them_cost_no_storm() {
+    void heavyInboundLossAtTwoMembersCausesNoMessageStormInALargeGroup() {
         RunReport report = Scenarios.run(of100("dropIngress: [m1, m2], probability: 0.8"), 1);
 
         assertThat(report.verdicts().healthyAboutHealthy()).isZero();
@@ -47,7 +47,7 @@ class LargeGroupTest {
      * 32 if most of the chosen helpers are absent.
      */
     @Test
-    void one_bad_link_costs_no_storm() {
+    void oneBrokenLinkCausesNoMessageStormInALargeGroup() {
         RunReport report = Scenarios.run(of100("link: [m1, m36], direction: both, probability: 1.0"), 1);
 
         assertThat(report.verdicts().healthyAboutHealthy()).isZero();

@@ -29,7 +29,7 @@ class SimCommandTest {
     }
 
     @Test
-    void json_has_the_keys_of_the_contract() throws IOException {
+    void simCommandPrintsAJsonReportWithAllDocumentedKeys() throws IOException {
         CommandRun run = CommandRun.of("", "sim", file.toString(), "--seed", "7", "--json");
 
         assertThat(run.code()).isZero();
@@ -65,7 +65,7 @@ class SimCommandTest {
     }
 
     @Test
-    void many_seeds_are_a_line_each_and_a_summary() throws IOException {
+    void simCommandPrintsOneJsonLinePerSeedFollowedByASummary() throws IOException {
         CommandRun run = CommandRun.of("", "sim", file.toString(), "--seeds", "3..5", "--json");
 
         List<String> lines = run.out().lines().toList();
@@ -78,14 +78,14 @@ class SimCommandTest {
     }
 
     @Test
-    void people_get_some_lines() {
+    void simCommandPrintsAPlainTextReportWithoutTheJsonOption() {
         CommandRun run = CommandRun.of("", "sim", file.toString());
 
         assertThat(run.out()).contains("seed 1, hash ", "fault 0 crash m3", "invariants: all hold");
     }
 
     @Test
-    void bad_input_is_one_line_and_exit_code_2() throws IOException {
+    void simCommandRejectsAnInvalidScenarioFileWithOneLineAndExitCodeTwo() throws IOException {
         Files.writeString(file, "members: 4\nfaults:\n- {at: 10s, crush: [m3]}\n");
 
         CommandRun run = CommandRun.of("", "sim", file.toString());
@@ -97,7 +97,7 @@ class SimCommandTest {
     }
 
     @Test
-    void more_members_than_a_group_has_are_bad_input() throws IOException {
+    void simCommandRejectsAScenarioThatGrowsBeyondAThousandMembers() throws IOException {
         Files.writeString(file, "{members: 1000, duration: 1s, faults: [{at: 1ms, join: [m1000]}]}");
 
         CommandRun run = CommandRun.of("", "sim", file.toString());
@@ -109,7 +109,7 @@ class SimCommandTest {
     }
 
     @Test
-    void bad_options_are_one_line_and_exit_code_2() {
+    void simAndSwarmCommandsRejectAMissingFileAndInvalidOptions() {
         assertThat(CommandRun.of("", "sim", "missing.yaml").err()).contains("missing.yaml: no such file");
         assertThat(CommandRun.of("", "sim", file.toString(), "--seeds", "5..3").code())
                 .isEqualTo(2);

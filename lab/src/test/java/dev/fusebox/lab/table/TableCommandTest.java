@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class TableCommandTest {
     @Test
-    void rows_have_names() {
+    void tableCommandListsTheNamesOfItsRowsWithoutDuplicates() {
         CommandRun run = CommandRun.of("", "table", "--list");
 
         assertThat(run.code()).isZero();
@@ -28,7 +28,7 @@ class TableCommandTest {
     }
 
     @Test
-    void a_row_is_a_line_of_markdown_with_its_command() {
+    void tableCommandPrintsAMarkdownRowWithTheCommandThatReproducesIt() {
         CommandRun run = CommandRun.of("", "table", "kill", "--seeds", "2", "--largest", "5");
 
         List<String> lines = run.out().lines().toList();
@@ -43,7 +43,7 @@ class TableCommandTest {
     }
 
     @Test
-    void an_unknown_row_is_bad_input() {
+    void tableCommandRejectsAnUnknownRowNameAndListsTheValidOnes() {
         CommandRun run = CommandRun.of("", "table", "quell");
 
         assertThat(run.code()).isEqualTo(2);
@@ -53,7 +53,7 @@ class TableCommandTest {
     }
 
     @Test
-    void a_figure_out_of_its_bound_is_not_met() {
+    void verdictTimeStatisticOfZeroRunsIsNaNAndMeetsNoBound() {
         RunStatistics nothing = new RunStatistics(List.of());
 
         assertThat(nothing.firstVerdict(0, 0.5)).isNaN();

@@ -22,7 +22,7 @@ class NumberFormatterTest {
         "1234567, 1.23457e+06",
         "-0.5, -0.5",
     })
-    void sixSignificantDigitsAsPrintf(double value, String text) {
+    void numberFormatterPrintsSixSignificantDigitsLikePrintf(double value, String text) {
         assertThat(NumberFormatter.six(value)).isEqualTo(text);
     }
 }

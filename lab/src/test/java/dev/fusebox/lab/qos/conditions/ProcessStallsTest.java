@@ -28,7 +28,7 @@ class ProcessStallsTest {
         "THROTTLED, 5000, 9000, 1000000, 1260000, 2000",
         "OUTAGE, 0, 0, 0, 0, 0",
     })
-    void theyStandStillAsTheConditionsSay(
+    void simulatedProcessStallsHaveTheCountAndLengthExpectedForEachCondition(
             ExperimentConditions conditions, int fewest, int most, long shortest, long longest, long atMost) {
         List<TimeSpan> spans = hour(conditions);
         assertThat(spans).hasSizeBetween(fewest, most);
@@ -40,7 +40,7 @@ class ProcessStallsTest {
 
     @ParameterizedTest
     @EnumSource(ExperimentConditions.class)
-    void spansComeOneAfterTheOther(ExperimentConditions conditions) {
+    void simulatedProcessStallsAreInOrderAndDoNotOverlap(ExperimentConditions conditions) {
         List<TimeSpan> spans = hour(conditions);
         for (int i = 1; i < spans.size(); i++) {
             assertThat(spans.get(i).startNanos()).isGreaterThan(spans.get(i - 1).endNanos());
@@ -48,7 +48,7 @@ class ProcessStallsTest {
     }
 
     @Test
-    void aThrottledProcessRunsForTwoThirdsOfTheTime() {
+    void simulatedThrottledProcessIsStalledForAboutAThirdOfTheTime() {
         long still = hour(ExperimentConditions.THROTTLED).stream()
                 .mapToLong(s -> s.endNanos() - s.startNanos())
                 .sum();

@@ -16,7 +16,7 @@ class FuseMeterTest {
     private final NoticeFeeder feeder = new NoticeFeeder(calm).intact(1, 1, ALL);
 
     @Test
-    void aBurnWithoutAFailureIsOneMistakeUntilAllAreIntactAgain() {
+    void fuseMeterCountsAFalseBurnAsOneMistakeUntilAllMembersAreIntactAgain() {
         feeder.burnt(20, 1, ALL).intact(22, 2, BUT_THE_LAST).intact(23, 2, 7).ended(60);
         assertThat(calm.mistakes()).isEqualTo(1);
         assertThat(calm.mistakeNanos()).isEqualTo(3e9);
@@ -24,7 +24,7 @@ class FuseMeterTest {
     }
 
     @Test
-    void theNextEpochThatBurnsAsWellIsAnotherBurnOfTheSameTime() {
+    void fuseMeterCountsOverlappingFalseBurnsTwiceButTheirDurationOnce() {
         feeder.burnt(20, 1, ALL)
                 .intact(22, 2, BUT_THE_LAST)
                 .burnt(24, 2, ALL)
@@ -35,27 +35,27 @@ class FuseMeterTest {
     }
 
     @Test
-    void anEpochThatNobodyEverCalledIntactDoesNotBurn() {
+    void fuseMeterDoesNotCountTheBurnOfAnEpochThatWasNeverIntact() {
         feeder.burnt(20, 1, ALL).burnt(30, 2, ALL).intact(35, 3, ALL).ended(60);
         assertThat(calm.mistakes()).isEqualTo(1);
         assertThat(calm.mistakeNanos()).isEqualTo(15e9);
     }
 
     @Test
-    void aBurnThatIsNotOverCountsToTheEnd() {
+    void fuseMeterCountsAFalseBurnWithoutRecoveryUntilTheEndOfTheRun() {
         feeder.burnt(20, 1, 3).ended(60);
         assertThat(calm.mistakes()).isEqualTo(1);
         assertThat(calm.mistakeNanos()).isEqualTo(40e9);
     }
 
     @Test
-    void whatHappensWhileTheGroupFormsIsNotCounted() {
+    void fuseMeterIgnoresBurnsDuringTheWarmUpPeriod() {
         feeder.burnt(14, 1, ALL).ended(60);
         assertThat(calm.mistakes()).isZero();
     }
 
     @Test
-    void anOutageMayBurnItAndThenItMayNotAgain() {
+    void fuseMeterExcusesABurnDuringAnOutageButCountsALaterOneAsAMistake() {
         FuseMeter meter = new FuseMeter(
                 Optional.of(new InjectedFailure(7, new TimeSpan(NoticeFeeder.at(100), NoticeFeeder.at(160)))));
         NoticeFeeder outage =
@@ -70,7 +70,7 @@ class FuseMeterTest {
     }
 
     @Test
-    void aCrashIsFoundWhenTheLastSurvivorIsTold() {
+    void fuseMeterCountsACrashAsDetectedWhenTheLastSurvivorIsNotified() {
         FuseMeter meter = new FuseMeter(Optional.of(InjectedFailure.crash(7, NoticeFeeder.at(30))));
         NoticeFeeder crash =
                 new NoticeFeeder(meter).intact(1, 1, ALL).failureApplies(30, 7).burnt(31, 1, 0, 1, 2, 3, 4, 5);
@@ -83,7 +83,7 @@ class FuseMeterTest {
     }
 
     @Test
-    void whoIsNeverToldCountsToTheEnd() {
+    void fuseMeterMeasuresDetectionToTheEndOfTheRunIfASurvivorIsNeverNotified() {
         FuseMeter meter = new FuseMeter(Optional.of(InjectedFailure.crash(7, NoticeFeeder.at(30))));
         new NoticeFeeder(meter)
                 .intact(1, 1, ALL)
@@ -97,7 +97,7 @@ class FuseMeterTest {
     }
 
     @Test
-    void aCrashThatMeetsABurntGroupHasNothingToBeFound() {
+    void fuseMeterRecordsNoDetectionTimeForACrashInAnAlreadyBurntGroup() {
         FuseMeter meter = new FuseMeter(Optional.of(InjectedFailure.crash(7, NoticeFeeder.at(30))));
         new NoticeFeeder(meter)
                 .intact(1, 1, ALL)

@@ -30,7 +30,7 @@ class GroupRunTest {
 
     @ParameterizedTest
     @EnumSource(ExperimentConditions.class)
-    void aCrashIsFoundAtBothLevelsUnderAllConditions(ExperimentConditions conditions) {
+    void simulatedCrashIsDetectedByVerdictAndByBurnUnderEveryCondition(ExperimentConditions conditions) {
         for (GroupLevel level : GroupLevel.values()) {
             GroupRun groupRun = crash(conditions, level.fate());
             LevelMeter meter = level.meter(groupRun.cause());
@@ -40,7 +40,7 @@ class GroupRunTest {
     }
 
     @Test
-    void aQuietGroupErrsAtNeitherLevel() {
+    void simulatedGroupUnderQuietConditionsHasNoFalseVerdictsOrBurns() {
         for (GroupLevel level : GroupLevel.values()) {
             GroupRun groupRun =
                     GroupRun.calm(ExperimentConditions.QUIET, DEFAULTS, level.fate(), NoticeFeeder.at(120), 1);
@@ -52,7 +52,7 @@ class GroupRunTest {
     }
 
     @Test
-    void theOutageIsFoundAndIsNoMistake() {
+    void simulatedOutageIsDetectedByAllMembersAndNotCountedAsAMistake() {
         for (GroupLevel level : GroupLevel.values()) {
             GroupRun groupRun =
                     GroupRun.calm(ExperimentConditions.OUTAGE, DEFAULTS, level.fate(), NoticeFeeder.at(240), 1);
@@ -64,7 +64,7 @@ class GroupRunTest {
     }
 
     @Test
-    void oneSeedIsOneResult() {
+    void groupExperimentGivesTheSameFiguresForOneSeedAndOthersForAnother() {
         assertThat(gossip(1)).isEqualTo(gossip(1)).isNotEqualTo(gossip(2));
     }
 
@@ -81,7 +81,7 @@ class GroupRunTest {
     }
 
     @Test
-    void everyDetectorOfAGroupIsSweptAndOnePointOfEachIsTheDefault() {
+    void parameterSweepCoversEveryDetectorAndMarksOneDefaultSettingForEach() {
         List<String> labels = new ArrayList<>();
         int usual = 0;
         for (GroupSweep sweep : GroupSweep.of(List.of(DetectorKind.values()))) {

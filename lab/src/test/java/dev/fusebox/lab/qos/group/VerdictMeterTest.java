@@ -15,7 +15,7 @@ class VerdictMeterTest {
     private final NoticeFeeder feeder = new NoticeFeeder(calm);
 
     @Test
-    void aVerdictAboutAHealthyMemberIsAMistakeUntilItRecovers() {
+    void verdictMeterCountsAVerdictOnAHealthyMemberAsAMistakeUntilItRecovers() {
         feeder.failed(20, 1, 2).recovered(50, 1, 2).ended(60);
         assertThat(calm.mistakes()).isEqualTo(1);
         assertThat(calm.mistakeNanos()).isEqualTo(30e9);
@@ -23,7 +23,7 @@ class VerdictMeterTest {
     }
 
     @Test
-    void saidAgainItIsTheSameAndAfterARecoveryAnother() {
+    void verdictMeterCountsARepeatedFalseVerdictAgainOnlyAfterARecovery() {
         feeder.failed(20, 1, 2)
                 .failed(21, 1, 2)
                 .recovered(50, 1, 2)
@@ -34,13 +34,13 @@ class VerdictMeterTest {
     }
 
     @Test
-    void eachObserverErrsForItself() {
+    void verdictMeterCountsOneMistakePerPairOfObserverAndSubject() {
         feeder.failed(20, 1, 2).failed(20, 3, 2).failed(20, 1, 3).ended(60);
         assertThat(calm.mistakes()).isEqualTo(3);
     }
 
     @Test
-    void leavingIsNoFailureNorIsWhatAMemberSaysOfItself() {
+    void verdictMeterDoesNotCountLeavesOrSelfIsolationAsMistakes() {
         feeder.failed(20, 1, 2, VerdictKind.LEFT)
                 .failed(20, 4, 4, VerdictKind.ISOLATED)
                 .ended(60);
@@ -48,14 +48,14 @@ class VerdictMeterTest {
     }
 
     @Test
-    void whatHappensWhileTheGroupFormsIsNotCounted() {
+    void verdictMeterIgnoresFalseVerdictsThatBeginDuringTheWarmUpPeriod() {
         feeder.failed(14, 1, 2).failed(20, 1, 2).ended(60);
         assertThat(calm.mistakes()).isZero();
         assertThat(calm.mistakeNanos()).isZero();
     }
 
     @Test
-    void anOutageIsNoMistakeNorItsAftermathNorWhatTheOneThatSleptSays() {
+    void verdictMeterExcusesVerdictsOnOrByAMemberDuringAndJustAfterItsOutage() {
         VerdictMeter meter = new VerdictMeter(
                 Optional.of(new InjectedFailure(0, new TimeSpan(NoticeFeeder.at(100), NoticeFeeder.at(160)))));
         NoticeFeeder outage =
@@ -70,7 +70,7 @@ class VerdictMeterTest {
     }
 
     @Test
-    void aCrashIsFoundWhenEverySurvivorHasAVerdict() {
+    void verdictMeterCountsACrashAsDetectedWhenEverySurvivorHasAVerdict() {
         VerdictMeter meter = new VerdictMeter(Optional.of(InjectedFailure.crash(7, NoticeFeeder.at(30))));
         NoticeFeeder crash = new NoticeFeeder(meter).failureApplies(30, 7);
         for (int survivor = 0; survivor < 6; survivor++) {
@@ -86,7 +86,7 @@ class VerdictMeterTest {
     }
 
     @Test
-    void whoHadCalledItFailedBeforeTheCrashFoundItAtOnceAndWhoNeverDoesCountsToTheEnd() {
+    void verdictMeterTimesAPrematureVerdictAsZeroAndAMissingOneToTheEndOfTheRun() {
         VerdictMeter meter = new VerdictMeter(Optional.of(InjectedFailure.crash(7, NoticeFeeder.at(30))));
         new NoticeFeeder(meter)
                 .failed(25, 0, 7)

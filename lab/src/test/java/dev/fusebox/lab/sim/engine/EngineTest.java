@@ -14,7 +14,7 @@ class EngineTest {
     }
 
     @Test
-    void events_come_by_time_and_at_one_time_in_the_order_of_their_scheduling() {
+    void eventQueueReturnsEventsByTimeAndBreaksTiesByInsertionOrder() {
         EventQueue<Kind> queue = new EventQueue<>(Kind.class);
         RandomStream random = new RandomStream(1, 2, RandomPurpose.FAULT);
         record Planned(long at, int number) {}
@@ -36,7 +36,7 @@ class EngineTest {
     }
 
     @Test
-    void an_event_tells_all_it_was_given_and_nothing_comes_before_now_or_after_the_end() {
+    void eventQueueKeepsEventFieldsHonoursTheTimeLimitAndNeverGoesBackInTime() {
         EventQueue<Kind> queue = new EventQueue<>(Kind.class);
         queue.add(50, Kind.B, 1, 2, 3, "x");
         assertThat(queue.next(49)).isFalse();
@@ -53,7 +53,7 @@ class EngineTest {
     }
 
     @Test
-    void one_more_draw_in_one_stream_shifts_no_other() {
+    void drawingFromOneRandomStreamDoesNotAffectAnotherStream() {
         RandomStream disturbed = new RandomStream(7, 1, RandomPurpose.MEMBER);
         RandomStream one = new RandomStream(7, 2, RandomPurpose.MEMBER);
         disturbed.nextLong();
@@ -67,7 +67,7 @@ class EngineTest {
     }
 
     @Test
-    void seeds_entities_and_purposes_have_streams_of_their_own() {
+    void randomStreamsDifferBySeedEntityAndPurpose() {
         assertThat(List.of(
                         new RandomStream(7, 1, RandomPurpose.MEMBER).nextLong(),
                         new RandomStream(8, 1, RandomPurpose.MEMBER).nextLong(),
@@ -79,7 +79,7 @@ class EngineTest {
     }
 
     @Test
-    void what_cannot_happen_and_what_must_draw_nothing() {
+    void probabilityOfZeroOrOneConsumesNoNumberFromTheRandomStream() {
         RandomStream stream = new RandomStream(7, 1, RandomPurpose.LOSS);
         assertThat(stream.happens(0)).isFalse();
         assertThat(stream.happens(1)).isTrue();
@@ -87,7 +87,7 @@ class EngineTest {
     }
 
     @Test
-    void a_clock_runs_at_its_rate_from_where_it_started() {
+    void simulatedLocalClockAdvancesFromItsOffsetAtTheConfiguredRate() {
         LocalClock clock = new LocalClock(1_000);
         assertThat(clock.local(500)).isEqualTo(1_500);
         clock.runAt(1.05, 1_000);
@@ -99,7 +99,7 @@ class EngineTest {
     }
 
     @Test
-    void a_hash_depends_on_every_word_and_on_their_order() {
+    void eventHashDependsOnEveryValueAndOnTheirOrder() {
         assertThat(List.of(hash(1, 2), hash(2, 1), hash(1, 3), hash(1), hash(1, 2, 0)))
                 .doesNotHaveDuplicates();
         assertThat(hash(1, 2)).isEqualTo(hash(1, 2)).hasSize(16);

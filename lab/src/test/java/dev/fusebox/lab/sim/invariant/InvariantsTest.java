@@ -40,14 +40,14 @@ class InvariantsTest {
     private final long b = bounds.promiseNanos();
 
     @BeforeEach
-    void everyone_runs() {
+    void markAllMembersRunning() {
         for (int i = 0; i < MEMBERS; i++) {
             truth.became(i, Process.RUNNING, 0);
         }
     }
 
     @Test
-    void promise_holds_when_all_are_told_within_the_bound() {
+    void notificationGuaranteeHoldsWhenAllMembersAreNotifiedInTime() {
         NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         for (int i = 0; i < MEMBERS; i++) {
             promise.onNotice(20 * SECOND + i, i, FIRST, burnt(1));
@@ -59,7 +59,7 @@ class InvariantsTest {
     }
 
     @Test
-    void promise_breaks_when_a_live_member_is_never_told() {
+    void notificationGuaranteeIsViolatedWhenALiveMemberIsNeverNotified() {
         NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         for (int i = 1; i < MEMBERS; i++) {
             promise.onNotice(20 * SECOND, i, FIRST, burnt(1));
@@ -70,7 +70,7 @@ class InvariantsTest {
     }
 
     @Test
-    void promise_breaks_when_a_member_is_told_too_late() {
+    void notificationGuaranteeIsViolatedWhenAMemberIsNotifiedTooLate() {
         NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         promise.onNotice(20 * SECOND, 1, FIRST, burnt(1));
         promise.onNotice(20 * SECOND + b + 1, 0, FIRST, burnt(1));
@@ -79,7 +79,7 @@ class InvariantsTest {
     }
 
     @Test
-    void promise_excuses_the_dead_and_those_that_end_before_the_bound() {
+    void notificationGuaranteeDoesNotRequireADeadMemberToBeNotified() {
         NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         promise.stopped(19 * SECOND, 0);
         truth.became(0, Process.DEAD, 19 * SECOND);
@@ -91,7 +91,7 @@ class InvariantsTest {
     }
 
     @Test
-    void promise_counts_for_the_frozen_from_when_they_go_on() {
+    void notificationDeadlineOfAFrozenMemberStartsWhenItResumes() {
         NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         for (int i = 1; i < MEMBERS; i++) {
             promise.onNotice(20 * SECOND, i, FIRST, burnt(1));
@@ -104,7 +104,7 @@ class InvariantsTest {
     }
 
     @Test
-    void promise_counts_for_the_starved_when_that_came_by_which_they_are_told() {
+    void notificationDeadlineOfACpuStarvedMemberAppliesToTheMessagesArrivalTime() {
         NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         for (int i = 2; i < MEMBERS; i++) {
             promise.onNotice(20 * SECOND, i, FIRST, burnt(1));
@@ -120,7 +120,7 @@ class InvariantsTest {
     }
 
     @Test
-    void promise_gives_a_fuse_that_forms_the_time_to_form_and_a_joiner_nothing() {
+    void notificationDeadlineIsExtendedInAFormingEpochAndWaivedForLateJoiners() {
         NotificationGuarantee promise = new NotificationGuarantee(truth, bounds);
         Roster founders = roster(1);
         promise.rosterMade(
@@ -141,7 +141,7 @@ class InvariantsTest {
     }
 
     @Test
-    void promise_excuses_whom_a_fault_kept_from_all_who_knew_until_they_ended() {
+    void notificationGuaranteeExcusesFaultyMembersWhenTheOnlyInformedMemberIsGone() {
         NotificationGuarantee promise = acknowledged(new NotificationGuarantee(truth, bounds));
         truth.beginFault(0, 19 * SECOND);
         truth.beginFault(1, 19 * SECOND);
@@ -154,7 +154,7 @@ class InvariantsTest {
     }
 
     @Test
-    void promise_holds_in_trouble_for_a_fuse_that_was_intact_and_not_for_one_that_forms() {
+    void notificationGuaranteeCoversAFaultyMemberOnlyIfItsEpochWasIntact() {
         NotificationGuarantee promise = new NotificationGuarantee(truth, bounds);
         promise.rosterMade(0, roster(1));
         for (int i = 0; i < 2; i++) {
@@ -170,7 +170,7 @@ class InvariantsTest {
     }
 
     @Test
-    void told_once_breaks_when_an_application_is_told_twice_in_one_lineage() {
+    void notifiedOnceInvariantIsViolatedByARepeatedBurnAfterARestartWithState() {
         NotifiedOnce once = new NotifiedOnce();
         once.started(0, 0, FIRST);
         once.onNotice(1, 0, FIRST, burnt(1));
@@ -183,7 +183,7 @@ class InvariantsTest {
     }
 
     @Test
-    void told_once_lets_a_member_that_lost_its_state_hear_it_again() {
+    void notifiedOnceInvariantAllowsARepeatedBurnAfterAMemberLostItsState() {
         NotifiedOnce once = new NotifiedOnce();
         once.started(0, 0, FIRST);
         once.onNotice(1, 0, FIRST, burnt(1));
@@ -193,7 +193,7 @@ class InvariantsTest {
     }
 
     @Test
-    void a_burn_is_final_in_notices() {
+    void burnIsFinalInvariantIsViolatedByAnIntactNoticeAfterTheBurn() {
         BurnIsFinal invariant = new BurnIsFinal();
         invariant.started(0, 0, FIRST);
         invariant.onNotice(1, 0, FIRST, new Notice.FuseIntact(epoch(1), 1));
@@ -205,7 +205,7 @@ class InvariantsTest {
     }
 
     @Test
-    void a_burn_is_final_in_views_after_a_restart_as_well() {
+    void burnIsFinalInvariantIsViolatedByAnIntactViewAfterARestart() {
         BurnIsFinal invariant = new BurnIsFinal();
         invariant.started(0, 0, FIRST);
         invariant.onNotice(2, 0, FIRST, burnt(1));
@@ -217,7 +217,7 @@ class InvariantsTest {
     }
 
     @Test
-    void a_burn_needs_a_cause() {
+    void burnCauseInvariantIsViolatedByABurnWithoutARecentFault() {
         NoBurnWithoutCause invariant = new NoBurnWithoutCause(truth, bounds);
         invariant.rosterMade(0, roster(1));
         truth.causeBegins(9 * SECOND);
@@ -232,7 +232,7 @@ class InvariantsTest {
     }
 
     @Test
-    void a_dead_member_in_the_roster_is_a_cause() {
+    void burnCauseInvariantAcceptsAFaultyMemberInTheRosterAsACause() {
         NoBurnWithoutCause invariant = new NoBurnWithoutCause(truth, bounds);
         invariant.rosterMade(50 * SECOND, roster(3));
         truth.beginFault(5, SECOND);
@@ -241,7 +241,7 @@ class InvariantsTest {
     }
 
     @Test
-    void accuracy_breaks_when_the_healthy_convict_the_healthy() {
+    void accuracyInvariantIsViolatedWhenAHealthyMemberDeclaresAHealthyOneFailed() {
         AccuracyInvariant invariant = new AccuracyInvariant(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         truth.beginFault(5, 9 * SECOND);
@@ -253,7 +253,7 @@ class InvariantsTest {
     }
 
     @Test
-    void accuracy_excuses_verdicts_that_a_faulty_quorum_of_observers_may_have_caused() {
+    void accuracyInvariantExcusesAFalseVerdictWhenAQuorumOfObserversIsFaulty() {
         AccuracyInvariant invariant = new AccuracyInvariant(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         // K' = 5 observers, H = 4.
@@ -269,7 +269,7 @@ class InvariantsTest {
     }
 
     @Test
-    void accuracy_remembers_a_trouble_for_the_bound_and_no_longer() {
+    void accuracyInvariantExcusesAVerdictOnlyForALimitedTimeAfterTheFaultEnds() {
         AccuracyInvariant invariant = new AccuracyInvariant(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         truth.beginFault(2, 9 * SECOND);
@@ -281,7 +281,7 @@ class InvariantsTest {
     }
 
     @Test
-    void accuracy_lets_members_of_a_burnt_epoch_miss_those_that_moved_on() {
+    void accuracyInvariantExcusesAVerdictOnAMemberThatMovedToALaterEpoch() {
         AccuracyInvariant invariant = new AccuracyInvariant(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         invariant.onNotice(9 * SECOND, 2, FIRST, new Notice.RosterAcknowledged(epoch(2), 1));
@@ -290,7 +290,7 @@ class InvariantsTest {
     }
 
     @Test
-    void accuracy_lets_members_miss_one_that_forgot_the_epoch_with_its_disk() {
+    void accuracyInvariantExcusesAVerdictOnAMemberThatLostItsStateUntilItRejoins() {
         AccuracyInvariant invariant = new AccuracyInvariant(truth, bounds, false);
         invariant.rosterMade(0, roster(1));
         invariant.started(0, 2, FIRST);
@@ -303,7 +303,7 @@ class InvariantsTest {
     }
 
     @Test
-    void accuracy_counts_an_observer_behind_a_bad_link_to_the_subject_as_faulty() {
+    void accuracyInvariantCountsAnObserverWithABadLinkToTheSubjectAsFaulty() {
         // K' = 5 observers, H = 4.
         List.of(1, 3, 4).forEach(m -> truth.beginFault(m, 9 * SECOND));
         truth.linkBad(5, 4);
@@ -321,7 +321,7 @@ class InvariantsTest {
     }
 
     @Test
-    void completeness_breaks_when_a_live_member_does_not_convict_the_dead() {
+    void completenessInvariantIsViolatedWhenASurvivorReachesNoVerdictOnACrash() {
         CompletenessInvariant invariant = crashOfFive();
         for (int i = 1; i < 5; i++) {
             invariant.onNotice(11 * SECOND, i, FIRST, failed(1, 5));
@@ -331,7 +331,7 @@ class InvariantsTest {
     }
 
     @Test
-    void completeness_holds_when_all_convict_or_go_on_to_the_next_epoch() {
+    void completenessInvariantHoldsWhenAllSurvivorsReachAVerdictOrANewEpochBegins() {
         CompletenessInvariant all = crashOfFive();
         for (int i = 0; i < 5; i++) {
             all.onNotice(11 * SECOND, i, FIRST, failed(1, 5));
@@ -349,7 +349,7 @@ class InvariantsTest {
     }
 
     @Test
-    void completeness_demands_nothing_while_other_faults_are_about() {
+    void completenessInvariantRequiresNoVerdictWhileAnotherFaultIsActive() {
         CompletenessInvariant invariant = crashOfFive();
         invariant.faultBegan(10 * SECOND + b - 1, fault(new Fault.Pause(List.of(0))));
         invariant.onEnd(60 * SECOND);
@@ -357,7 +357,7 @@ class InvariantsTest {
     }
 
     @Test
-    void monotonic_breaks_when_an_incarnation_falls() {
+    void monotonicCountersInvariantIsViolatedWhenAnIncarnationNumberFalls() {
         MonotonicCounters invariant = new MonotonicCounters();
         invariant.started(0, 0, FIRST);
         invariant.sent(1, 0, 1, FIRST, heartbeat(1, 5));
@@ -371,7 +371,7 @@ class InvariantsTest {
     }
 
     @Test
-    void monotonic_breaks_when_a_heartbeat_s_number_comes_again_on_a_stream() {
+    void monotonicCountersInvariantIsViolatedWhenAStreamRepeatsAHeartbeatNumber() {
         MonotonicCounters invariant = new MonotonicCounters();
         invariant.started(0, 0, FIRST);
         invariant.sent(1, 0, 1, FIRST, heartbeat(7, 0));
@@ -383,7 +383,7 @@ class InvariantsTest {
     }
 
     @Test
-    void bounded_breaks_when_more_waits_than_the_window_or_the_sockets_hold() {
+    void boundedQueuesInvariantIsViolatedWhenAnInputQueueOrSendWindowOverflows() {
         BoundedQueues invariant = new BoundedQueues(10);
         invariant.waiting(1, 0, 10);
         invariant.sent(1, 0, 1, FIRST, new Message.Reliable(5_000, 1_000, burn()));
@@ -395,7 +395,7 @@ class InvariantsTest {
     }
 
     @Test
-    void convergence_demands_an_intact_group_of_all_live_members_after_calm() {
+    void convergenceInvariantIsViolatedIfALiveMemberIsNotIntactAfterACalmPeriod() {
         ConvergenceInvariant invariant = new ConvergenceInvariant(truth, 30 * SECOND);
         truth.became(5, Process.DEAD, SECOND);
         truth.disturbed(10 * SECOND);
@@ -409,7 +409,7 @@ class InvariantsTest {
     }
 
     @Test
-    void convergence_demands_nothing_without_calm() {
+    void convergenceInvariantAppliesOnlyAfterAFullPeriodWithoutFaults() {
         ConvergenceInvariant invariant = new ConvergenceInvariant(truth, 30 * SECOND);
         truth.broken(10 * SECOND);
         invariant.onEnd(50 * SECOND);

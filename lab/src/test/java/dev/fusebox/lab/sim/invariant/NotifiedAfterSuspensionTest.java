@@ -31,7 +31,7 @@ class NotifiedAfterSuspensionTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 1"})
-    void the_bound_is_two_seconds(long lateNanos, int violations) {
+    void suspensionInvariantRequiresTheBurnNoticeWithinTwoSecondsOfResuming(long lateNanos, int violations) {
         NotifiedAfterSuspension invariant = backAfterABurn(SUSPEND);
         invariant.onNotice(12 * SECOND + lateNanos, 1, SESSION, BURNT);
         invariant.onEnd(60 * SECOND);
@@ -41,7 +41,8 @@ class NotifiedAfterSuspensionTest {
 
     @ParameterizedTest
     @CsvSource({"5, 10, 1", "5, 11, 0", "11, 20, 0", "12, 20, 1"})
-    void only_a_fault_within_those_seconds_excuses_a_missing_notice(long from, long until, int violations) {
+    void suspensionInvariantExcusesAMissingNoticeOnlyForAFaultRightAfterResuming(
+            long from, long until, int violations) {
         NotifiedAfterSuspension invariant = backAfterABurn(
                 SUSPEND, new Fault(1, "pause", from * SECOND, until * SECOND, new Fault.Pause(List.of(0))));
         invariant.onEnd(60 * SECOND);

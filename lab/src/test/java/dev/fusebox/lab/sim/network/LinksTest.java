@@ -21,7 +21,7 @@ class LinksTest {
     private record Arrival(long millis, long number) {}
 
     @Test
-    void a_datagram_takes_delay_and_jitter_and_keeps_its_place() {
+    void simulatedDatagramsArriveInOrderAfterTheConfiguredDelayAndJitter() {
         NetworkMedium medium = medium(settings(0, 0, 0));
         send(new DatagramLinks(medium), medium, 200);
 
@@ -32,7 +32,7 @@ class LinksTest {
     }
 
     @Test
-    void a_lost_datagram_is_gone() {
+    void simulatedDatagramsLostOnALossyLinkAreNotRetransmitted() {
         impairments.begin(0, new Fault.Link(0, 1, true, false, 0.5));
         NetworkMedium medium = medium(settings(0, 0, 0));
         send(new DatagramLinks(medium), medium, 1_000);
@@ -41,7 +41,7 @@ class LinksTest {
     }
 
     @Test
-    void datagrams_are_doubled_and_overtaken_as_often_as_said() {
+    void simulatedDatagramsAreDuplicatedAndReorderedWhenConfigured() {
         NetworkMedium medium = medium(settings(0, 0.2, 0.2));
         send(new DatagramLinks(medium), medium, 1_000);
 
@@ -53,7 +53,7 @@ class LinksTest {
     }
 
     @Test
-    void a_stream_loses_and_reorders_nothing_and_a_lost_segment_holds_up_what_follows() {
+    void simulatedStreamDeliversAllMessagesInOrderAfterRetransmittingALostSegment() {
         impairments.begin(0, new Fault.Link(0, 1, true, false, 1));
         NetworkMedium medium = medium(settings(0, 0, 0));
         StreamLinks streams = new StreamLinks(medium);
@@ -67,7 +67,7 @@ class LinksTest {
     }
 
     @Test
-    void a_stream_tries_again_after_200_ms_and_twice_as_long_each_time() {
+    void simulatedStreamRetransmitsAfter200MillisecondsAndThenDoublesTheDelay() {
         impairments.begin(0, new Fault.Link(0, 1, true, false, 1));
         NetworkMedium medium = medium(settings(0, 0, 0));
         StreamLinks streams = new StreamLinks(medium);
@@ -82,7 +82,7 @@ class LinksTest {
     }
 
     @Test
-    void a_stream_whose_acknowledgements_are_lost_falls_silent_as_well() {
+    void simulatedStreamStopsDeliveringWhenItsAcknowledgementsAreLost() {
         impairments.begin(0, new Fault.Link(0, 1, false, true, 1));
         NetworkMedium medium = medium(settings(0, 0, 0));
         StreamLinks streams = new StreamLinks(medium);
@@ -103,7 +103,7 @@ class LinksTest {
     }
 
     @Test
-    void what_waits_on_a_stream_is_lost_with_its_connection() {
+    void simulatedStreamLosesItsQueuedMessagesWhenTheConnectionCloses() {
         impairments.begin(0, new Fault.Link(0, 1, true, false, 1));
         NetworkMedium medium = medium(settings(0, 0, 0));
         StreamLinks streams = new StreamLinks(medium);
@@ -115,7 +115,7 @@ class LinksTest {
     }
 
     @Test
-    void losses_multiply_and_end_with_their_faults() {
+    void lossRatesOfOverlappingNetworkFaultsCombineAndEndWithEachFault() {
         impairments.begin(1, new Fault.Drop(List.of(1), true, 0.5, 0, 0));
         impairments.begin(2, new Fault.Drop(List.of(0), false, 0.5, 0, 0));
         impairments.begin(3, new Fault.Partition(List.of(List.of(0), List.of(2))));

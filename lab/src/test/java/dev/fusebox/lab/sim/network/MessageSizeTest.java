@@ -29,7 +29,7 @@ class MessageSizeTest {
             .build();
 
     @Test
-    void a_heartbeat() {
+    void estimatedSizeOfAHeartbeatMatchesItsProtobufEncoding() {
         assertThat(MessageSize.of(new Message.Heartbeat(3_000, 2, 0, false, 99)))
                 .isEqualTo(FRAMING
                         + PeerMessage.newBuilder()
@@ -42,7 +42,7 @@ class MessageSizeTest {
     }
 
     @Test
-    void an_acknowledgement_and_a_probe() {
+    void estimatedSizesOfAnAckAndAProbeMatchTheirProtobufEncodings() {
         assertThat(MessageSize.of(new Message.Ack(5)))
                 .isEqualTo(FRAMING
                         + PeerMessage.newBuilder()
@@ -62,7 +62,7 @@ class MessageSizeTest {
     }
 
     @Test
-    void a_vouch_on_a_reliable_link() {
+    void estimatedSizeOfAReliableVouchMessageMatchesItsProtobufEncoding() {
         Evidence vouch = new Evidence(EPOCH, M1, M2, 300, 4, new Evidence.Vouch());
 
         assertThat(MessageSize.of(new Message.Reliable(9, 8, vouch)))
@@ -86,7 +86,7 @@ class MessageSizeTest {
     }
 
     @Test
-    void a_burn() {
+    void estimatedSizeOfABurnMessageMatchesItsProtobufEncoding() {
         BurnCause cause = new BurnCause(
                 BurnCause.Kind.VERDICT,
                 Optional.of(VerdictKind.UNREACHABLE),
@@ -115,7 +115,7 @@ class MessageSizeTest {
     }
 
     @Test
-    void a_greeting_and_the_epochs_that_are_shown() {
+    void estimatedSizesOfAHelloAndAnEpochListAreCloseToTheirProtobufEncodings() {
         assertThat(MessageSize.of(new Message.Hello(1, M1, M2, new Session(3, 12), 4, 5)))
                 .isCloseTo(
                         FRAMING

@@ -17,7 +17,7 @@ class ScenarioFileTest {
     private static final long SECOND = 1_000_000_000L;
 
     @Test
-    void every_kind_of_fault_is_read() {
+    void scenarioFileParserReadsTheGroupSettingsAndEachKindOfFault() {
         Scenario scenario = parse("""
                 members: 128
                 nodes: 64
@@ -85,7 +85,7 @@ class ScenarioFileTest {
     }
 
     @Test
-    void what_is_not_said_has_a_default() {
+    void scenarioFileUsesDefaultsForOmittedSettings() {
         Scenario scenario = parse("members: 5");
 
         assertThat(scenario.nodes()).isEqualTo(5);
@@ -96,7 +96,7 @@ class ScenarioFileTest {
     }
 
     @Test
-    void detection_has_the_names_of_the_crd() {
+    void scenarioFileAcceptsDetectionSettingsUnderTheirCrdFieldNames() {
         Scenario scenario = parse("""
                 members: 5
                 detection:
@@ -157,7 +157,7 @@ class ScenarioFileTest {
             members: 5;faults:;- {at: 1s, busy: {members: [m1], scale: NaN}} | 3 | scale must be a number from 0.01 to 100
             members: 5;faults:;- {at: 1s, busy: {members: [m1], cost: 3ms}}  | 3 | unknown key "cost" in busy
             """)
-    void what_cannot_be_used_is_one_line_with_file_and_line(String text, int line, String expected) {
+    void invalidScenarioFileIsRejectedInOneLineWithFileNameAndLineNumber(String text, int line, String expected) {
         assertThatThrownBy(() -> parse(text.replace(';', '\n')))
                 .isInstanceOf(BadInput.class)
                 .hasMessageStartingWith("s.yaml:" + line + ": ")
@@ -167,7 +167,7 @@ class ScenarioFileTest {
     }
 
     @Test
-    void however_deep_or_long_what_stands_there_is_it_is_one_short_line() {
+    void deeplyNestedOrOversizedScenarioInputIsRejectedInOneShortLine() {
         assertWrong(
                 "members: 3;faults: " + "[".repeat(10_000) + "]".repeat(10_000), 2, "nested more than 20 levels deep");
         assertWrong("members: " + "{a: ".repeat(10_000) + "}".repeat(10_000), 1, "nested more than 20 levels deep");
@@ -179,7 +179,7 @@ class ScenarioFileTest {
     }
 
     @Test
-    void connections_are_streams_unless_messages_are_doubled_or_overtaken() {
+    void scenarioLinksDefaultToStreamsUnlessDuplicationOrReorderingIsSet() {
         assertThat(parse("members: 3").network().links()).isEqualTo(Links.STREAM);
         assertThat(parse("members: 3\nnetwork: {loss: 0.1}").network().links()).isEqualTo(Links.STREAM);
         assertThat(parse("members: 3\nnetwork: {links: datagram}").network().links())

@@ -21,7 +21,7 @@ class SwarmTest {
     private static final long SEEDS = Long.getLong("fusebox.swarm.seeds", 300);
 
     @Test
-    void nothing_is_violated_in_random_scenarios() {
+    void noInvariantIsViolatedInRandomFaultScenarios() {
         assertThat(violated(SEEDS, RandomScenario::of))
                 .as("seeds to repeat with ./fusebox lab swarm --timeline --seeds N..N")
                 .isEmpty();
@@ -29,7 +29,7 @@ class SwarmTest {
 
     /** These groups are no full mesh: news of a member spreads only through its neighbours. */
     @Test
-    void nothing_is_violated_in_random_scenarios_of_groups_that_are_no_mesh() {
+    void noInvariantIsViolatedInRandomScenariosOfGroupsTooLargeForAFullMesh() {
         assertThat(violated(SEEDS / 25, seed -> RandomScenario.of(seed, 65, 80)))
                 .as("seeds to repeat with ./fusebox lab swarm --timeline --members 65..80 --seeds N..N")
                 .isEmpty();
@@ -41,7 +41,7 @@ class SwarmTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {954, 1103, 3274})
-    void nothing_is_violated_in_rare_scenarios(long seed) {
+    void noInvariantIsViolatedForSeedsKnownToProduceRareScenarios(long seed) {
         assertThat(ScenarioRun.of(RandomScenario.of(seed), seed).invariantsViolated())
                 .isEmpty();
     }
@@ -56,7 +56,7 @@ class SwarmTest {
     }
 
     @Test
-    void every_kind_of_fault_and_size_of_group_comes_up() {
+    void randomScenariosCoverTheKindsOfFaultAndARangeOfGroupSizes() {
         var scenarios =
                 LongStream.rangeClosed(1, 500).mapToObj(RandomScenario::of).toList();
 
@@ -85,7 +85,7 @@ class SwarmTest {
     }
 
     @Test
-    void what_can_last_ends_before_the_calm() {
+    void timedFaultsOfARandomScenarioEndAtLeast35SecondsBeforeTheRunEnds() {
         for (long seed = 1; seed <= 500; seed++) {
             Scenario scenario = RandomScenario.of(seed);
             assertThat(scenario.faults()).allMatch(f -> f.atNanos() < scenario.durationNanos() - 35_000_000_000L);
@@ -97,7 +97,7 @@ class SwarmTest {
     }
 
     @Test
-    void groups_have_the_size_that_is_asked_for() {
+    void swarmCommandUsesTheRequestedGroupSizeAndRejectsOneOutOfRange() {
         CommandRun run = CommandRun.of("", "swarm", "--seeds", "5..5", "--members", "20..20", "--timeline");
 
         assertThat(run.out()).contains("members=20,");
@@ -107,7 +107,7 @@ class SwarmTest {
     }
 
     @Test
-    void a_result_file_has_a_hash_per_seed(@TempDir Path folder) throws IOException {
+    void swarmCommandWritesOneLineWithAHashPerSeedToItsOutputFile(@TempDir Path folder) throws IOException {
         Path out = folder.resolve("swarm.txt");
 
         CommandRun run = CommandRun.of("", "swarm", "--seeds", "2..3", "--out", out.toString(), "--workers", "1");

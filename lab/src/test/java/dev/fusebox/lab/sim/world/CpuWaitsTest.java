@@ -16,7 +16,7 @@ class CpuWaitsTest {
     /** The expected values were measured next to busy pods. */
     @ParameterizedTest
     @CsvSource({"0.5, 2", "0.9, 14", "0.99, 99", "0.999, 272"})
-    void waits_are_distributed_as_measured(double quantile, double millis) {
+    void simulatedCpuWaitsMatchTheQuantilesMeasuredOnABusyNode(double quantile, double millis) {
         double[] sorted = waits(1, 0, 20_000);
         Arrays.sort(sorted);
 
@@ -25,7 +25,7 @@ class CpuWaitsTest {
     }
 
     @Test
-    void a_busy_node_has_busy_seconds_and_quiet_ones() {
+    void simulatedLongCpuWaitsClusterInSomeSecondsInsteadOfSpreadingEvenly() {
         double[] waits = waits(1, 0, 5_000);
         double[] longestOfEach = new double[5_000];
         for (int i = 0; i < waits.length; i++) {
@@ -37,14 +37,14 @@ class CpuWaitsTest {
     }
 
     @Test
-    void members_of_one_node_share_its_seconds_and_others_do_not() {
+    void simulatedCpuWaitsAreCorrelatedBetweenMembersOfTheSameNode() {
         double[] mine = waits(1, 0, 2_000);
 
         assertThat(together(mine, waits(1, 2, 2_000))).isGreaterThan(3 * together(mine, waits(1, 1, 2_000)));
     }
 
     @Test
-    void a_larger_draw_never_makes_a_shorter_wait() {
+    void largerRandomDrawNeverGivesAShorterSimulatedCpuWait() {
         for (double fixed = 0; fixed < 1; fixed += 0.1) {
             double before = -1;
             for (double draw = 0; draw < 1; draw += 0.001) {
@@ -56,7 +56,7 @@ class CpuWaitsTest {
     }
 
     @Test
-    void a_seed_repeats_and_a_scale_stretches() {
+    void simulatedCpuWaitsRepeatForASeedAndGrowInProportionToTheScale() {
         assertThat(waits(4, 0, 10)).isEqualTo(waits(4, 0, 10)).isNotEqualTo(waits(5, 0, 10));
         assertThat(new CpuWaits(1, 1, 1).nextNanos(0, 4, 0))
                 .isCloseTo(4 * new CpuWaits(1, 1, 1).nextNanos(0, 1, 0), within(4L));

@@ -26,7 +26,7 @@ class FaultyMembersTest {
         "stream,   0.02, 0.26, true",
         "stream,   0.00, 0.60, true",
     })
-    void aMemberThatMissesFourTenthsOfWhatIsDueIsInTrouble(
+    void simulatorCountsAMemberAsFaultyFromAnEffectiveLossOfFortyPercent(
             String links, double everywhere, double fault, boolean beginFault) {
         FaultyMembers faultyMembers = faultyMembers(links, everywhere);
         assertThat(faultyMembers
@@ -41,7 +41,7 @@ class FaultyMembersTest {
 
     /** Both directions of a stream count, because acknowledgements are lost too: 15 % each way fails 28 % of tries. */
     @Test
-    void aStreamIsHeldUpByLossesInBothDirections() {
+    void simulatorCountsTheNetworkAsFaultyAtALowerLossForStreamsThanDatagrams() {
         assertThat(faultyMembers("stream", 0.15).everywhere()).isFalse();
         assertThat(faultyMembers("stream", 0.16).everywhere()).isTrue();
         assertThat(faultyMembers("datagram", 0.39).everywhere()).isFalse();
@@ -49,7 +49,7 @@ class FaultyMembersTest {
     }
 
     @Test
-    void badLinksToAQuorumOfThoseThatAreThereAreTrouble() {
+    void simulatorCountsAMemberAsFaultyWithBadLinksToAQuorumOfPresentObservers() {
         // Five members are present: four observers, H = 3.
         FaultyMembers faultyMembers = faultyMembers("datagram", 0);
         List.of(1, 2, GONE).forEach(other -> faultyMembers.linkFailed(new Fault.Link(0, other, true, true, 1)));
@@ -62,7 +62,7 @@ class FaultyMembersTest {
 
     /** A verdict about a busy member is a mistake, unless a single CPU wait was too long. */
     @Test
-    void aMemberOfABusyNodeIsWell() {
+    void simulatorDoesNotCountAMemberAsFaultyJustForBeingOnABusyNode() {
         assertThat(faultyMembers("stream", 0).of(new Fault.Busy(List.of(3), 100)))
                 .isEmpty();
     }

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 /** A process drains its input queue before it checks its deadlines. A heartbeat shows that a deadline was checked. */
 class ProcessSchedulerTest {
     @Test
-    void who_was_frozen_reads_all_that_came_before_it_judges() {
+    void simulatedProcessReadsItsQueuedInputBeforeRunningTimersAfterAFreeze() {
         assertThat(what(10_200, 10_201, "{at: 10s, until: 10200ms, pause: [m1]}"))
                 .matches("rr+h+.*");
     }
 
     @Test
-    void who_needs_a_millisecond_for_each_reads_all_that_had_come_before_it_judges() {
+    void simulatedSlowProcessStillReadsItsQueuedInputBeforeRunningTimers() {
         String starved = "{at: 9s, starve: {members: [m1], cost: 1ms}}";
 
         assertThat(what(10_200, 10_210, "{at: 10s, until: 10200ms, pause: [m1]}, " + starved))
@@ -33,13 +33,13 @@ class ProcessSchedulerTest {
     }
 
     @Test
-    void who_waits_for_a_processor_reads_all_that_came_meanwhile_before_it_judges() {
+    void simulatedProcessReadsItsQueuedInputBeforeRunningTimersAfterACpuWait() {
         assertThat(what(10_000, 12_000, "{at: 9s, busy: {members: [m1], scale: 40}}"))
                 .containsPattern("r{6,}h{3,}");
     }
 
     @Test
-    void a_busy_member_is_in_trouble_only_while_it_waits_too_long() {
+    void simulatedBusyMemberCountsAsFaultyOnlyWhenItsCpuWaitsAreTooLong() {
         assertThat(troubled(1)).isZero();
         assertThat(troubled(50)).isPositive();
     }

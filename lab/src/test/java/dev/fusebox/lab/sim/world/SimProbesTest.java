@@ -46,7 +46,7 @@ class SimProbesTest {
     }
 
     @Test
-    void the_host_of_a_frozen_process_takes_the_connection_after_one_round_trip() {
+    void simulatedHostOfAFrozenProcessAcceptsAProbeConnectionAfterOneRoundTrip() {
         world.freeze(subject);
         probe(500);
         run(400);
@@ -56,7 +56,7 @@ class SimProbesTest {
     }
 
     @Test
-    void the_answer_comes_when_the_process_gets_to_it() {
+    void simulatedProbeIsAcceptedAtOnceButAnsweredOnlyWhenTheProcessHandlesIt() {
         probe(500);
         run(100);
         answer();
@@ -67,7 +67,7 @@ class SimProbesTest {
 
     /** The round trips: connect to the host, connect for the query, and wait for the settings. */
     @Test
-    void a_question_reaches_the_process_after_three_and_a_half_round_trips() {
+    void simulatedProbeQueryReachesTheProcessAfterThreeAndAHalfRoundTrips() {
         probe(500);
         run(6);
         assertThat(subject.calls).isEmpty();
@@ -76,7 +76,7 @@ class SimProbesTest {
     }
 
     @Test
-    void a_question_waits_for_five_seconds_where_the_connection_stands() {
+    void simulatedProbeOnAnAcceptedConnectionWaitsUpToFiveSecondsForTheAnswer() {
         probe(100);
         run(4_000);
         answer();
@@ -92,7 +92,7 @@ class SimProbesTest {
     }
 
     @Test
-    void while_a_question_waits_the_next_probe_only_connects() {
+    void simulatedProbeOnlyConnectsWhileAnEarlierQueryIsStillPending() {
         probe(100);
         run(500);
         probe(100);
@@ -103,7 +103,7 @@ class SimProbesTest {
     }
 
     @Test
-    void the_host_of_a_killed_process_refuses() {
+    void simulatedProbeOfAKilledProcessIsRefusedByItsHost() {
         kill();
         probe(500);
         run(600);
@@ -112,7 +112,7 @@ class SimProbesTest {
     }
 
     @Test
-    void who_waits_for_a_process_that_is_killed_is_refused_then() {
+    void pendingSimulatedProbeIsRefusedWhenTheProbedProcessIsKilled() {
         probe(500);
         run(100);
         kill();
@@ -122,7 +122,7 @@ class SimProbesTest {
     }
 
     @Test
-    void a_host_that_vanished_says_nothing() {
+    void simulatedProbeOfACrashedHostGetsNoResponseAtAll() {
         transport.processGone(subject, false);
         world.stop(subject, GroundTruth.Process.DEAD);
         probe(5_000);
@@ -132,7 +132,7 @@ class SimProbesTest {
     }
 
     @Test
-    void a_lost_request_to_connect_is_sent_again_after_a_second() {
+    void simulatedProbeRetransmitsALostConnectionRequestAfterOneSecond() {
         impairments.begin(0, new Fault.Partition(List.of(List.of(0), List.of(1))));
         probe(1_500);
         run(500);
@@ -143,7 +143,7 @@ class SimProbesTest {
     }
 
     @Test
-    void a_lost_question_is_sent_again_after_200_ms() {
+    void simulatedProbeRetransmitsALostQueryAfter200Milliseconds() {
         probe(1_500);
         run(1);
         impairments.begin(0, new Fault.Link(0, 1, true, false, 1));
