@@ -18,7 +18,7 @@ class NoticesTest {
     private final Notices notices = new Notices(new PrintStream(printed, true, StandardCharsets.UTF_8));
 
     @Test
-    void aBurnSaysWhoAndWhy() {
+    void sampleAppPrintsABurnEventWithItsCauseSubjectsAndOrigin() {
         hear("fuse-burnt", 41, "{\"group\":\"demo/trainer\",\"epoch\":17,\"cause\":" + CAUSE + "}");
 
         assertThat(lines())
@@ -27,14 +27,14 @@ class NoticesTest {
     }
 
     @Test
-    void aMemberEventSaysWhoAndWhere() {
+    void sampleAppPrintsAMemberFailureWithTheMembersNameNodeAndVerdict() {
         hear("member-failed", 5, "{\"group\":\"g\",\"epoch\":1,\"member\":" + M2 + ",\"verdict\":\"Unreachable\"}");
 
         assertThat(lines()).containsExactly("told member-failed 5 g 1 member=trainer-2 node=node2 verdict=Unreachable");
     }
 
     @Test
-    void aLateListenerIsToldByTheSnapshot() {
+    void sampleAppMarksABurnThatItLearntFromASnapshot() {
         String group = "{\"group\":\"g\",\"epoch\":3,\"fuse\":\"Burnt\",\"members\":[" + M2 + "]}";
         notices.hear(new Event("snapshot", Json.read(group), false, 9));
         notices.hear(new Event("fuse-burnt", Json.read(group), true, 9));

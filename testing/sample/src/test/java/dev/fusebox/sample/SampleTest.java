@@ -17,7 +17,7 @@ class SampleTest {
     private static final String FUSE_OF_EPOCH_4 = "id: 9\nevent: fuse-intact\ndata: {\"group\":\"g\",\"epoch\":4}\n\n";
 
     @Test
-    void isToldWithTheTimeAtWhichItHeard() throws Exception {
+    void sampleAppPrintsABurnEventWithTheTimeAtWhichItWasReceived() throws Exception {
         try (TestingAgent agent = new TestingAgent(0);
                 RunningSample sample = new RunningSample(endpoint(agent.port()))) {
             agent.sendEvents("id: 7\nevent: snapshot\ndata: {\"groups\":[]}\n\n");
@@ -34,7 +34,7 @@ class SampleTest {
     }
 
     @Test
-    void resumesBehindTheLastEventItHandled() throws Exception {
+    void sampleAppReopensTheEventStreamAfterTheLastEventIdItHandled() throws Exception {
         try (TestingAgent agent = new TestingAgent(0);
                 RunningSample sample = new RunningSample(endpoint(agent.port()))) {
             agent.sendEvents(BURN_OF_EPOCH_3);
@@ -50,7 +50,7 @@ class SampleTest {
     }
 
     @Test
-    void saysGoodbyeBeforeItEndsAndEndsInOrder() throws Exception {
+    void sampleAppSendsALeaveAndExitsWithZeroWhenTerminated() throws Exception {
         try (TestingAgent agent = new TestingAgent(0);
                 RunningSample sample = new RunningSample(endpoint(agent.port()))) {
             agent.nextRequest();
@@ -64,7 +64,7 @@ class SampleTest {
     }
 
     @Test
-    void endsInOrderAlsoWhenNobodyHearsItsGoodbye() throws Exception {
+    void sampleAppExitsWithZeroWhenTerminatedEvenIfTheAgentIsUnreachable() throws Exception {
         try (RunningSample sample = new RunningSample(endpoint(freePort()))) {
             sample.nextLine("agent ");
             sample.terminate();
@@ -75,7 +75,7 @@ class SampleTest {
     }
 
     @Test
-    void breaksItsGroupWhenAskedTo() throws Exception {
+    void sampleAppSignalsAFailureToItsGroupWhenRunWithTheFailArgument() throws Exception {
         try (TestingAgent agent = new TestingAgent(0);
                 RunningSample sample = new RunningSample(endpoint(agent.port()), "", "fail")) {
             assertThat(sample.nextLine("burnt: ")).isEqualTo("burnt: g");
@@ -86,7 +86,7 @@ class SampleTest {
     }
 
     @Test
-    void waitsForAnAgentThatStartsLater() throws Exception {
+    void sampleAppReceivesEventsFromAnAgentThatStartsAfterIt() throws Exception {
         int port = freePort();
         try (RunningSample sample = new RunningSample(endpoint(port))) {
             sample.nextLine("agent events lost");
@@ -99,7 +99,7 @@ class SampleTest {
     }
 
     @Test
-    void saysThatItGetsOnUntilSomebodyMakesItHang() throws Exception {
+    void sampleAppReportsProgressUntilAConnectionToItsHangPortMakesItHang() throws Exception {
         try (TestingAgent agent = new TestingAgent(0);
                 RunningSample sample = new RunningSample(endpoint(agent.port()), "0")) {
             String[] words = sample.nextLine("progresses until").split(" ");
@@ -116,7 +116,7 @@ class SampleTest {
     }
 
     @Test
-    void aPortThatIsNoneStopsItWithOneLine() throws Exception {
+    void sampleAppExitsWithCodeTwoAndOneErrorLineForAnInvalidHangPort() throws Exception {
         try (RunningSample sample = new RunningSample(endpoint(1), "x")) {
             assertThat(sample.nextLine("SAMPLE_HANG_PORT"))
                     .isEqualTo("SAMPLE_HANG_PORT: cannot listen on \"x\": set it to a free port");
@@ -125,7 +125,7 @@ class SampleTest {
     }
 
     @Test
-    void anUnusableEndpointStopsItWithOneLine() throws Exception {
+    void sampleAppExitsWithCodeTwoAndOneErrorLineForAnInvalidAgentEndpoint() throws Exception {
         try (RunningSample sample = new RunningSample("agent:7117")) {
             assertThat(sample.nextLine("FUSEBOX_ENDPOINT"))
                     .isEqualTo("FUSEBOX_ENDPOINT: \"agent:7117\" is not an http address;"
