@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.lab.sim.report.JsonReport;
 import dev.fusebox.lab.sim.swarm.RandomScenario;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +52,7 @@ class DeterminismTest {
     void simulationGivesTheSameReportInASeparateJvmProcess(@TempDir Path folder)
             throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("s.yaml"), SCENARIO);
+        Path output = folder.resolve("report.json");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -63,11 +64,19 @@ class DeterminismTest {
                         "--seed",
                         "4",
                         "--json")
+                .redirectOutput(output.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        String line = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        try {
+            assertThat(process.waitFor(5, TimeUnit.MINUTES))
+                    .as("the process has ended")
+                    .isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+        String line = Files.readString(output).strip();
 
-        assertThat(process.waitFor()).isZero();
+        assertThat(process.exitValue()).isZero();
         assertThat(line).isEqualTo(JsonReport.line(Scenarios.run(SCENARIO, 4)));
     }
 

@@ -8,9 +8,13 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The sample as a process of its own. */
 final class RunningSample implements AutoCloseable {
+    private static final long DEADLINE_SECONDS = 100;
+
     private final Process process;
     private final BufferedReader lines;
 
@@ -36,6 +40,9 @@ final class RunningSample implements AutoCloseable {
         builder.environment().put("SAMPLE_HANG_PORT", hangPort);
         process = builder.redirectErrorStream(true).start();
         lines = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+        // JUnit's timeout cannot interrupt a read from a pipe. The end of the process ends the read.
+        CompletableFuture.delayedExecutor(DEADLINE_SECONDS, TimeUnit.SECONDS)
+                .execute(process.toHandle()::destroyForcibly);
     }
 
     /** Reads on to the next line that starts so. */
