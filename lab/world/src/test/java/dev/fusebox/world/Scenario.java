@@ -8,10 +8,8 @@ import dev.fusebox.world.cluster.SimNode;
 import dev.fusebox.world.cluster.World;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The base of tests that play one story. In each group, pod {@code i} starts on node {@code ni}. */
-@ExtendWith(KnownFailures.class)
 abstract class Scenario {
     static final String EVICT = "'podAction':'Evict'";
     static final String RESTART = "'podAction':'Restart'";
@@ -38,11 +36,9 @@ abstract class Scenario {
         assertThat(world.referee.wrongActions()).as(world::timeline).isEmpty();
     }
 
-    /** Runs until a step of the story has happened. Its absence is an error, and never a known failure. */
-    void await(BooleanSupplier step) {
-        if (!world.runUntil(step, 600)) {
-            throw new IllegalStateException("the story does not go on" + world.timeline());
-        }
+    /** Runs until the condition holds, and fails the test if that takes more than ten virtual minutes. */
+    void await(BooleanSupplier condition) {
+        assertThat(world.runUntil(condition, 600)).as(world::timeline).isTrue();
     }
 
     Replica leader() {

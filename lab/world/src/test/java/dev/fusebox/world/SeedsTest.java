@@ -2,8 +2,6 @@ package dev.fusebox.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -13,19 +11,18 @@ import org.junit.jupiter.api.TestFactory;
 /** Runs each pair of faults once. {@code -Dfusebox.world.seeds=FIRST-LAST} chooses other seeds; one alone is printed. */
 class SeedsTest {
     @TestFactory
-    Stream<DynamicTest> noActionIsWrongAndEveryRepairComes() throws IOException {
+    Stream<DynamicTest> noActionIsWrongAndEveryRepairComes() {
         String[] range = System.getProperty("fusebox.world.seeds", "0-" + (Seed.PAIRS.size() - 1))
                 .split("-", -1);
-        Set<String> known = KnownFailures.read();
         return IntStream.rangeClosed(Integer.parseInt(range[0]), Integer.parseInt(range[range.length - 1]))
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
                     Seed run = Seed.run(seed);
                     if (range.length == 1) {
                         System.out.println(run.timeline());
                     }
-                    KnownFailures.check(known, "seed " + seed, () -> assertThat(run.violations())
+                    assertThat(run.violations())
                             .as("seed %d, %s", seed, run.faults())
-                            .isEmpty());
+                            .isEmpty();
                 }));
     }
 
