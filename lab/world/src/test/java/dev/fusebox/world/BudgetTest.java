@@ -34,7 +34,7 @@ class BudgetTest extends Scenario {
     }
 
     @Test
-    void aSpentBudgetOutlivesLeaderAndWindowUntilAResume() {
+    void exhaustedRepairBudgetOutlastsLeaderChangeAndWindowUntilResumed() {
         SimGroup group = start(EVICT + ",'maxActions':1,'windowSeconds':30");
         group.pod(0).setUnhealthy(true);
         expectAfter(45, "evicted m0");
@@ -49,7 +49,7 @@ class BudgetTest extends Scenario {
 
     @ParameterizedTest
     @ValueSource(strings = {"job-1", "job-1@0"})
-    void aStallOfEitherReleaseIsTakenOverOnce(String key) {
+    void budgetStallInAnOlderReleasesLedgerIsImportedOnlyOnce(String key) {
         storeLedger(key, true, 0);
         SimGroup group = start(EVICT);
         assertThat(group.reason("Stalled")).isEqualTo("BudgetExhausted");
@@ -62,7 +62,7 @@ class BudgetTest extends Scenario {
     }
 
     @Test
-    void theLedgersAgesCountFromItsLastWrite() {
+    void repairsInTheLegacyLedgerExpireCountingFromItsLastWrite() {
         storeLedger("job-1@0", false, 3_400);
         start(EVICT + ",'maxActions':1").pod(0).setUnhealthy(true);
         expectAfter(120);
@@ -70,7 +70,7 @@ class BudgetTest extends Scenario {
     }
 
     @Test
-    void aDamagedLedgerBlocksRepairsUntilItIsDeleted() {
+    void corruptRepairLedgerBlocksRepairsUntilItIsDeleted() {
         world.api.store(LEDGER, "{'metadata':{},'data':{'ledger.json':'{'}}");
         SimGroup group = start(EVICT);
         assertThat(group.reason("RemediationAllowed")).isEqualTo("LedgerUnknown");
@@ -81,7 +81,7 @@ class BudgetTest extends Scenario {
     }
 
     @Test
-    void theFateOfOneBurnCountsOnceAndASpentBudgetLetsTheGroupForm() {
+    void podReplacementsOfOneBurnCountAsOneRepairAndASpentBudgetLetsTheGroupReform() {
         SimGroup group = start("'maxActions':1");
         group.edit("'fate':'RestartPods'");
         group.pod(0).crash();

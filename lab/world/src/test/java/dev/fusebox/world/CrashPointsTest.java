@@ -59,7 +59,7 @@ class CrashPointsTest {
 
     @ParameterizedTest
     @EnumSource
-    void oneEffectAtEveryCrashPoint(Kind kind) {
+    void repairTakesEffectExactlyOnceWhicheverApiRequestMeetsAFault(Kind kind) {
         Set<RequestFault> faults = EnumSet.complementOf(EnumSet.of(RequestFault.NONE));
         int requests = kind.requests();
         IntStream.rangeClosed(1, requests).forEach(request -> faults.forEach(fault -> check(kind, request, fault)));
@@ -82,7 +82,7 @@ class CrashPointsTest {
     /** Only the record of the action comes between the last read of the spec and the effect. */
     @ParameterizedTest
     @EnumSource(names = {"RESTART", "EVICT", "CORDON"})
-    void theOwnersWishIsReadRightBeforeTheEffect(Kind kind) {
+    void switchToObserveModeDuringARepairsRequestsStopsTheRepair(Kind kind) {
         IntStream.rangeClosed(1, kind.requests() - 2).forEach(request -> {
             try (World world = kind.failed()) {
                 world.operators.requestFaults = () -> {
@@ -99,7 +99,7 @@ class CrashPointsTest {
     }
 
     @Test
-    void whatALeaderBeganEndsBeforeTheNextOneActs() {
+    void oldLeadersRepairTimesOutBeforeTheNewLeadersWarmUpEnds() {
         // No action has more than three requests after its record, each of at most five seconds.
         assertThat(RepairWorker.PLAN_SECONDS + 3 * 5).isLessThan(Limits.WARM_UP_SECONDS);
     }

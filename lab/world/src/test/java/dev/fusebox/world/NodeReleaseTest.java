@@ -18,7 +18,7 @@ class NodeReleaseTest extends Scenario {
     }
 
     @Test
-    void aRemediatedNodeIsGivenBack() {
+    void remediatedNodeIsReleasedOnlyAfterItIsHealthyAgain() {
         hold(FENCE);
         expectAfter(240, "held n0");
         node.powerOn();
@@ -26,7 +26,7 @@ class NodeReleaseTest extends Scenario {
     }
 
     @Test
-    void theRemediatorsOwnTaintIsNoMaintenance() {
+    void remediatorsOwnTaintDoesNotPreventTheReleaseOfARecoveredNode() {
         hold(FENCE);
         // self-node-remediation removes this taint only when its object is deleted.
         world.api.merge(node.path, "{'spec':{'taints':[{'key':'remediation.medik8s.io/self-node-remediation'}]}}");
@@ -35,7 +35,7 @@ class NodeReleaseTest extends Scenario {
     }
 
     @Test
-    void aRecreatedGroupKeepsItsCordonUntilTheNodeIsWell() {
+    void nodeStaysCordonedUntilHealthyEvenIfItsGroupIsRecreated() {
         hold(CORDON).recreate();
         expectAfter(240, "held n0");
         node.powerOn();
@@ -43,12 +43,12 @@ class NodeReleaseTest extends Scenario {
     }
 
     @Test
-    void aDrainKeepsTheCordon() {
+    void recoveredNodeStaysCordonedIfItWasDrainedMeanwhile() {
         drainAndPowerOn(hold(CORDON).pod(0));
     }
 
     @Test
-    void aDrainLeavesTheTaintOnALostNode() {
+    void lostNodeKeepsItsTaintWhenItIsDrained() {
         new NodeDrained()
                 .inject(world, hold("'podAction':'None','nodeAction':'Taint'").pod(0), 60);
         expectAfter(180, "held n0");
@@ -56,7 +56,7 @@ class NodeReleaseTest extends Scenario {
     }
 
     @Test
-    void aDrainOfTerminatingPodsKeepsTheCordon() {
+    void recoveredNodeStaysCordonedIfItsTerminatingPodsWereDrained() {
         SimGroup group = hold(CORDON);
         SimPod pod = group.pod(0);
         group.tolerationSeconds = 300;
@@ -65,7 +65,7 @@ class NodeReleaseTest extends Scenario {
     }
 
     @Test
-    void aDrainAfterFuseboxEvictedItsMemberKeepsTheCordon() {
+    void recoveredNodeStaysCordonedIfDrainedAfterFuseboxEvictedItsMember() {
         SimPod pod = hold(BOTH).pod(0);
         await(() -> !pod.isLive());
         new NodeDrained().inject(world, pod, 600);
@@ -75,7 +75,7 @@ class NodeReleaseTest extends Scenario {
     }
 
     @Test
-    void ownEvictionsAreNoDrainForTheNextLeader() {
+    void newLeaderUncordonsARecoveredNodeWhoseOnlyEvictionsWereFuseboxsOwn() {
         world.nodes.subList(3, 20).forEach(unused -> unused.setUnschedulable(true));
         world.addGroup("job", 9, BOTH + ",'minIntervalSeconds':0");
         world.warmUp();
@@ -88,7 +88,7 @@ class NodeReleaseTest extends Scenario {
     }
 
     @Test
-    void aRelapseDoublesTheDelayAndAPauseDoesNotStopTheRelease() {
+    void nodeThatFailsAgainIsReleasedAfterTwiceTheDelayEvenWhileRepairsArePaused() {
         SimGroup group = hold(CORDON + ",'healthyDelaySeconds':60");
         group.editRemediation("'pauseRequests':['an upgrade']");
         node.powerOn();
@@ -107,7 +107,7 @@ class NodeReleaseTest extends Scenario {
     }
 
     @Test
-    void anEvictionByTheDeschedulerIsNoDrain() {
+    void recoveredNodeIsUncordonedDespiteAnEvictionByTheDescheduler() {
         SimPod pod = hold(CORDON).pod(0);
         node.powerOn();
         world.run(15);
@@ -117,7 +117,7 @@ class NodeReleaseTest extends Scenario {
     }
 
     @Test
-    void aNewLeaderKeepsTheHealthyDelay() {
+    void newLeaderDoesNotUncordonARecoveredNodeBeforeItsHealthyDelay() {
         hold(CORDON + ",'healthyDelaySeconds':3600");
         node.powerOn();
         world.run(60);

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 class RepairComesTest extends Scenario {
 
     @Test
-    void afterAShortPause() {
+    void unhealthyPodIsEvictedAfterAFiveMinuteRepairPauseEnds() {
         afterAPause(300);
     }
 
     @Test
-    void afterALongPause() {
+    void unhealthyPodIsEvictedAfterAFifteenMinuteRepairPauseEnds() {
         afterAPause(900);
     }
 
@@ -32,7 +32,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void afterADisruptionBudgetRefusedForLong() {
+    void unhealthyPodIsEvictedOnceADisruptionBudgetStopsRefusing() {
         SimGroup group = start(EVICT);
         new EvictionsRefused().inject(world, group.pod(0), 700);
         group.pod(0).setUnhealthy(true);
@@ -40,7 +40,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void afterTheAgentsLostTheOperator() {
+    void podOnALostNodeIsEvictedAfterTheAgentsReconnectToTheOperator() {
         SimGroup group = start(EVICT);
         node.powerOff();
         world.run(5);
@@ -49,7 +49,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void forTheSecondOfTwoLostNodes() {
+    void twoNodesLostOneAfterTheOtherAreBothCordoned() {
         start(CORDON);
         world.nodes.subList(0, 6).forEach(used -> used.setUnschedulable(true));
         world.addGroup("other", 4, CORDON).tolerationSeconds = Integer.MAX_VALUE;
@@ -62,7 +62,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void forANodeThatTookTheLeaderWithIt() {
+    void lostNodeIsCordonedEvenIfTheLeaderWasLostWithIt() {
         start(CORDON);
         leader().lose(300);
         node.powerOff();
@@ -70,7 +70,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void underANewLeaderLongAfterTheLastAction() {
+    void newLeaderCordonsALostNodeLongAfterThePreviousRepair() {
         start(CORDON);
         node.powerOff();
         await(node::isHeld);
@@ -83,7 +83,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void forTheFourthPodOfOneOwner() {
+    void fourthUnhealthyPodOfOneOwnerIsStillEvicted() {
         SimGroup group = start(EVICT);
         for (int i = 0; i < 3; i++) {
             SimPod pod = group.pod(0);
@@ -95,7 +95,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void forANodeThatAlsoHasAGroupOfTwo() {
+    void lostNodeIsCordonedEvenIfItAlsoHostsAGroupOfTwo() {
         start(CORDON);
         world.addGroup("pair", 2, "'podAction':'None'").tolerationSeconds = Integer.MAX_VALUE;
         world.warmUp();
@@ -104,14 +104,14 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void forAPodWhoseAgentCannotRestartIt() {
+    void restartActionFallsBackToEvictionWhenThePodsNodeIsLost() {
         start(RESTART);
         node.powerOff();
         expectAfter(120, "evicted m0");
     }
 
     @Test
-    void byEvictionIfNoKubeletWouldStartTheContainersAgain() {
+    void restartActionFallsBackToEvictionWhenTheKubeletIsSilent() {
         SimGroup group = start(RESTART);
         node.kubeletSilent = true;
         group.pod(0).setUnhealthy(true);
@@ -119,7 +119,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void forAPodThatFrozeAsAnotherFailureBurntTheFuse() {
+    void frozenPodIsEvictedEvenIfAnotherPodsCrashBurntTheFuseFirst() {
         SimGroup group = start(EVICT + ",'actOnPeersOnly':true");
         group.pod(0).setFrozen(true);
         world.after(0.5, group.pod(1)::crash);
@@ -127,7 +127,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void forAPodThatCrashesAgainAndAgain() {
+    void podInACrashLoopIsEventuallyEvicted() {
         SimGroup group = start(EVICT);
         node.crashesApplications = true;
         group.pod(0).crash();
@@ -135,7 +135,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void onceAMissingTemplateIsThere() {
+    void lostNodeIsRemediatedOnceTheMissingTemplateIsCreated() {
         start(FENCE);
         String template = world.api.model.stored(World.TEMPLATE).toString();
         world.api.remove(World.TEMPLATE);
@@ -146,7 +146,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void whileAnotherTenantBlocksItsAgents() {
+    void unhealthyPodIsEvictedWhileAnotherGroupsAgentsCannotReachTheOperator() {
         SimGroup group = start(EVICT);
         SimGroup other = world.addGroup("other", 8, "'podAction':'None'");
         await(() -> !other.pods().isEmpty());
@@ -156,7 +156,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void afterTheVotersWereReplaced() {
+    void podOnALostNodeIsEvictedEvenAfterItsVotersWereReplaced() {
         SimGroup group = start(EVICT);
         node.powerOff();
         world.run(10);
@@ -165,7 +165,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void afterANewInstallationBeganWithTermOne() {
+    void restartOrdersAreStillObeyedAfterAReinstallResetsTheLeaderTerm() {
         SimGroup group = start(RESTART);
         leader().crash();
         world.run(90);
@@ -179,7 +179,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void soonAfterTheLeadersLeaseCouldNotBeRead() {
+    void evictionIsNotDelayedLongByOneFailedReadOfTheLeaderLease() {
         SimGroup group = start(EVICT);
         failOnce("/leases/fusebox-operator", RequestFault.SERVER_ERROR);
         group.pod(0).setUnhealthy(true);
@@ -187,7 +187,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void andIsReportedIfItsReplyIsLostWhileAnotherGroupActs() {
+    void cordonWhoseReplyWasLostIsReportedDoneWhileAnotherGroupIsRepaired() {
         SimGroup group = start(CORDON);
         SimGroup other = world.addGroup("other", 4, EVICT);
         world.warmUp();
@@ -203,7 +203,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void forANodeWhosePodsAreAlreadyTerminating() {
+    void lostNodeIsRemediatedEvenIfItsPodsAreAlreadyTerminating() {
         SimGroup group = start(FENCE);
         group.tolerationSeconds = 300;
         new OwnerPauses().inject(world, group.pod(0), 400);
@@ -212,7 +212,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void forAFrozenPodAfterTheLeaderWasLostWithIt() {
+    void frozenPodIsEvictedEvenIfTheLeaderWasLostAtTheSameTime() {
         SimGroup group = start(EVICT + ",'actOnPeersOnly':true");
         leader().lose(300);
         group.pod(0).setFrozen(true);
@@ -220,7 +220,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void whereEveryNodeIsAControlPlane() {
+    void podIsEvictedButNoNodeCordonedWhenEveryNodeIsAControlPlane() {
         world.nodes.forEach(each ->
                 world.api.merge(each.path, "{'metadata':{'labels':{'node-role.kubernetes.io/control-plane':''}}}"));
         start(BOTH);
@@ -229,7 +229,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void onceTheRightToEvictIsGiven() {
+    void forbiddenEvictionReportsRightsMissingAndRunsOncePermitted() {
         SimGroup group = start(RESTART);
         world.api.forbidden.add("/eviction");
         node.powerOff();
@@ -241,7 +241,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void onceAnotherOperatorUnlocksTheNode() {
+    void cordonWaitsUntilAnotherOperatorsLeaseOnTheNodeExpires() {
         String lock = "/apis/coordination.k8s.io/v1/namespaces/medik8s-leases/leases/node-n0";
         SimGroup group = start(CORDON);
         world.api.store("/api/v1/namespaces/medik8s-leases", "{'metadata':{}}");
@@ -254,7 +254,7 @@ class RepairComesTest extends Scenario {
     }
 
     @Test
-    void forAFailureOnANodeWithANamedCondition() {
+    void podFailureOnANodeWithAConfiguredConditionCordonsItUntilTheConditionClears() {
         SimGroup group = start(RESTART + ",'nodeAction':'Cordon','nodeConditions':[{'type':'GpuXidError'}]");
         world.api.setCondition(node.path, "GpuXidError", "True");
         expectAfter(60);

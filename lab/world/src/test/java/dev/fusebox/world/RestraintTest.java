@@ -27,7 +27,7 @@ class RestraintTest extends Scenario {
     @ParameterizedTest
     @ValueSource(
             strings = {"'mode':'Observe'", "'mode':'DryRun'", "'pauseRequests':['now']", "'maxUnhealthy':'no share'"})
-    void theOwnersWishHoldsBeforeAWatchDeliversIt(String change) {
+    void specChangeThatForbidsRepairsAppliesBeforeTheWatchDeliversIt(String change) {
         SimGroup group = start(BOTH);
         node.powerOff();
         world.run(8);
@@ -37,26 +37,26 @@ class RestraintTest extends Scenario {
     }
 
     @Test
-    void aSharedDependencyFails() {
+    void noPodIsRepairedWhenAllMembersTurnUnhealthyAtOnce() {
         start(EVICT).pods().forEach(pod -> pod.setUnhealthy(true));
         expectAfter(300);
     }
 
     @Test
-    void onlyThePeersCannotReachAPod() {
+    void podThatOnlyItsPeersCannotReachIsNotRepaired() {
         start(BOTH + ",'actOnPeersOnly':true").pod(0).setPeersBlocked(true);
         expectAfter(240);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 6})
-    void manyNodesAreCutOff(int count) {
+    void nothingIsRepairedWhenHalfOrMoreOfAGroupsNodesAreCutOff(int count) {
         start(BOTH).pods().subList(0, count).forEach(pod -> new NodeCutOff().inject(world, pod, 240));
         expectAfter(480);
     }
 
     @Test
-    void leasesDoNotExpireWhileTheApiServerIsDown() {
+    void apiServerOutageDoesNotExpireNodeLeasesOrTriggerRepairs() {
         SimPod pod = start(BOTH).pod(0);
         pod.setPeersBlocked(true);
         world.run(15);
@@ -67,7 +67,7 @@ class RestraintTest extends Scenario {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void fewerThanAQuorumLie(int liars) {
+    void forgedVotesFromFewerThanAQuorumCauseNoRepair(int liars) {
         SimGroup group = start(BOTH);
         node.kubeletSilent = true;
         group.pod(0).operatorBlocked = true;
@@ -78,13 +78,13 @@ class RestraintTest extends Scenario {
     }
 
     @Test
-    void aSharedDependencyFailsOnASingleNode() {
+    void noPodIsRepairedWhenAllMembersOnASingleNodeTurnUnhealthy() {
         world.nodes.subList(1, 20).forEach(unused -> unused.setUnschedulable(true));
-        aSharedDependencyFails();
+        noPodIsRepairedWhenAllMembersTurnUnhealthyAtOnce();
     }
 
     @Test
-    void aPodThatChangesAtTheLastMomentIsReadAgain() {
+    void podThatOptsOutJustBeforeItsDeletionIsNotDeleted() {
         SimPod pod = start("'podAction':'Delete'").pod(0);
         world.operators.requestFaults = () -> {
             if (world.operators.requests.getLast().startsWith("DELETE")) {
@@ -98,7 +98,7 @@ class RestraintTest extends Scenario {
     }
 
     @Test
-    void aPodOfTheSameNameIsAnother() {
+    void podRecreatedUnderTheFailedPodsNameIsNotRestarted() {
         SimPod pod = start(RESTART).pod(0);
         world.operators.requestFaults = () -> {
             if (world.operators.requests.getLast().equals("GET " + pod.path)) {
@@ -114,7 +114,7 @@ class RestraintTest extends Scenario {
     }
 
     @Test
-    void aWorkerThatStoodStillDropsItsPlan() {
+    void repairWorkerThatStalledPastItsDeadlineSendsNoRestartOrder() {
         SimPod pod = start(RESTART).pod(0);
         world.operators.requestFaults = () -> {
             if (world.operators.requests.getLast().startsWith("PATCH")) {
@@ -149,7 +149,7 @@ class RestraintTest extends Scenario {
     }
 
     @Test
-    void aNewLeaderSparesTheSurvivorsOfAnOldBurn() {
+    void newLeaderDoesNotReplaceTheSurvivingPodsOfAnOldBurn() {
         SimGroup group = start("'podAction':'None'");
         group.edit("'fate':'RestartPods','minMembers':6");
         new EvictionsRefused().inject(world, group.pod(0), 200);
@@ -160,7 +160,7 @@ class RestraintTest extends Scenario {
     }
 
     @Test
-    void aNewLeaderFinishesTheReplacementsOfARecentBurn() {
+    void newLeaderFinishesReplacingTheSurvivingPodsOfARecentBurn() {
         SimGroup group = start("'podAction':'None'");
         List<SimPod> survivors = group.pods().subList(1, 6);
         group.edit("'fate':'RestartPods'");
@@ -172,7 +172,7 @@ class RestraintTest extends Scenario {
     }
 
     @Test
-    void aDryRunAsksTheApiServerOnce() {
+    void dryRunTriesAnEvictionOnceAndEvictsOnlyAfterSwitchingToEnforce() {
         SimGroup group = start(EVICT + ",'mode':'DryRun'");
         group.pod(0).setUnhealthy(true);
         expectAfter(300);
@@ -185,7 +185,7 @@ class RestraintTest extends Scenario {
     }
 
     @Test
-    void theStatusSaysThatTooFewAgentsAreAttached() {
+    void statusReportsTooFewAgentsWhenThreeOfSevenCannotReachTheOperator() {
         SimGroup group = start(EVICT);
         // Three of seven are missing: too many to act, and too few for a storm.
         group.replicas++;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.TestFactory;
 /** Runs each pair of faults once. {@code -Dfusebox.world.seeds=FIRST-LAST} chooses other seeds; one alone is printed. */
 class SeedsTest {
     @TestFactory
-    Stream<DynamicTest> noActionIsWrongAndEveryRepairComes() {
+    Stream<DynamicTest> everyPairOfFaultsIsRepairedInTimeWithoutAWrongAction() {
         String[] range = System.getProperty("fusebox.world.seeds", "0-" + (Seed.PAIRS.size() - 1))
                 .split("-", -1);
         return IntStream.rangeClosed(Integer.parseInt(range[0]), Integer.parseInt(range[range.length - 1]))
@@ -27,7 +27,7 @@ class SeedsTest {
     }
 
     @Test
-    void aSeedGivesTheSameRunAgain() {
+    void simulatedClusterRepeatsTheSameTimelineForTheSameSeed() {
         assertThat(Seed.run(15).timeline())
                 .contains("the operator")
                 .isEqualTo(Seed.run(15).timeline());
