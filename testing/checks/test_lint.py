@@ -15,6 +15,7 @@ TYPED_SOURCES = {
     "embedded cluster": ["testing/cluster/embedded"],
     "warm start": ["run/internal/warm/python"],
     "test runner": ["tools/test"],
+    "release": ["tools/release"],
     "tools": ["tools/image/join", "tools/image/parts", "tools/mutation", "tools/record-demo"],
     "cost measurement": ["testing/measure/cost/run", "testing/measure/cost/flood", "testing/measure/cluster.py"],
     "framework measurement": ["testing/measure/frameworks/run"],
