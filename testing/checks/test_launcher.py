@@ -9,9 +9,11 @@ import pytest
 from embedded import prerequisites
 from embedded.failure import Failure
 
-# The program behind each name of ./fusebox measure, below testing/measure, with its first arguments.
+# The program behind each name of ./fusebox measure, below testing/measure.
 MEASUREMENTS = {name: f"{name}/run" for name in ("cost", "hang", "mesh", "monitoring", "training")}
-MEASUREMENTS |= {"flood": "cost/flood", "swarm": "load/run", "calm": "calm/run", "life": "calm/run life"}
+MEASUREMENTS |= {"flood": "cost/flood", "swarm": "load/run"}
+# The class behind each measurement in Java.
+JAVA_MEASUREMENTS = {"calm": "falsealarms.FalseAlarms", "life": "soak.SoakCommand"}
 
 
 def write_script(path, body):
@@ -40,7 +42,13 @@ def measure(root, tmp_path):
     (tmp_path / "tools/launch").mkdir(parents=True)
     for file in ("fusebox", "tools/launch/measure"):
         shutil.copy(root / file, tmp_path / file)
-    for program in (command.split()[0] for command in MEASUREMENTS.values()):
+    for library in ("progress.sh", "packages.sh", "built.sh"):
+        (tmp_path / "tools/launch" / library).write_text("")
+    (tmp_path / "tools/launch/java.sh").write_text(
+        "small_jvm=small\nuse_maven() { :; }\nbuild_with_harness() { :; }\n"
+        'run_java() { shift 2; printf "%s\\n" "$@"; exit 3; }\n'
+    )
+    for program in MEASUREMENTS.values():
         stub = tmp_path / "testing/measure" / program
         write_script(stub, f'printf "%s\\n" {program} "$@"\nexit 3')
         shutil.copymode(root / "testing/measure" / program, stub)
@@ -82,13 +90,22 @@ def test_readme_prints_the_test_command_that_ci_runs(root):
 def test_measure_help_lists_every_measurement_with_a_description(measure):
     done = measure("--help")
     assert done.returncode == 0
-    assert sorted(re.findall(r"^  (\w+) +\w", done.stdout, re.MULTILINE)) == sorted(MEASUREMENTS)
+    assert sorted(re.findall(r"^  (\w+) +\w", done.stdout, re.MULTILINE)) == sorted(MEASUREMENTS | JAVA_MEASUREMENTS)
 
 
 @pytest.mark.parametrize("name", MEASUREMENTS)
 def test_measure_passes_options_to_the_named_program_and_returns_its_exit_code(measure, name):
     done = measure(name, "--logs", "two words")
-    assert (done.stdout.splitlines(), done.returncode) == ([*MEASUREMENTS[name].split(), "--logs", "two words"], 3)
+    assert (done.stdout.splitlines(), done.returncode) == ([MEASUREMENTS[name], "--logs", "two words"], 3)
+
+
+@pytest.mark.parametrize("name", JAVA_MEASUREMENTS)
+def test_measure_passes_options_to_the_named_java_class_and_returns_its_exit_code(measure, root, name):
+    done = measure(name, "first", "--logs", "two words")
+    main, *arguments = done.stdout.splitlines()
+    assert main == f"dev.fusebox.measure.{JAVA_MEASUREMENTS[name]}"
+    assert (root / "testing/measure/src/main/java" / f"{main.replace('.', '/')}.java").exists()
+    assert ("first" in arguments, arguments[-2:], done.returncode) == (True, ["--logs", "two words"], 3)
 
 
 def test_measure_refuses_an_unknown_measurement_in_one_line(measure):

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import json
-import os
 import socket
 import subprocess
 import tempfile
@@ -16,10 +15,6 @@ import fusebox
 
 LAUNCHER = Path(__file__).parents[3] / "agent/target/fusebox-agent/bin/fusebox-agent"
 PATIENCE = 60.0
-
-
-def are_built() -> bool:
-    return os.access(LAUNCHER, os.X_OK)
 
 
 def free_port() -> int:

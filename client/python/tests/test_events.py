@@ -9,7 +9,7 @@ from tests.testing_agent import TestingAgent
 
 
 class EventsTest(unittest.TestCase):
-    def test_goes_on_behind_the_last_event_that_was_heard(self) -> None:
+    def test_event_stream_resumes_after_the_last_received_event_when_it_reconnects(self) -> None:
         first = answers.stream(_event(7, "fuse-intact", 3), "id: 8\nevent: fuse-burnt\nda")
         with (
             TestingAgent(first, answers.stream(_event(8, "fuse-burnt", 3))) as agent,
@@ -19,7 +19,7 @@ class EventsTest(unittest.TestCase):
             self.assertEqual("GET /v1/events", agent.next_request())
             self.assertEqual("GET /v1/events behind 7", agent.next_request())
 
-    def test_what_burnt_while_nobody_listened_is_told_all_the_same_and_once(self) -> None:
+    def test_burn_missed_during_a_disconnection_is_delivered_once_afterwards(self) -> None:
         with (
             TestingAgent(
                 answers.stream(_snapshot(1, ("g", 3, "Intact"), ("h", 1, "Forming"))),
@@ -41,7 +41,7 @@ class EventsTest(unittest.TestCase):
                 [_next(events) for _ in range(7)],
             )
 
-    def test_an_event_that_makes_no_sense_is_an_error_and_the_next_one_follows(self) -> None:
+    def test_malformed_event_raises_and_the_next_event_is_still_delivered(self) -> None:
         for wrong in ('{"group":', "[1]", "7"):
             broken = f"event: fuse-burnt\ndata: {wrong}\n\n"
             with (
@@ -61,7 +61,7 @@ class EventsTest(unittest.TestCase):
             for expected in ("fuse-burnt g 3", "group-removed g 3 late", "snapshot g 1", "fuse-burnt g 1 late"):
                 self.assertEqual(expected, _next(events))
 
-    def test_a_loop_ends_when_the_events_are_closed(self) -> None:
+    def test_loop_over_events_ends_when_the_stream_is_closed(self) -> None:
         with TestingAgent(answers.held(answers.stream(_event(1, "fuse-intact", 1)))) as agent:
             events = agent.client().events()
             heard = []
@@ -71,7 +71,7 @@ class EventsTest(unittest.TestCase):
             self.assertEqual(["fuse-intact"], heard)
             agent.await_closed()
 
-    def test_reads_the_format(self) -> None:
+    def test_event_parser_reads_the_server_sent_events_format(self) -> None:
         for stream, expected in (
             (": beat\n\nretry: 10\nevent: x\n: beat\ndata: y\n\n", [("x", "y")]),
             ("event: x\n\ndata: y\n\n", [("", "y")]),

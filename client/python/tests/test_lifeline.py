@@ -34,26 +34,26 @@ os.wait()
 
 
 class LifelineTest(unittest.TestCase):
-    def test_is_held_until_it_is_closed(self) -> None:
+    def test_lifeline_connection_stays_open_until_it_is_closed(self) -> None:
         with TestingAgent(answers.held(answers.stream("held\n"))) as agent:
             with agent.client().lifeline():
                 self.assertEqual("GET /v1/lifeline", agent.next_request())
             agent.await_closed()
 
-    def test_is_taken_up_again_with_an_agent_that_was_restarted(self) -> None:
+    def test_lifeline_reconnects_after_the_agent_restarts(self) -> None:
         again = answers.held(answers.stream("held\n"))
         with TestingAgent(answers.stream("held\n"), again) as agent, agent.client().lifeline():
             self.assertEqual("GET /v1/lifeline", agent.next_request())
             self.assertEqual("GET /v1/lifeline", agent.next_request())
 
-    def test_ends_with_its_process_while_a_forked_worker_lives_on(self) -> None:
+    def test_lifeline_closes_with_its_process_while_a_forked_worker_lives_on(self) -> None:
         with TestingAgent(answers.held(answers.stream("held\n"))) as agent:
             with self.holder(agent, "os.kill(os.getpid(), 9)") as holder:
                 agent.await_closed()
                 assert holder.stdin
                 holder.stdin.close()
 
-    def test_does_not_keep_a_forked_worker_from_ending(self) -> None:
+    def test_lifeline_does_not_keep_a_forked_worker_from_exiting(self) -> None:
         with TestingAgent(answers.held(answers.stream("held\n"))) as agent:
             with self.holder(agent, "print(os.waitpid(child, 0)[1] >> 8, flush=True)") as holder:
                 assert holder.stdin and holder.stdout
@@ -61,7 +61,7 @@ class LifelineTest(unittest.TestCase):
                 holder.stdin.close()
                 self.assertEqual("7", holder.stdout.readline().strip())
 
-    def test_is_closed_in_a_forked_worker_also_where_an_error_is_kept(self) -> None:
+    def test_forked_worker_closes_its_copy_of_the_lifeline_even_if_an_error_refers_to_it(self) -> None:
         refused = answers.json(409, '{"error":"no"}')
         with TestingAgent(refused, answers.held(answers.stream("held\n"))) as agent:
             source = Path(__file__).parent.parent / "src"

@@ -24,7 +24,7 @@ class LinesTest(unittest.TestCase):
         self.tries += 1
         raise OSError(f"try {self.tries}")
 
-    def test_pauses_double_and_an_agent_that_never_was_is_given_up_soon(self) -> None:
+    def test_stream_doubles_its_retry_pauses_and_gives_up_soon_if_the_agent_never_answered(self) -> None:
         lines = Lines(self.fail, lambda: self.now, self.sleep, lambda: 1.0)
 
         with self.assertLogs("fusebox", "WARNING") as log, self.assertRaisesRegex(UnreachableError, "try 7"):
@@ -34,7 +34,7 @@ class LinesTest(unittest.TestCase):
         with self.assertRaisesRegex(UnreachableError, "try 14"):
             lines.next()
 
-    def test_jitter_is_full(self) -> None:
+    def test_stream_retries_after_a_pause_with_full_jitter(self) -> None:
         draw = random.Random(1).random
         for _ in range(100):
             with self.assertRaises(UnreachableError):
@@ -43,7 +43,7 @@ class LinesTest(unittest.TestCase):
         self.assertGreater(max(self.pauses), 1.9)
         self.assertLessEqual(max(self.pauses), 2)
 
-    def test_an_agent_that_was_there_is_waited_for_for_minutes(self) -> None:
+    def test_stream_keeps_retrying_for_minutes_if_the_agent_has_answered_before(self) -> None:
         with TestingAgent(answers.stream("held\n")) as agent:
             lines = Lines(
                 lambda: self.fail() if self.tries else _open(agent), lambda: self.now, self.sleep, lambda: 1.0

@@ -6,17 +6,18 @@ import sys
 import unittest
 from pathlib import Path
 
+import pytest
+
 import fusebox
 import fusebox.torch
-from tests import real_agents
 from tests.real_agents import RealAgents
 
 
-@unittest.skipUnless(real_agents.are_built(), "the agent is not built: mvn -pl agent -am package")
+@pytest.mark.usefixtures("agent_home")
 class RealAgentTest(unittest.TestCase):
     """The same calls against the real thing."""
 
-    def test_applications_meet_and_one_that_ends_without_leave_burns_the_fuse(self) -> None:
+    def test_application_that_ends_without_a_leave_burns_the_fuse_of_real_agents(self) -> None:
         with RealAgents(2) as agents:
             a, b = agents.clients
             self.assertEqual(["0", "1"], [member.id for member in a.group("trainer").members])
@@ -36,7 +37,7 @@ class RealAgentTest(unittest.TestCase):
             with a.events() as events:
                 self.assertEqual(burn.cause, next(event for event in events if event.late).cause)
 
-    def test_who_takes_leave_burns_nothing_and_a_signal_does(self) -> None:
+    def test_leave_does_not_burn_the_fuse_of_real_agents_but_a_signal_does(self) -> None:
         with RealAgents(2) as agents:
             a, b = agents.clients
             with a.events() as events:
@@ -61,7 +62,7 @@ class RealAgentTest(unittest.TestCase):
             self.assertEqual(2, next(event for event in events if event.name == "member-left").epoch)
             self.assertEqual("ValueError: a bad batch", burn.data["cause"]["detail"])
 
-    def test_the_example_of_the_readme_runs(self) -> None:
+    def test_example_in_the_clients_readme_runs_against_real_agents(self) -> None:
         readme = (Path(__file__).parents[1] / "README.md").read_text()
         example = readme.split("```python\n")[1].split("```")[0]
         with RealAgents(2) as agents:

@@ -91,11 +91,11 @@ class DescriptorsTest(unittest.TestCase):
             _end_connections(set(), 7117)
         self.assertEqual(before, len(list(Path("/proc/self/fd").iterdir())))
 
-    def test_leaves_no_copy_of_a_file_open(self) -> None:
+    def test_guard_leaves_no_duplicate_file_descriptor_open_when_it_ends_connections(self) -> None:
         with Path(os.devnull).open():
             self.assert_none_is_left_open()
 
-    def test_leaves_no_copy_of_a_socket_without_an_address_open(self) -> None:
+    def test_guard_leaves_no_duplicate_of_a_socket_without_an_address_open(self) -> None:
         alg, xdp = (38, socket.SOCK_SEQPACKET), (44, socket.SOCK_RAW)
         for family, kind in (alg, xdp):
             with contextlib.suppress(OSError), socket.socket(family, kind):
@@ -103,7 +103,7 @@ class DescriptorsTest(unittest.TestCase):
                 return
         self.skipTest("the kernel lets this user open no such socket")
 
-    def test_does_not_end_the_lock_on_a_file(self) -> None:
+    def test_guard_keeps_the_programs_file_locks_when_it_ends_connections(self) -> None:
         with tempfile.TemporaryFile() as locked:
             fcntl.lockf(locked, fcntl.LOCK_EX | fcntl.LOCK_NB)
 
@@ -121,20 +121,20 @@ class WithoutAgentTest(unittest.TestCase):
         reserved.bind(("127.0.0.1", 0))
         self.absent = fusebox.Agent(f"http://127.0.0.1:{reserved.getsockname()[1]}")
 
-    def test_a_guard_raises_before_the_function_runs(self) -> None:
+    def test_guard_raises_before_the_function_runs_when_no_agent_answers(self) -> None:
         with self.assertRaises(fusebox.UnreachableError), guard(self.absent):
             self.fail("ran unguarded")
 
-    def test_an_optional_guard_warns_and_runs_the_function(self) -> None:
+    def test_optional_guard_warns_and_runs_the_function_when_no_agent_answers(self) -> None:
         with self.assertLogs("fusebox", "WARNING") as logged:
             self.assertEqual(7, guard(self.absent, optional=True)(lambda: 7)())
         self.assertRegex(logged.output[0], "running without the Fusebox guard: cannot reach the agent at http:")
 
-    def test_an_optional_guard_lets_the_error_of_the_function_pass(self) -> None:
+    def test_optional_guard_without_an_agent_passes_on_the_functions_error(self) -> None:
         with self.assertRaisesRegex(ValueError, "a bad batch"), guard(self.absent, optional=True):
             raise ValueError("a bad batch")
 
-    def test_an_optional_guard_still_raises_if_another_server_answers(self) -> None:
+    def test_optional_guard_raises_when_a_server_other_than_an_agent_answers(self) -> None:
         with TestingAgent(answers.json(200, "{}")) as other, self.assertRaises(fusebox.NotUnderstoodError):
             with guard(fusebox.Agent(other.endpoint, answers.GUARD), optional=True):
                 self.fail("ran unguarded")
@@ -157,7 +157,7 @@ class GuardTest(unittest.TestCase):
         now = answers.json(200, f'{{"groups":[{group}]}}')
         return TestingAgent(now, events, answers.held(answers.stream("held\n")), now, now, now)
 
-    def test_ends_connections_to_members_when_the_fuse_burns_and_says_who_failed(self) -> None:
+    def test_guard_ends_connections_to_members_at_a_burn_and_names_the_failed_member(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as peer, self.agent() as agent:
             with _python(sys.executable, CALLER, agent, str(peer.getsockname()[1])) as caller:
                 self.assertEqual("guarded", _line(caller))
@@ -167,7 +167,7 @@ class GuardTest(unittest.TestCase):
         burnt = "the fuse of trainer burnt in epoch 4: Unreachable trainer-1"
         self.assertEqual(f"fusebox.torch.FuseBurntError: {burnt}", said.strip().splitlines()[-1])
 
-    def test_an_optional_guard_guards_if_an_agent_answers_and_the_error_has_the_cause(self) -> None:
+    def test_optional_guard_with_an_agent_raises_an_error_with_the_cause_of_the_burn(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as peer, self.agent() as agent:
             with _python(sys.executable, OPTIONAL, agent, str(peer.getsockname()[1])) as caller:
                 self.assertEqual("guarded", _line(caller))
@@ -181,17 +181,17 @@ class GuardTest(unittest.TestCase):
                 self.burn.set()
                 return caller.communicate(timeout=answers.GUARD)[1]
 
-    def test_raises_when_the_member_is_removed_from_its_group(self) -> None:
+    def test_guard_raises_when_the_member_is_removed_from_its_group(self) -> None:
         removal = 'event: group-removed\ndata: {"group":"trainer","epoch":4,"reason":"deleted"}\n\n'
         said = self.errors_after_the_event(self.agent(removal))
         self.assertIn("GroupRemovedError: this pod was removed from trainer in epoch 4: deleted", said)
 
-    def test_ends_connections_on_the_second_network_of_gloo(self) -> None:
+    def test_guard_also_ends_connections_on_gloos_second_network_interface(self) -> None:
         said = self.errors_after_the_event(self.agent(host="127.0.0.9"), GLOO_SOCKET_IFNAME="lo")
         self.assertIn("connections ended: 1", said)
         self.assertIn("FuseBurntError", said)
 
-    def test_warns_if_it_finds_no_connection_to_end(self) -> None:
+    def test_guard_warns_when_it_finds_no_connection_to_end_at_a_burn(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as peer, self.agent(host="127.0.0.9") as agent:
             with _python(sys.executable, CALLER, agent, str(peer.getsockname()[1]), GLOO_SOCKET_IFNAME="") as caller:
                 self.assertEqual("guarded", _line(caller))
@@ -199,14 +199,14 @@ class GuardTest(unittest.TestCase):
                 assert caller.stderr
                 self.assertIn("found no connection", caller.stderr.readline())
 
-    def test_warns_if_the_watchdog_of_nccl_would_end_the_process_first(self) -> None:
+    def test_guard_warns_when_nccls_watchdog_would_end_the_process_first(self) -> None:
         for value, warns in (("3", True), ("0", False)):
             with self.subTest(value), self.agent() as agent:
                 with _python(sys.executable, NCCL, agent, TORCH_NCCL_ASYNC_ERROR_HANDLING=value) as caller:
                     said = caller.communicate(timeout=answers.GUARD)[1]
                 self.assertEqual(warns, "set TORCH_NCCL_ASYNC_ERROR_HANDLING=0" in said)
 
-    def test_a_fuse_that_was_burnt_before_is_no_news_and_who_returns_takes_leave(self) -> None:
+    def test_guard_ignores_an_earlier_burn_and_sends_a_leave_when_the_function_returns(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as peer, self.agent() as agent:
             with _python(sys.executable, CALLER, agent, str(peer.getsockname()[1])) as caller:
                 connection, _ = peer.accept()
@@ -219,7 +219,7 @@ class GuardTest(unittest.TestCase):
             requests = iter(agent.next_request, 'POST /v1/leave {"reason": "finished"}')
             self.assertLessEqual({*requests}, {"GET /v1/groups"})
 
-    def test_a_collective_raises_that_would_wait_for_a_frozen_rank(self) -> None:
+    def test_guarded_collective_raises_instead_of_waiting_for_a_frozen_rank(self) -> None:
         python = _python_with_torch()
         if not python:
             self.skipTest("no Python here has torch (Debian's package python3-torch)")

@@ -52,7 +52,7 @@ class WaitingTest(unittest.IsolatedAsyncioTestCase):
             events.poll(GUARD)
         self.assertEqual("fuse-burnt", _name(events.poll(GUARD)))
 
-    def test_closing_ends_the_read_that_a_poll_began(self) -> None:
+    def test_closing_the_event_stream_ends_the_read_that_a_poll_began(self) -> None:
         events = self.events()
         self.assertIsNone(events.poll(0))
 
@@ -81,7 +81,7 @@ class WaitingTest(unittest.IsolatedAsyncioTestCase):
 
         self.assertEqual(["fuse-burnt", "fuse-intact"], [(await events.__anext__()).name for _ in range(2)])
 
-    def test_an_event_outlives_the_event_loop_that_waited_for_it(self) -> None:
+    def test_event_is_not_lost_when_the_asyncio_loop_that_waited_for_it_ends(self) -> None:
         events = self.events()
 
         async def give_up() -> None:
