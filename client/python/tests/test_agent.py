@@ -116,7 +116,7 @@ class AgentTest(unittest.TestCase):
     def test_client_times_out_when_a_response_stops_halfway(self) -> None:
         for beginning in ("", "HTTP/1.1 20", "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n{"):
             with self.subTest(beginning), TestingAgent(answers.held(answers.text(beginning))) as agent:
-                failure = self.failure(agent.client().group, "x")
+                failure = self.failure(agent.client(timeout=0.5).group, "x")
                 self.assertEqual(f"UnreachableError the agent at {agent.endpoint} did not answer in time", failure)
                 agent.await_closed()
 
@@ -129,7 +129,7 @@ class AgentTest(unittest.TestCase):
                     connection.sendall(b"a")
 
             with self.subTest(beginning), TestingAgent(endless) as agent:
-                self.assertNotIn("RefusedError", self.failure(agent.client().group, "x"))
+                self.assertNotIn("RefusedError", self.failure(agent.client(timeout=0.5).group, "x"))
                 agent.await_closed()
 
     def test_client_refuses_an_invalid_endpoint_address(self) -> None:

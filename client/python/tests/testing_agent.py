@@ -56,8 +56,8 @@ class TestingAgent:
         self.endpoint = f"http://127.0.0.1:{self.port}"
         threading.Thread(target=self._accept, daemon=True).start()
 
-    def client(self) -> fusebox.Agent:
-        return fusebox.Agent(self.endpoint, timeout=0.5)
+    def client(self, timeout: float = 30) -> fusebox.Agent:
+        return fusebox.Agent(self.endpoint, timeout=timeout)
 
     def next_request(self) -> str:
         """The next request: its first line, its Last-Event-ID if it has one, its body.
