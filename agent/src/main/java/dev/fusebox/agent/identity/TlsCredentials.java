@@ -6,6 +6,7 @@ import dev.fusebox.identity.CertificateRejection;
 import dev.fusebox.identity.Credential;
 import dev.fusebox.identity.SingleCertificateKeyManager;
 import dev.fusebox.identity.SpiffeId;
+import dev.fusebox.identity.transport.TlsOrPlainNegotiator;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ServerCredentials;
@@ -175,7 +176,7 @@ public final class TlsCredentials {
      */
     public ServerCredentials server(Predicate<SocketAddress> admits) {
         return InternalNettyServerCredentials.create(
-                new TlsOrPlainNegotiator(() -> secured.map(TlsContexts::server), admits));
+                new TlsOrPlainNegotiator(() -> secured.map(TlsContexts::server), new PeerConnectionPolicy(admits)));
     }
 
     /**

@@ -1,4 +1,4 @@
-package dev.fusebox.agent.identity;
+package dev.fusebox.identity.transport;
 
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiationEvent;
@@ -6,34 +6,26 @@ import io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.InternalProtocolNegotiators;
 import io.grpc.netty.ProtocolNegotiationEvent;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AsciiString;
-import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Accepts TLS and plain text on one port, choosing by the caller's first bytes, so that agents of any release reach
- * each other at the same address.
+ * each other and the operator at the same address.
  *
  * @param tls asked for each connection; empty while there is no certificate
- * @param admits whether a caller from this address may start a TLS handshake now; called once per TLS connection
  */
-record TlsOrPlainNegotiator(Supplier<Optional<SslContext>> tls, Predicate<SocketAddress> admits)
+public record TlsOrPlainNegotiator(Supplier<Optional<SslContext>> tls, ConnectionPolicy policy)
         implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final int RECORD_HEADER_BYTES = 5;
     private static final int RECORD_LENGTH_AT = 3;
-
-    /** A TLS record with the fatal alert handshake_failure. */
-    private static final byte[] HANDSHAKE_FAILURE = {21, 3, 3, 0, 2, 2, 40};
 
     @Override
     public AsciiString scheme() {
@@ -59,7 +51,11 @@ record TlsOrPlainNegotiator(Supplier<Optional<SslContext>> tls, Predicate<Socket
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
             if (event instanceof ProtocolNegotiationEvent beginning) {
-                begun = beginning;
+                begun = InternalProtocolNegotiationEvent.withAttributes(
+                        beginning,
+                        InternalProtocolNegotiationEvent.getAttributes(beginning).toBuilder()
+                                .setAll(policy.opened(context.channel()))
+                                .build());
             } else {
                 super.userEventTriggered(context, event);
             }
@@ -72,22 +68,21 @@ record TlsOrPlainNegotiator(Supplier<Optional<SslContext>> tls, Predicate<Socket
             }
             boolean isTls = SslHandler.isEncrypted(in, false);
             int record = RECORD_HEADER_BYTES + in.getUnsignedShort(in.readerIndex() + RECORD_LENGTH_AT);
+            // Closing with a part of the record unread would reset the connection.
             if (isTls && in.readableBytes() < record) {
                 return;
             }
             Optional<SslContext> secured = tls.get();
-            if (isTls && (secured.isEmpty() || !admits.test(context.channel().remoteAddress()))) {
-                // Read everything and send an alert: a bare close or a reset would look like a dead process.
-                context.writeAndFlush(Unpooled.wrappedBuffer(HANDSHAKE_FAILURE))
-                        .addListener(ChannelFutureListener.CLOSE);
+            if ((isTls && secured.isEmpty()) || !policy.admits(context.channel(), isTls)) {
                 in.skipBytes(in.readableBytes());
+                policy.refuse(context);
                 return;
             }
             InternalProtocolNegotiator.ProtocolNegotiator chosen = isTls
                     ? InternalProtocolNegotiators.serverTls(secured.orElseThrow())
                     : InternalProtocolNegotiators.serverPlaintext();
             context.pipeline().addAfter(context.name(), null, chosen.newHandler(connection));
-            EmptyFlushFilter.addTo(context.pipeline());
+            policy.admitted(context.pipeline());
             context.fireUserEventTriggered(begun);
             // Removing this decoder passes the buffered bytes on.
             context.pipeline().remove(this);

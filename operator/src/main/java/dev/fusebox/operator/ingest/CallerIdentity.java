@@ -3,7 +3,7 @@ package dev.fusebox.operator.ingest;
 import dev.fusebox.identity.SpiffeId;
 import io.grpc.Grpc;
 import io.grpc.ServerCall;
-import io.grpc.netty.shaded.io.netty.util.NetUtil;
+import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 

@@ -3,14 +3,15 @@ package dev.fusebox.operator.ingest;
 import dev.fusebox.identity.CertificateCheck;
 import dev.fusebox.identity.CertificateRejection;
 import dev.fusebox.identity.Credential;
+import dev.fusebox.identity.transport.TlsOrPlainNegotiator;
 import io.grpc.ServerCredentials;
-import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
-import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
-import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
-import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.InternalNettyServerCredentials;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -57,7 +58,7 @@ public final class TransportCredentials {
 
     private static ServerCredentials credentials(Supplier<Optional<SslContext>> tls, boolean acceptsPlain) {
         return InternalNettyServerCredentials.create(
-                new TlsOrPlainNegotiator(tls, acceptsPlain, new ConnectionLimits()));
+                new TlsOrPlainNegotiator(tls, new AgentConnectionPolicy(acceptsPlain, new ConnectionLimits())));
     }
 
     private synchronized Optional<SslContext> context() {

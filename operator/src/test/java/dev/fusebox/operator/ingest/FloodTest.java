@@ -8,7 +8,7 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.IdentityGrpc;
 import dev.fusebox.proto.v1.OperatorIngestGrpc;
 import dev.fusebox.proto.v1.OperatorMessage;
-import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
+import io.netty.util.internal.PlatformDependent;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
