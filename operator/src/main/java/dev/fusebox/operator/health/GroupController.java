@@ -15,14 +15,11 @@ import dev.fusebox.proto.v1.ReportedFact;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of one group: forms epochs from live members, keeps the roster in line with the pods, and records
@@ -158,70 +155,72 @@ public final class GroupController {
     }
 
     /**
-     * Advances the group from the current pods and reports.
+     * Advances the group from the current pods and reports, in four phases that each need the results of the one before.
      *
-     * @param pods the pods that concern the group, including terminating ones
+     * @param all the pods that concern the group, including terminating ones
      * @param nodesGone nodes that were deleted while they had pods
      * @param wall wall-clock time, for the status only
      * @return the messages to send
      */
-    public List<AgentPush> evaluate(Collection<PodFact> pods, Set<String> nodesGone, long nowNanos, Instant wall) {
+    public List<AgentPush> evaluate(Collection<PodFact> all, Set<String> nodesGone, long nowNanos, Instant wall) {
         pushes = new LinkedHashSet<>();
+        GroupPods pods = GroupPods.of(all, spec, agentStates);
+        observe(pods, nodesGone, nowNanos, wall);
+        advanceEpoch(pods, nowNanos, wall);
+        notifyAgents(pods, nowNanos);
+        state = Optional.of(report(pods, nowNanos, wall));
+        return List.copyOf(pushes);
+    }
+
+    /** Learns what has happened in the current epoch, and passes on what only Kubernetes knows. */
+    private void observe(GroupPods pods, Set<String> nodesGone, long nowNanos, Instant wall) {
         persisted.update(life(), nowNanos);
-        Map<String, PodFact> byUid = pods.stream().collect(Collectors.toMap(PodFact::uid, p -> p));
-        List<PodFact> selected = pods.stream()
-                .filter(this::stays)
-                .map(agentStates::addressed)
-                .sorted(Comparator.comparing(PodFact::name))
-                .toList();
-        List<PodFact> candidates = selected.stream()
-                .filter(p -> p.injected() && !p.address().isEmpty())
-                .toList();
-        followReports(candidates);
-        takeOver(candidates, nowNanos);
-        noteChanges(ready(candidates, nowNanos), nowNanos);
+        followReports(pods.candidates());
+        takeOver(pods.candidates(), nowNanos);
+        noteChanges(ready(pods.candidates(), nowNanos), nowNanos);
         if (takeover.isDone()) {
-            broadcastFacts(byUid, nodesGone, nowNanos);
+            broadcastFacts(pods.byUid(), nodesGone, nowNanos);
         }
-        recordBurns(candidates, byUid, nowNanos, wall);
+        recordBurns(pods.candidates(), pods.byUid(), nowNanos, wall);
         if (fuse == Fuse.BURNT && members.isEmpty()) {
-            // The next epoch may begin below, and the verdicts of this one end with it.
-            updateCases(suspicions(candidates), byUid, nowNanos, wall);
+            // The next epoch may begin in this evaluation, and the verdicts of this one end with it.
+            updateCases(suspicions(pods.candidates()), pods.byUid(), nowNanos, wall);
         }
         incidents.updateFirstError(epoch, cases.open());
-        replace(candidates, byUid, nowNanos, wall);
+    }
+
+    /** Brings the members in line with the pods, and moves on to the next phase or epoch if it is time. */
+    private void advanceEpoch(GroupPods pods, long nowNanos, Instant wall) {
+        replace(pods.candidates(), pods.byUid(), nowNanos, wall);
         if (phase().hasEpoch()) {
-            revise(candidates, byUid, nowNanos);
+            revise(pods.candidates(), pods.byUid(), nowNanos);
         }
         switch (phase()) {
             case TAKING_OVER -> waiting.on("the agents to connect to the operator's new leader");
-            case GATHERING -> form(selected, candidates, nowNanos);
+            case GATHERING -> form(pods.selected(), pods.candidates(), nowNanos);
             case FORMING -> becomeIntact();
             case INTACT -> {}
             case AWAITING_RESUME -> waiting.onResume();
             case REPLACING_PODS -> waiting.on("the surviving pods to be replaced, because fate is RestartPods");
         }
-        pushes.addAll(
-                dismissals.update(spec, groupEpoch(), members.uids(), byUid, persisted.isLate(nowNanos), nowNanos));
-        sendRosters(candidates, nowNanos);
-        SuspicionAggregator suspicions = suspicions(candidates);
-        updateCases(suspicions, byUid, nowNanos, wall);
+    }
+
+    /** Updates the cases, what the group waits for and the time lost, and returns the group's state. */
+    private GroupState report(GroupPods pods, long nowNanos, Instant wall) {
+        SuspicionAggregator suspicions = suspicions(pods.candidates());
+        updateCases(suspicions, pods.byUid(), nowNanos, wall);
         if (phase() == GroupPhase.FORMING) {
             Set<String> silent =
                     uids(members.firstMembers(), uid -> reports().of(uid).isEmpty());
+            List<MissingMember> missing = reports().missing(members.uids(), suspicions.missing());
             waiting.onFirstMembers(
-                    epoch,
-                    selected,
-                    silent,
-                    reports().missing(members.uids(), suspicions.missing()),
-                    members.uids().size(),
-                    nowNanos);
+                    epoch, pods.selected(), silent, missing, members.uids().size(), nowNanos);
         }
         waiting.event(spec.detection().getStartupGraceSeconds() * 1_000_000_000L, nowNanos)
                 .ifPresent(events::add);
-        TimeLost lost = timeLost.update(life(), size(selected), e -> incidents.causedByCompletion(e, byUid), wall);
-        state = Optional.of(describe(pods, selected, suspicions, lost));
-        return List.copyOf(pushes);
+        TimeLost lost =
+                timeLost.update(life(), size(pods.selected()), e -> incidents.causedByCompletion(e, pods.byUid()), wall);
+        return describe(pods, suspicions, lost);
     }
 
     /** Returns and clears the events since the last call. */
@@ -368,7 +367,7 @@ public final class GroupController {
     }
 
     private void revise(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos) {
-        Set<String> leaving = uids(members.uids(), uid -> !stays(byUid.get(uid)));
+        Set<String> leaving = uids(members.uids(), uid -> !GroupPods.stays(byUid.get(uid), spec));
         MemberEligibility readiness = readiness(nowNanos);
         List<PodFact> joining = candidates.stream()
                 .filter(p -> members.contains(p.uid()) || readiness.mayJoin(p))
@@ -382,10 +381,6 @@ public final class GroupController {
         if (members.isEmpty()) {
             fuse = Fuse.NONE;
         }
-    }
-
-    private boolean stays(@Nullable PodFact pod) {
-        return pod != null && pod.live() && spec.selects(pod);
     }
 
     private void becomeIntact() {
@@ -439,12 +434,11 @@ public final class GroupController {
                 && (spec.resume().isEmpty() || spec.resume().equals(resumeAtBurn));
     }
 
-    private void sendRosters(List<PodFact> candidates, long nowNanos) {
-        members.allow(
-                spec,
-                uids(candidates.stream()
-                        .filter(p -> p.excluded() || p.owner().restartsItsOwnGroup())
-                        .toList()));
+    /** Queues the dismissals and rosters that are due. */
+    private void notifyAgents(GroupPods pods, long nowNanos) {
+        boolean late = persisted.isLate(nowNanos);
+        pushes.addAll(dismissals.update(spec, groupEpoch(), members.uids(), pods.byUid(), late, nowNanos));
+        members.allow(spec, pods.withoutRestart());
         // A burnt epoch still gets a roster if that cancels its restarts.
         boolean matters = fuse == Fuse.FORMING || fuse == Fuse.INTACT || (fuse == Fuse.BURNT && members.spared());
         boolean maySend = persisted.includes(epoch) || (persisted.isOverdue(nowNanos) && leftTooFewOut);
@@ -453,8 +447,8 @@ public final class GroupController {
         }
     }
 
-    private GroupState describe(
-            Collection<PodFact> pods, List<PodFact> selected, SuspicionAggregator suspicions, TimeLost lost) {
+    private GroupState describe(GroupPods pods, SuspicionAggregator suspicions, TimeLost lost) {
+        List<PodFact> selected = pods.selected();
         return new GroupState(
                 spec.key(),
                 spec.generation(),
@@ -476,7 +470,7 @@ public final class GroupController {
                 replacements.due().stream().filter(c -> !cases.isOpen(c.uid())).toList(),
                 fuse == Fuse.INTACT ? "" : waiting.what(),
                 remediation.under(spec.remediation(), incidents.givenUp(epoch).or(waiting::stall)),
-                pods.stream().filter(p -> p.failedToStart() && spec.selects(p)).toList(),
+                pods.failedToStart(spec),
                 lost,
                 ProgressReport.getDefaultInstance());
     }
