@@ -1,34 +1,32 @@
 package dev.fusebox.operator.kubernetes;
 
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 
-/**
- * A real API server does what {@link ConformanceScript} says: that of {@code KUBECONFIG}, on which the CRD is installed, and which was
- * started anew since the cluster was made, for it must have forgotten the first versions. {@code ./fusebox test} does all that; by hand:
- * {@code mvn -pl operator -am test -Dtest=RealApiServerIT -Dsurefire.failIfNoSpecifiedTests=false}.
- */
-@EnabledIfEnvironmentVariable(named = "KUBECONFIG", matches = ".+")
+/** Runs the {@link ConformanceScript} against the API server of the {@link EmbeddedCluster}. */
 class RealApiServerIT extends ConformanceScript {
     private static final String BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets";
 
-    private final KubernetesClient client = new KubernetesClientBuilder()
-            .withConfig(new ConfigBuilder(Config.autoConfigure(null))
-                    .withRequestRetryBackoffLimit(0)
-                    .build())
-            .build();
+    @AutoClose
+    private static EmbeddedCluster cluster;
+
     private final String name = "conformance-" + UUID.randomUUID();
+
+    @BeforeAll
+    static void installCrdAndForgetOldVersions() throws IOException, InterruptedException {
+        cluster = new EmbeddedCluster();
+        cluster.restartApiServer();
+        cluster.install(EmbeddedCluster.crd());
+    }
 
     @Override
     ApiRequests requests() {
-        return new HttpApiRequests(client);
+        return cluster.requests;
     }
 
     @Override
@@ -59,7 +57,6 @@ class RealApiServerIT extends ConformanceScript {
         requests().delete("/api/v1/namespaces/default/pods/" + name, atOnce);
         requests().delete("/api/v1/namespaces/default/configmaps/" + name, atOnce);
         requests().delete("/apis/fusebox.dev/v1alpha1/namespaces/default/failuregroups/" + name, atOnce);
-        client.close();
     }
 
     @Override
