@@ -10,4 +10,6 @@
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>
   <!-- An error that stops a watch is logged once, in one line, by its event source. -->
   <logger name="io.fabric8.kubernetes.client.informers.impl.cache.Reflector" level="ERROR"/>
+  <!-- Warns each time that a status field with an unknown value is written back, which is intended. -->
+  <logger name="io.fabric8.kubernetes.model.jackson.BeanPropertyWriterDelegate" level="ERROR"/>
 </configuration>

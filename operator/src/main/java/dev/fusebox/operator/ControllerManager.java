@@ -3,15 +3,18 @@ package dev.fusebox.operator;
 import dev.fusebox.operator.kubernetes.ErrorText;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.kubernetes.GroupStore;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.RuntimeInfo;
+import io.javaoperatorsdk.operator.api.config.Cloner;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +35,7 @@ final class ControllerManager implements AutoCloseable {
     private final KubernetesClient client;
     private final Operator operator;
     private volatile boolean synced;
+    private volatile boolean informerFailed;
 
     /** Sets up the watches without starting them. An empty {@code namespaces} means all namespaces. */
     ControllerManager(KubernetesClient client, Set<String> namespaces, GroupReconciler reconciler) {
@@ -41,6 +45,8 @@ final class ControllerManager implements AutoCloseable {
                 .withConcurrentReconciliationThreads(RECONCILE_THREADS)
                 .withStopOnInformerErrorDuringStartup(false)
                 .withCacheSyncTimeout(FIRST_LIST_TIMEOUT)
+                .withInformerStoppedHandler((informer, fault) -> informerStopped(fault))
+                .withResourceCloner(new SharingCloner())
                 .withUseSSAToPatchPrimaryResource(true));
         operator.register(reconciler, config -> {
             config.withRetry(new GenericRetry()
@@ -88,9 +94,37 @@ final class ControllerManager implements AutoCloseable {
         return synced;
     }
 
+    /**
+     * Returns whether a watch of FailureGroups has ended for good, which only a restart mends. The other watches retry
+     * after every error.
+     */
+    boolean informerFailed() {
+        return informerFailed;
+    }
+
     @Override
     public void close() {
         operator.stop();
+    }
+
+    private void informerStopped(@Nullable Throwable fault) {
+        if (fault != null) {
+            LOG.error(
+                    "the watch of FailureGroups has stopped, so /healthz fails until the operator is restarted: {}",
+                    ErrorText.line(fault));
+            informerFailed = true;
+        }
+    }
+
+    /**
+     * Hands the reconciler the cached group, which it never changes. The SDK's copy goes through JSON, and would lose the
+     * group's unknown values.
+     */
+    private static final class SharingCloner implements Cloner {
+        @Override
+        public <R extends HasMetadata> R clone(R object) {
+            return object;
+        }
     }
 
     private boolean reachable() {

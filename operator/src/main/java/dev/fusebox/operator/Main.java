@@ -166,6 +166,7 @@ public final class Main implements Callable<Integer> {
                         probesPort,
                         version(),
                         () -> cluster.filter(ControllerManager::synced).isPresent(),
+                        () -> cluster.filter(ControllerManager::informerFailed).isPresent(),
                         () -> loop.map(HubLoop::lagNanos).orElse(0L));
                 HubLoop hub = new HubLoop(
                         Set.copyOf(nodeActionNamespaces),

@@ -69,6 +69,7 @@ final class OperatorMetrics implements AutoCloseable {
             int probesPort,
             String version,
             BooleanSupplier ready,
+            BooleanSupplier informerFailed,
             LongSupplier lagNanos)
             throws IOException {
         Info.builder()
@@ -86,11 +87,20 @@ final class OperatorMetrics implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         }));
-        probes.createContext(
-                "/healthz", x -> answer(x, lagNanos.getAsLong() < STUCK_NANOS, "the operator's loop has stalled"));
+        probes.createContext("/healthz", x -> {
+            if (informerFailed.getAsBoolean()) {
+                answer(x, false, "the watch of FailureGroups has stopped");
+            } else {
+                answer(x, lagNanos.getAsLong() < STUCK_NANOS, "the operator's loop has stalled");
+            }
+        });
         probes.createContext(
                 "/readyz", x -> answer(x, ready.getAsBoolean(), "the operator is still reading from the API server"));
         probes.start();
+    }
+
+    int probesPort() {
+        return probes.getAddress().getPort();
     }
 
     void dropped(String uid, DropReason reason) {

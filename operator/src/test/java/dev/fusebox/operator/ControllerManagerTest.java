@@ -16,17 +16,21 @@ import dev.fusebox.proto.v1.AgentHello;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,8 +39,6 @@ import org.junit.jupiter.api.Test;
 class ControllerManagerTest {
     private static final String GROUP = "/apis/fusebox.dev/v1alpha1/namespaces/shop/failuregroups/cart";
     private static final String STATUS = "patch " + GROUP + "/status";
-    private static final long HANG_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** For each roster that an agent was sent: its epoch, and the one that was on the API server then. */
     private final Queue<long[]> rosters = new ConcurrentLinkedQueue<>();
@@ -176,12 +178,11 @@ class ControllerManagerTest {
     }
 
     private static void await(BooleanSupplier so) {
-        long end = System.nanoTime() + HANG_NANOS;
-        while (!so.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("in vain").isLessThan(end);
-            // Spinning would compete with the API server for its lock.
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(5))
+                .pollInSameThread()
+                .until(so::getAsBoolean);
     }
 
     /** Waits for one whole reconcile, with its write. Those of a group never overlap, so a second start proves that. */
@@ -357,6 +358,37 @@ class ControllerManagerTest {
         await(() -> waitsFor("a person"));
         api.remove(GROUP);
         await(() -> hub.hub().all().isEmpty());
+    }
+
+    @Test
+    void groupWithAnUnknownValueInTheFirstListIsReportedAndRecoversWhenCorrected() throws Exception {
+        burnt("u1", "", "epoch: 3, fuse: Smouldering");
+        lead();
+        await(() -> stored("conditions").toString().contains("status.fuse is \"Smouldering\""));
+        assertThat(stored("fuse")).contains("Smouldering");
+        assertThat(hub.hub().all()).isEmpty();
+        burnt(3);
+        await(() -> waitsFor("a person"));
+        assertThat(cluster.informerFailed()).isFalse();
+    }
+
+    @Test
+    void healthzFailsWhenTheWatchOfGroupsHasStoppedForGood() throws Exception {
+        group("");
+        // Metadata is the only part of a group that can still be unreadable.
+        api.get(GROUP).orElseThrow().getMetadata().setAdditionalProperty("generation", "first");
+        try (OperatorMetrics probes =
+                        new OperatorMetrics(0, Optional.empty(), 0, "test", () -> true, cluster::informerFailed, () -> 0);
+                HttpClient http = HttpClient.newHttpClient()) {
+            HttpRequest healthz = HttpRequest.newBuilder(
+                            URI.create("http://127.0.0.1:" + probes.probesPort() + "/healthz"))
+                    .timeout(Duration.ofMinutes(1))
+                    .build();
+            assertThat(http.send(healthz, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
+            cluster.start();
+            await(cluster::informerFailed);
+            assertThat(http.send(healthz, BodyHandlers.ofString()).statusCode()).isEqualTo(503);
+        }
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.fusebox.api.v1alpha1;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type;
 import io.fabric8.generator.annotation.Required;
@@ -13,6 +15,7 @@ import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.List;
 
 /** A group of pods that live and die together. */
 @Group("fusebox.dev")
@@ -49,8 +52,16 @@ import io.fabric8.kubernetes.model.annotation.Version;
         priority = 1)
 @AdditionalPrinterColumn(name = "Last-Action", jsonPath = ".status.lastAction.action", type = Type.STRING, priority = 1)
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
+@JsonDeserialize(using = FailureGroupDeserializer.class)
 public final class FailureGroup extends CustomResource<FailureGroupSpec, FailureGroupStatus> implements Namespaced {
     private static final long serialVersionUID = 1L;
+
+    /**
+     * The values that were found when this object was read, and that this release does not know. They are not
+     * serialized, so an object that has any must not be written back or cloned.
+     */
+    @JsonIgnore
+    public transient List<UnknownValue> unknownValues = List.of();
 
     @Override
     @Required

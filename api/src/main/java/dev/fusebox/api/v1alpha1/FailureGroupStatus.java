@@ -1,5 +1,7 @@
 package dev.fusebox.api.v1alpha1;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
@@ -8,6 +10,8 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The observed state of a group. Contains no clocks, suspicion levels or other values that change with each heartbeat.
@@ -70,6 +74,11 @@ public final class FailureGroupStatus {
     @JsonPropertyDescription(
             "The group's conditions. Their reasons are listed in docs/reference/status.md of Fusebox's repository.")
     public List<Condition> conditions = new ArrayList<>();
+
+    /** Fields of a later release, and fields with an unknown value, which replace those above when written. */
+    @JsonAnyGetter
+    @JsonAnySetter
+    public Map<String, Object> unknownFields = new TreeMap<>();
 
     /** States of a fuse. */
     public enum FuseState {

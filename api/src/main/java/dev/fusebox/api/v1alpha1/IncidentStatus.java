@@ -1,5 +1,7 @@
 package dev.fusebox.api.v1alpha1;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
@@ -7,6 +9,8 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** One burn, and what was done about it. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -68,6 +72,11 @@ public final class IncidentStatus {
     @Size(max = 40)
     @JsonPropertyDescription("When the operator learnt of the burn.")
     public String at;
+
+    /** Fields of a later release, which are written back as they were read. */
+    @JsonAnyGetter
+    @JsonAnySetter
+    public Map<String, Object> unknownFields = new TreeMap<>();
 
     /** The result of one of the operator's rules for an incident. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

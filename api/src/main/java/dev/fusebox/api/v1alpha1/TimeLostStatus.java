@@ -1,10 +1,14 @@
 package dev.fusebox.api.v1alpha1;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The time that failures have cost a group. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -31,6 +35,11 @@ public final class TimeLostStatus {
 
     @JsonPropertyDescription("The interruption that has not ended yet, if any.")
     public Ongoing ongoing;
+
+    /** Fields of a later release, which are written back as they were read. */
+    @JsonAnyGetter
+    @JsonAnySetter
+    public Map<String, Object> unknownFields = new TreeMap<>();
 
     /** An interruption that has not ended. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -27,7 +27,7 @@ public sealed interface HubInput {
     /** A group was read, with its stored status. A follower ignores it. */
     record GroupRead(GroupSpec spec, RestoredStatus stored, Optional<RepairHistory> history) implements OfGroup {}
 
-    /** A spec is invalid. The group keeps its last valid spec, with all repairs disabled. */
+    /** A group is invalid, or has an unknown value. It keeps its last valid spec, with all repairs disabled. */
     record GroupInvalid(String key) implements OfGroup {}
 
     /** The group with that UID was deleted. */

@@ -5,11 +5,14 @@ import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.status.InvalidSpec;
 import dev.fusebox.operator.status.StatusComposer;
+import dev.fusebox.operator.status.UnknownValues;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,6 +60,7 @@ public final class GroupSync {
     /** Tells the hub if the group's status has the epoch and fuse that the hub has published. */
     public void confirmEpoch(FailureGroup group) {
         published(group)
+                .filter(state -> isReadable(group, "status"))
                 .map(GroupState::life)
                 .filter(life(group)::equals)
                 .map(life ->
@@ -64,25 +68,56 @@ public final class GroupSync {
                 .ifPresent(inputs);
     }
 
-    /** Passes the group to the hub and returns the desired status; empty if the hub has published none. */
+    /**
+     * Passes the group to the hub and returns the desired status; empty if the hub has published none. The status of a
+     * group that is invalid or has an unknown value says so in its conditions.
+     */
     public Optional<FailureGroupStatus> sync(FailureGroup group, long nowNanos, Instant wall) {
-        Optional<FailureGroupStatus> stored = Optional.ofNullable(group.getStatus());
-        try {
-            inputs.accept(new HubInput.GroupRead(
-                    SpecReader.spec(group), StatusReader.stored(stored, nowNanos), StoredHistory.of(group)));
-        } catch (IllegalArgumentException contradiction) {
-            inputs.accept(new HubInput.GroupInvalid(key(group)));
-            return Optional.of(InvalidSpec.status(
-                    String.valueOf(contradiction.getMessage()),
-                    group.getMetadata().getGeneration(),
-                    stored,
-                    wall));
-        }
+        Optional<String> contradiction = submit(group, nowNanos);
         confirmEpoch(group);
-        Optional<FailureGroupStatus> status =
-                published(group).map(state -> StatusComposer.compose(state, stored, wall));
+        Optional<FailureGroupStatus> stored = Optional.ofNullable(group.getStatus());
+        Optional<FailureGroupStatus> status = published(group)
+                .filter(state -> isReadable(group, "status"))
+                .map(state -> StatusComposer.compose(state, stored, wall));
+        if (contradiction.isPresent() || !group.unknownValues.isEmpty()) {
+            // The hub's epochs are still written, or the job would get no next epoch after a burn.
+            status.ifPresent(next -> next.conditions = stored.map(s -> s.conditions).orElse(List.of()));
+            Optional<FailureGroupStatus> rest = status.or(() -> stored);
+            long generation = Objects.requireNonNullElse(group.getMetadata().getGeneration(), 0L);
+            status = Optional.of(
+                    group.unknownValues.isEmpty()
+                            ? InvalidSpec.status(contradiction.orElseThrow(), generation, rest, wall)
+                            : UnknownValues.status(group.unknownValues, generation, rest, wall));
+        }
         status.ifPresent(next -> desired.put(key(group), fingerprint(group, next)));
         return status;
+    }
+
+    /**
+     * Passes the group to the hub, and returns what is wrong if its spec contradicts itself. An unknown value is never
+     * replaced by a guess: the hub gets the spec only if the value concerns repairs alone, which are then off.
+     */
+    private Optional<String> submit(FailureGroup group, long nowNanos) {
+        if (!group.unknownValues.stream().allMatch(value -> value.isIn("spec.remediation") || value.isIn("spec.fate"))) {
+            inputs.accept(new HubInput.GroupInvalid(key(group)));
+            return Optional.empty();
+        }
+        try {
+            GroupSpec spec = SpecReader.spec(group);
+            inputs.accept(new HubInput.GroupRead(
+                    group.unknownValues.isEmpty() ? spec : spec.withoutRemediation(),
+                    StatusReader.stored(Optional.ofNullable(group.getStatus()), nowNanos),
+                    StoredHistory.of(group)));
+            return Optional.empty();
+        } catch (IllegalArgumentException contradiction) {
+            inputs.accept(new HubInput.GroupInvalid(key(group)));
+            return Optional.of(String.valueOf(contradiction.getMessage()));
+        }
+    }
+
+    /** Returns whether the field at {@code path}, such as {@code status}, contains no unknown value. */
+    static boolean isReadable(FailureGroup group, String path) {
+        return group.unknownValues.stream().noneMatch(value -> value.isIn(path));
     }
 
     /** Returns whether writing that status would change nothing. */

@@ -3,10 +3,13 @@ package dev.fusebox.operator.kubernetes;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
 import dev.fusebox.operator.status.EventComposer;
+import dev.fusebox.operator.status.GroupEvent;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -41,17 +44,28 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
         } else if (leads.getAsBoolean()) {
             // Members wait for this, and the reconciliation may be queued behind hundreds of other groups.
             groups.confirmEpoch(now);
-            RemovedPauses.between(before, now)
-                    .ifPresent(event ->
-                            events.offer(metadata.getNamespace(), metadata.getName(), metadata.getUid(), event));
-            Optional<FailureGroupStatus> old = Optional.ofNullable(before.getStatus());
-            Optional.ofNullable(now.getStatus()).stream()
-                    // A status without counts was not composed from the hub's state.
-                    .filter(status -> status.members != null)
-                    .flatMap(status -> EventComposer.between(old, status).stream())
+            eventsBetween(before, now)
                     .forEach(event ->
                             events.offer(metadata.getNamespace(), metadata.getName(), metadata.getUid(), event));
         }
+    }
+
+    /** Returns the events for a change. A field with an unknown value reads as absent, which is no change. */
+    static List<GroupEvent> eventsBetween(FailureGroup before, FailureGroup now) {
+        List<GroupEvent> all = new ArrayList<>();
+        if (GroupSync.isReadable(now, "spec.remediation")) {
+            RemovedPauses.between(before, now).ifPresent(all::add);
+        }
+        Optional<FailureGroupStatus> old = Optional.ofNullable(before.getStatus());
+        FailureGroupStatus status = now.getStatus();
+        if (status != null) {
+            EventComposer.invalid(old, status).ifPresent(all::add);
+            // A status without counts was not composed from the hub's state.
+            if (status.members != null && GroupSync.isReadable(before, "status") && GroupSync.isReadable(now, "status")) {
+                all.addAll(EventComposer.between(old, status));
+            }
+        }
+        return all;
     }
 
     @Override

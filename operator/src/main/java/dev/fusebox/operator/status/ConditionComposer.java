@@ -47,22 +47,22 @@ final class ConditionComposer {
                 ProgressComposer.condition(state));
     }
 
-    static List<Condition> ofInvalid(String message, long generation, List<Condition> before, Instant now) {
+    static List<Condition> ofInvalid(String reason, String message, long generation, List<Condition> before, Instant now) {
         return conditions(
                 List.of(
-                        ConditionDraft.no(ConditionReason.READY, ConditionReason.INVALID_SPEC, message),
-                        ConditionDraft.no(ConditionReason.RECONCILING, ConditionReason.INVALID_SPEC, message),
-                        ConditionDraft.yes(ConditionReason.STALLED, ConditionReason.INVALID_SPEC, message),
-                        ConditionDraft.unknown(ConditionReason.MEMBERS_INJECTED, ConditionReason.INVALID_SPEC, message),
-                        ConditionDraft.unknown(ConditionReason.FUSE_INTACT, ConditionReason.INVALID_SPEC, message),
-                        ConditionDraft.unknown(ConditionReason.LINKS_HEALTHY, ConditionReason.INVALID_SPEC, message),
-                        ConditionDraft.no(ConditionReason.REMEDIATION_ALLOWED, ConditionReason.INVALID_SPEC, message),
+                        ConditionDraft.no(ConditionReason.READY, reason, message),
+                        ConditionDraft.no(ConditionReason.RECONCILING, reason, message),
+                        ConditionDraft.yes(ConditionReason.STALLED, reason, message),
+                        ConditionDraft.unknown(ConditionReason.MEMBERS_INJECTED, reason, message),
+                        ConditionDraft.unknown(ConditionReason.FUSE_INTACT, reason, message),
+                        ConditionDraft.unknown(ConditionReason.LINKS_HEALTHY, reason, message),
+                        ConditionDraft.no(ConditionReason.REMEDIATION_ALLOWED, reason, message),
                         ConditionDraft.no(
                                 ConditionReason.STORM_ACTIVE,
                                 ConditionReason.NO_STORM,
-                                "Storms are not reported while the spec is invalid."),
+                                "Storms are not reported while the group is invalid."),
                         ConditionDraft.unknown(
-                                ConditionReason.APPLICATION_PROGRESSING, ConditionReason.INVALID_SPEC, message)),
+                                ConditionReason.APPLICATION_PROGRESSING, reason, message)),
                 generation,
                 before,
                 now);

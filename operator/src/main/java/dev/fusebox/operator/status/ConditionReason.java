@@ -36,6 +36,7 @@ final class ConditionReason {
     static final String NO_STORM = "NoStorm";
     static final String MANY_FAILURES = "ManyFailures";
     static final String INVALID_SPEC = "InvalidSpec";
+    static final String UNKNOWN_VALUE = "UnknownValue";
     static final String PROGRESSING = "Progressing";
     static final String MEMBER_STRAGGLES = "MemberStraggles";
     static final String MEMBER_HANGS = "MemberHangs";

@@ -122,6 +122,17 @@ public final class EventComposer {
         return events;
     }
 
+    /** Returns the event for a group that has become invalid, or is now invalid for another cause. */
+    public static Optional<GroupEvent> invalid(Optional<FailureGroupStatus> before, FailureGroupStatus after) {
+        Optional<String> reported =
+                before.flatMap(old -> condition(old, ConditionReason.STALLED)).map(Condition::getMessage);
+        return condition(after, ConditionReason.STALLED)
+                .filter(c -> ConditionReason.UNKNOWN_VALUE.equals(c.getReason())
+                        || ConditionReason.INVALID_SPEC.equals(c.getReason()))
+                .filter(c -> !reported.equals(Optional.of(c.getMessage())))
+                .map(c -> new GroupEvent(true, c.getReason(), c.getMessage()));
+    }
+
     private static boolean spent(Condition stalled) {
         return stalled.getReason().equals(Reason.BUDGET_EXHAUSTED.text());
     }

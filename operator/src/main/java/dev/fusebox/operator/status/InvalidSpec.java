@@ -16,9 +16,15 @@ public final class InvalidSpec {
     /** Returns a status with conditions that say what to change. */
     public static FailureGroupStatus status(
             String message, long generation, Optional<FailureGroupStatus> before, Instant now) {
+        return status(ConditionReason.INVALID_SPEC, message, generation, before, now);
+    }
+
+    static FailureGroupStatus status(
+            String reason, String message, long generation, Optional<FailureGroupStatus> before, Instant now) {
         FailureGroupStatus status = before.map(StatusComposer::summary).orElseGet(FailureGroupStatus::new);
         status.observedGeneration = generation;
         status.conditions = ConditionComposer.ofInvalid(
+                reason,
                 message,
                 generation,
                 before.map(b -> b.conditions).orElse(List.of()),

@@ -1,6 +1,7 @@
 package dev.fusebox.operator.status;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
+import dev.fusebox.api.v1alpha1.IncidentStatus;
 import dev.fusebox.api.v1alpha1.TimeLostStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RemediationView;
@@ -10,10 +11,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Computes a FailureGroup's status from the group's state. Pure; existing timestamps come from the previous status. */
 public final class StatusComposer {
+    /** These are not written back if they cannot be read: conditions are composed anew, the rest has other writers. */
+    private static final Set<String> NOT_KEPT = Set.of("conditions", "repairs", "intent", "leaderEpoch");
+
     private StatusComposer() {}
 
     /**
@@ -49,7 +54,25 @@ public final class StatusComposer {
                 .orElse(null);
         status.conditions = ConditionComposer.of(
                 state, before.map(b -> b.conditions).orElse(List.of()), now.truncatedTo(ChronoUnit.SECONDS));
+        before.ifPresent(stored -> keepUnknownFields(stored, status));
         return status;
+    }
+
+    /**
+     * Copies the fields of a later release. It applies its status under the same field manager, so the API server would
+     * remove every field that is left out. Fields inside the parts that describe the present are not copied, because they
+     * would be outdated.
+     */
+    private static void keepUnknownFields(FailureGroupStatus stored, FailureGroupStatus status) {
+        status.unknownFields = stored.unknownFields;
+        if (stored.timeLost != null && status.timeLost != null) {
+            status.timeLost.unknownFields = stored.timeLost.unknownFields;
+        }
+        for (IncidentStatus incident : status.incidents) {
+            stored.incidents.stream()
+                    .filter(same -> incident.id.equals(same.id))
+                    .forEach(same -> incident.unknownFields = same.unknownFields);
+        }
     }
 
     /** Returns the conditions by type: 1 for True, 0 for False, -1 for Unknown and for Ready without pods. */
@@ -62,7 +85,7 @@ public final class StatusComposer {
                 }));
     }
 
-    /** Returns the fields of a stored status that this class composes. Version 0.1.0 wrote additional ones. */
+    /** Returns the fields of a stored status that this class composes or keeps. The others have other writers. */
     public static FailureGroupStatus summary(FailureGroupStatus stored) {
         FailureGroupStatus summary = new FailureGroupStatus();
         summary.observedGeneration = stored.observedGeneration;
@@ -76,6 +99,8 @@ public final class StatusComposer {
         summary.incidents = stored.incidents;
         summary.lastAction = stored.lastAction;
         summary.conditions = stored.conditions;
+        summary.unknownFields.putAll(stored.unknownFields);
+        summary.unknownFields.keySet().removeAll(NOT_KEPT);
         return summary;
     }
 

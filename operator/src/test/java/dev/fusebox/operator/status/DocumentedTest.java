@@ -39,6 +39,8 @@ class DocumentedTest {
             "BudgetExhausted",
             "StormStarted",
             "PauseRemoved",
+            "InvalidSpec",
+            "UnknownValue",
             "MemberHangs",
             "MemberStraggles",
             "ReporterQuarantined");
