@@ -295,8 +295,9 @@ public final class Main implements Callable<Integer> {
         }
     }
 
+    /** Returns the pom's revision from the jar's manifest. Classes outside a jar have no version. */
     private static String version() {
         return Optional.ofNullable(Main.class.getPackage().getImplementationVersion())
-                .orElse("0.2.0");
+                .orElse("development");
     }
 }
