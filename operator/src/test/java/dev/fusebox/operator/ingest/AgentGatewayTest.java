@@ -240,8 +240,7 @@ class AgentGatewayTest {
     @Test
     void whoTalksTooMuchIsThrottledAndTheOthersAreNot() throws InterruptedException {
         int burst = MessageRateLimit.BURST - 1;
-        try (FakeAgent loud = agent();
-                FakeAgent calm = agent()) {
+        try (FakeAgent loud = agent()) {
             loud.send(FakeAgent.hello("loud"));
             assertThat(listener.next()).isEqualTo("attached loud");
             for (int i = 0; i < burst + 1; i++) {
@@ -251,11 +250,14 @@ class AgentGatewayTest {
                 assertThat(listener.next()).isEqualTo("loud GROUP");
             }
             assertThat(listener.next()).isEqualTo("dropped TOO_FAST");
-            calm.send(FakeAgent.hello("calm"));
-            assertThat(listener.next()).isEqualTo("attached calm");
-            clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
-            loud.send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
-            assertThat(listener.next()).isEqualTo("loud GROUP");
+            // Connects only now, because the gateway closes a connection that sends no hello for 5 s.
+            try (FakeAgent calm = agent()) {
+                calm.send(FakeAgent.hello("calm"));
+                assertThat(listener.next()).isEqualTo("attached calm");
+                clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
+                loud.send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
+                assertThat(listener.next()).isEqualTo("loud GROUP");
+            }
         }
     }
 
