@@ -84,11 +84,11 @@ class LaterCrdIT {
     /** Adds a defaulted field to the spec, a field to the status, and a value each to fate and fuse. */
     private void installLaterCrd() throws IOException {
         ObjectNode crd = EmbeddedCluster.crd();
-        JsonNode fields = crd.at("/spec/versions/0/schema/openAPIV3Schema/properties");
+        ObjectNode fields = crd.withObject("/spec/versions/0/schema/openAPIV3Schema/properties");
         fields.withObject("/spec/properties/detection/properties").set("laterSetting", yaml("{type: integer, default: 7}"));
         fields.withObject("/status/properties").set("laterCount", yaml("{type: integer}"));
-        fields.withArray("/spec/properties/fate/enum").add("Hibernate");
-        fields.withArray("/status/properties/fuse/enum").add("Smouldering");
+        fields.withObject("/spec/properties/fate").withArrayProperty("enum").add("Hibernate");
+        fields.withObject("/status/properties/fuse").withArrayProperty("enum").add("Smouldering");
         cluster.install(crd);
         EmbeddedCluster.eventually("the later schema is served", () -> api.post(groups + "?dryRun=All", manifest("trial", "Hibernate")).good());
     }
