@@ -117,8 +117,8 @@ final class ControllerManager implements AutoCloseable {
     }
 
     /**
-     * Hands the reconciler the cached group, which it never changes. The SDK's copy goes through JSON, and would lose the
-     * group's unknown values.
+     * Hands the reconciler the cached group, which it never changes. The SDK's copy goes through JSON, and would lose
+     * the group's unknown values.
      */
     private static final class SharingCloner implements Cloner {
         @Override

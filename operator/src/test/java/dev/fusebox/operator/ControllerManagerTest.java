@@ -377,8 +377,8 @@ class ControllerManagerTest {
         group("");
         // Metadata is the only part of a group that can still be unreadable.
         api.get(GROUP).orElseThrow().getMetadata().setAdditionalProperty("generation", "first");
-        try (OperatorMetrics probes =
-                        new OperatorMetrics(0, Optional.empty(), 0, "test", () -> true, cluster::informerFailed, () -> 0);
+        try (OperatorMetrics probes = new OperatorMetrics(
+                        0, Optional.empty(), 0, "test", () -> true, cluster::informerFailed, () -> 0);
                 HttpClient http = HttpClient.newHttpClient()) {
             HttpRequest healthz = HttpRequest.newBuilder(
                             URI.create("http://127.0.0.1:" + probes.probesPort() + "/healthz"))

@@ -19,8 +19,8 @@ import java.util.List;
  * Compares JSON with the classes of this package, and finds the values that they do not allow. Fields that the classes
  * lack are ignored.
  *
- * <p>Bounds and patterns are checked in the spec, whose values reach the agents, and for the status's epoch. The rest of
- * the status only describes the group, so a larger count or a longer text does no harm.
+ * <p>Bounds and patterns are checked in the spec, whose values reach the agents, and for the status's epoch. The rest
+ * of the status only describes the group, so a larger count or a longer text does no harm.
  */
 final class ValueCheck {
     private static final TypeFactory TYPES = TypeFactory.defaultInstance();
@@ -80,7 +80,9 @@ final class ValueCheck {
         } else if (raw == Boolean.class) {
             return value.isBoolean();
         } else if (raw.isEnum()) {
-            return Arrays.stream(raw.getEnumConstants()).map(Object::toString).anyMatch(n -> n.equals(value.textValue()));
+            return Arrays.stream(raw.getEnumConstants())
+                    .map(Object::toString)
+                    .anyMatch(n -> n.equals(value.textValue()));
         }
         return type.isCollectionLikeType() ? value.isArray() : value.isObject();
     }

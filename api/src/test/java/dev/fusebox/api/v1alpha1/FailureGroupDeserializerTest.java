@@ -32,7 +32,8 @@ class FailureGroupDeserializerTest {
     @Test
     void unknownFieldsAreIgnoredAtEveryDepth() {
         FailureGroup group = read("""
-                later: 1, minMembers: 3, selector: {later: {}, matchExpressions: [{key: a, operator: Exists, later: 1}]},
+                later: 1, minMembers: 3,
+                  selector: {later: {}, matchExpressions: [{key: a, operator: Exists, later: 1}]},
                   detection: {later: x, hang: {later: 1}, application: {later: 1, progress: {later: 1}}},
                   remediation: {later: [1], mode: Enforce, nodeConditions: [{type: Xid, later: 1}]}""", """
                 later: 1, epoch: 4, members: {later: 1}, suspects: [{podUID: u, later: 1, voters: [{later: 1}]}],
@@ -47,7 +48,8 @@ class FailureGroupDeserializerTest {
     @Test
     void sampleWithAllDefaultsHasNoUnknownValue() throws IOException {
         String sample = Files.readString(Path.of("../deploy/samples/failuregroup.yaml"));
-        assertThat(Serialization.unmarshal(sample, FailureGroup.class).unknownValues).isEmpty();
+        assertThat(Serialization.unmarshal(sample, FailureGroup.class).unknownValues)
+                .isEmpty();
     }
 
     @ParameterizedTest

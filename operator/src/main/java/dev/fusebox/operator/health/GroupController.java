@@ -155,7 +155,7 @@ public final class GroupController {
     }
 
     /**
-     * Advances the group from the current pods and reports, in four phases that each need the results of the one before.
+     * Advances the group from the current pods and reports, in four phases that build on each other.
      *
      * @param all the pods that concern the group, including terminating ones
      * @param nodesGone nodes that were deleted while they had pods
@@ -218,8 +218,8 @@ public final class GroupController {
         }
         waiting.event(spec.detection().getStartupGraceSeconds() * 1_000_000_000L, nowNanos)
                 .ifPresent(events::add);
-        TimeLost lost =
-                timeLost.update(life(), size(pods.selected()), e -> incidents.causedByCompletion(e, pods.byUid()), wall);
+        TimeLost lost = timeLost.update(
+                life(), size(pods.selected()), e -> incidents.causedByCompletion(e, pods.byUid()), wall);
         return describe(pods, suspicions, lost);
     }
 

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param selected the live pods that the spec selects, sorted by name
  * @param candidates the selected pods that have an agent and an address
  */
-record GroupPods(Collection<PodFact> all, Map<String, PodFact> byUid, List<PodFact> selected, List<PodFact> candidates) {
+record GroupPods(
+        Collection<PodFact> all, Map<String, PodFact> byUid, List<PodFact> selected, List<PodFact> candidates) {
     static GroupPods of(Collection<PodFact> all, GroupSpec spec, AgentStates agentStates) {
         List<PodFact> selected = all.stream()
                 .filter(pod -> stays(pod, spec))
@@ -28,7 +29,8 @@ record GroupPods(Collection<PodFact> all, Map<String, PodFact> byUid, List<PodFa
         List<PodFact> candidates = selected.stream()
                 .filter(pod -> pod.injected() && !pod.address().isEmpty())
                 .toList();
-        return new GroupPods(all, all.stream().collect(Collectors.toMap(PodFact::uid, pod -> pod)), selected, candidates);
+        return new GroupPods(
+                all, all.stream().collect(Collectors.toMap(PodFact::uid, pod -> pod)), selected, candidates);
     }
 
     /** Returns whether the pod exists, is live and is selected by the spec. */
@@ -45,6 +47,8 @@ record GroupPods(Collection<PodFact> all, Map<String, PodFact> byUid, List<PodFa
 
     /** Returns the spec's pods that ended because their command needs an agent that they lack. */
     List<PodFact> failedToStart(GroupSpec spec) {
-        return all.stream().filter(pod -> pod.failedToStart() && spec.selects(pod)).toList();
+        return all.stream()
+                .filter(pod -> pod.failedToStart() && spec.selects(pod))
+                .toList();
     }
 }

@@ -81,7 +81,8 @@ public final class GroupSync {
                 .map(state -> StatusComposer.compose(state, stored, wall));
         if (contradiction.isPresent() || !group.unknownValues.isEmpty()) {
             // The hub's epochs are still written, or the job would get no next epoch after a burn.
-            status.ifPresent(next -> next.conditions = stored.map(s -> s.conditions).orElse(List.of()));
+            status.ifPresent(
+                    next -> next.conditions = stored.map(s -> s.conditions).orElse(List.of()));
             Optional<FailureGroupStatus> rest = status.or(() -> stored);
             long generation = Objects.requireNonNullElse(group.getMetadata().getGeneration(), 0L);
             status = Optional.of(
@@ -98,7 +99,8 @@ public final class GroupSync {
      * replaced by a guess: the hub gets the spec only if the value concerns repairs alone, which are then off.
      */
     private Optional<String> submit(FailureGroup group, long nowNanos) {
-        if (!group.unknownValues.stream().allMatch(value -> value.isIn("spec.remediation") || value.isIn("spec.fate"))) {
+        if (!group.unknownValues.stream()
+                .allMatch(value -> value.isIn("spec.remediation") || value.isIn("spec.fate"))) {
             inputs.accept(new HubInput.GroupInvalid(key(group)));
             return Optional.empty();
         }

@@ -33,8 +33,8 @@ public final class KubernetesApi {
     static final String TAINT = "fusebox.dev/unreachable";
 
     /**
-     * A FailureGroup as it is now. Its spec is empty if the group is invalid or has an unknown value; {@code leaderEpoch}
-     * is the term that 0.1.0 wrote.
+     * A FailureGroup as it is now. Its spec is empty if the group is invalid or has an unknown value;
+     * {@code leaderEpoch} is the term that 0.1.0 wrote.
      */
     public record GroupNow(Optional<GroupSpec> spec, Optional<RepairHistory> history, long leaderEpoch) {}
 
@@ -302,7 +302,8 @@ public final class KubernetesApi {
 
     private static Optional<GroupSpec> spec(FailureGroup group) {
         try {
-            return Optional.of(SpecReader.spec(group)).filter(valid -> group.unknownValues.isEmpty() && !group.isMarkedForDeletion());
+            return Optional.of(SpecReader.spec(group))
+                    .filter(valid -> group.unknownValues.isEmpty() && !group.isMarkedForDeletion());
         } catch (IllegalArgumentException invalid) {
             return Optional.empty();
         }

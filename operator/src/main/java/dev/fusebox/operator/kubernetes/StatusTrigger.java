@@ -61,7 +61,9 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
         if (status != null) {
             EventComposer.invalid(old, status).ifPresent(all::add);
             // A status without counts was not composed from the hub's state.
-            if (status.members != null && GroupSync.isReadable(before, "status") && GroupSync.isReadable(now, "status")) {
+            if (status.members != null
+                    && GroupSync.isReadable(before, "status")
+                    && GroupSync.isReadable(now, "status")) {
                 all.addAll(EventComposer.between(old, status));
             }
         }

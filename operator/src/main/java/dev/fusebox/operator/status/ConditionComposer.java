@@ -47,7 +47,8 @@ final class ConditionComposer {
                 ProgressComposer.condition(state));
     }
 
-    static List<Condition> ofInvalid(String reason, String message, long generation, List<Condition> before, Instant now) {
+    static List<Condition> ofInvalid(
+            String reason, String message, long generation, List<Condition> before, Instant now) {
         return conditions(
                 List.of(
                         ConditionDraft.no(ConditionReason.READY, reason, message),
@@ -61,8 +62,7 @@ final class ConditionComposer {
                                 ConditionReason.STORM_ACTIVE,
                                 ConditionReason.NO_STORM,
                                 "Storms are not reported while the group is invalid."),
-                        ConditionDraft.unknown(
-                                ConditionReason.APPLICATION_PROGRESSING, reason, message)),
+                        ConditionDraft.unknown(ConditionReason.APPLICATION_PROGRESSING, reason, message)),
                 generation,
                 before,
                 now);

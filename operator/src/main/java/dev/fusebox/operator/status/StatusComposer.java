@@ -60,8 +60,8 @@ public final class StatusComposer {
 
     /**
      * Copies the fields of a later release. It applies its status under the same field manager, so the API server would
-     * remove every field that is left out. Fields inside the parts that describe the present are not copied, because they
-     * would be outdated.
+     * remove every field that is left out. Fields inside the parts that describe the present are not copied, because
+     * they would be outdated.
      */
     private static void keepUnknownFields(FailureGroupStatus stored, FailureGroupStatus status) {
         status.unknownFields = stored.unknownFields;

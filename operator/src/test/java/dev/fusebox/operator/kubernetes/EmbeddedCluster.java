@@ -22,11 +22,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The API server of the embedded cluster, which must be up and have no operator: {@code ./fusebox cluster up}. The tests
- * replace the CRD, so they never use the cluster of {@code KUBECONFIG}. Closing restores the CRD that was found, or none.
+ * The API server of the embedded cluster, which must be up and have no operator: {@code ./fusebox cluster up}. The
+ * tests replace the CRD, so they never use the cluster of {@code KUBECONFIG}. Closing restores the CRD that was found.
  */
 final class EmbeddedCluster implements AutoCloseable {
-    private static final Path ROOT = Path.of(System.getProperty("fusebox.root", "..")).toAbsolutePath();
+    private static final Path ROOT =
+            Path.of(System.getProperty("fusebox.root", "..")).toAbsolutePath();
     private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String CRD = CRDS + "/failuregroups.fusebox.dev";
     private static final Duration DEADLINE = Duration.ofMinutes(3);
@@ -38,7 +39,9 @@ final class EmbeddedCluster implements AutoCloseable {
 
     EmbeddedCluster() throws IOException, InterruptedException {
         Matcher exported = Pattern.compile("KUBECONFIG='?([^'\n]+)").matcher(cluster("env"));
-        assertThat(exported.find()).as("./fusebox cluster env names a kubeconfig").isTrue();
+        assertThat(exported.find())
+                .as("./fusebox cluster env names a kubeconfig")
+                .isTrue();
         kubeconfig = Path.of(exported.group(1));
         client = new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(Config.fromKubeconfig(kubeconfig.toFile()))
@@ -66,7 +69,8 @@ final class EmbeddedCluster implements AutoCloseable {
         ApiRequests.Reply reply =
                 requests.get(CRD).good() ? requests.patch(CRD, Patches.JSON_PATCH, replace) : requests.post(CRDS, crd);
         assertThat(reply.good()).as(reply.toString()).isTrue();
-        eventually("groups are served", () -> requests.get("/apis/fusebox.dev/v1alpha1/failuregroups").good());
+        eventually("groups are served", () -> requests.get("/apis/fusebox.dev/v1alpha1/failuregroups")
+                .good());
     }
 
     /** Restarts the API server, which then has forgotten all earlier resource versions. */

@@ -50,7 +50,8 @@ class LaterCrdIT {
 
             patch("plain", "{spec: {minMembers: 3}}");
             awaitStalledReason(operator, "plain", "NotStalled");
-            assertThat(group("plain").at("/spec/detection/laterSetting").asInt()).isEqualTo(7);
+            assertThat(group("plain").at("/spec/detection/laterSetting").asInt())
+                    .isEqualTo(7);
 
             patch("later", "{spec: {fate: Notify}}");
             awaitStalledReason(operator, "later", "NotStalled");
@@ -85,12 +86,15 @@ class LaterCrdIT {
     private void installLaterCrd() throws IOException {
         ObjectNode crd = EmbeddedCluster.crd();
         ObjectNode fields = crd.withObject("/spec/versions/0/schema/openAPIV3Schema/properties");
-        fields.withObject("/spec/properties/detection/properties").set("laterSetting", yaml("{type: integer, default: 7}"));
+        fields.withObject("/spec/properties/detection/properties")
+                .set("laterSetting", yaml("{type: integer, default: 7}"));
         fields.withObject("/status/properties").set("laterCount", yaml("{type: integer}"));
         fields.withObject("/spec/properties/fate").withArrayProperty("enum").add("Hibernate");
         fields.withObject("/status/properties/fuse").withArrayProperty("enum").add("Smouldering");
         cluster.install(crd);
-        EmbeddedCluster.eventually("the later schema is served", () -> api.post(groups + "?dryRun=All", manifest("trial", "Hibernate")).good());
+        EmbeddedCluster.eventually(
+                "the later schema is served", () -> api.post(groups + "?dryRun=All", manifest("trial", "Hibernate"))
+                        .good());
     }
 
     private void create(String name, String fate) {

@@ -56,7 +56,10 @@ class UnknownValuesTest {
                     status: {phase: Running, podIP: 10.0.0.1}
                     """.formatted(uid), Pod.class);
             hub.receive(new HubInput.PodChanged(PodReader.fact(pod)), now);
-            hub.receive(new HubInput.AgentAttached(AgentHello.newBuilder().setMember(uid).build()), now);
+            hub.receive(
+                    new HubInput.AgentAttached(
+                            AgentHello.newBuilder().setMember(uid).build()),
+                    now);
         }
     }
 
@@ -80,7 +83,8 @@ class UnknownValuesTest {
         for (int round = 0; round < ROUNDS; round++) {
             FailureGroup group = group(spec, stored);
             stored = sync.sync(group, now.nanos(), now.wall())
-                    .map(next -> Serialization.asJson(GroupSync.document(group, next).getStatus()))
+                    .map(next ->
+                            Serialization.asJson(GroupSync.document(group, next).getStatus()))
                     .orElse(stored);
             now = new Moment(now.nanos() + TICK_NANOS, now.wall().plusNanos(TICK_NANOS), true, 0);
             hub.advance(now);
@@ -100,7 +104,9 @@ class UnknownValuesTest {
     }
 
     private List<RemediationPolicy.Mode> modes() {
-        return hub.all().stream().map(state -> state.remediation().policy().mode()).toList();
+        return hub.all().stream()
+                .map(state -> state.remediation().policy().mode())
+                .toList();
     }
 
     private static KubernetesApi apiThatAnswers(JsonNode body) {
@@ -128,7 +134,9 @@ class UnknownValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"minMembers: 2000 | {}", "minMembers: 2 | {epoch: 4, fuse: Smouldering}"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"minMembers: 2000 | {}", "minMembers: 2 | {epoch: 4, fuse: Smouldering}"})
     void newLeaderSendsAgentsNothingWhenAnUnknownValueIsNotAboutRepairs(String spec, String status) {
         assertThat(stalled(settle(spec, status)).getReason()).isEqualTo("UnknownValue");
         assertThat(sent).isEmpty();
@@ -190,9 +198,12 @@ class UnknownValuesTest {
         String first = settle("fate: Hibernate", "{}");
         String second = settle("fate: Migrate", first);
         assertThat(StatusTrigger.eventsBetween(group("", "{}"), group("", first)))
-                .containsExactly(new GroupEvent(true, "UnknownValue", stalled(first).getMessage()));
-        assertThat(StatusTrigger.eventsBetween(group("", first), group("", first))).isEmpty();
-        assertThat(StatusTrigger.eventsBetween(group("", first), group("", second))).hasSize(1);
+                .containsExactly(
+                        new GroupEvent(true, "UnknownValue", stalled(first).getMessage()));
+        assertThat(StatusTrigger.eventsBetween(group("", first), group("", first)))
+                .isEmpty();
+        assertThat(StatusTrigger.eventsBetween(group("", first), group("", second)))
+                .hasSize(1);
     }
 
     @Test
@@ -220,7 +231,10 @@ class UnknownValuesTest {
         String ledger = """
                 {"version": 1, "later": 1, "groups": [{"key": "u", "agesNanos": [1, 2], "later": {}}]}""";
         JsonNode map = Serialization.jsonMapper().valueToTree(Map.of("data", Map.of("ledger.json", ledger)));
-        assertThat(apiThatAnswers(map).formerHistory(SpecReader.spec(group("", "{}"))).orElseThrow().actions())
+        assertThat(apiThatAnswers(map)
+                        .formerHistory(SpecReader.spec(group("", "{}")))
+                        .orElseThrow()
+                        .actions())
                 .hasSize(2);
     }
 }
