@@ -2,6 +2,7 @@ package dev.fusebox.api.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
@@ -76,9 +77,19 @@ public final class FailureGroupStatus {
     public List<Condition> conditions = new ArrayList<>();
 
     /** Fields of a later release, and fields with an unknown value, which replace those above when written. */
-    @JsonAnyGetter
-    @JsonAnySetter
+    @JsonIgnore
     public Map<String, Object> unknownFields = new TreeMap<>();
+
+    @JsonAnyGetter
+    @JsonIgnore
+    Map<String, Object> getUnknownFields() {
+        return unknownFields;
+    }
+
+    @JsonAnySetter
+    void putUnknownField(String name, Object value) {
+        unknownFields.put(name, value);
+    }
 
     /** States of a fuse. */
     public enum FuseState {

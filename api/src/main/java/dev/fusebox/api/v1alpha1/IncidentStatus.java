@@ -2,6 +2,7 @@ package dev.fusebox.api.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
@@ -74,9 +75,19 @@ public final class IncidentStatus {
     public String at;
 
     /** Fields of a later release, which are written back as they were read. */
-    @JsonAnyGetter
-    @JsonAnySetter
+    @JsonIgnore
     public Map<String, Object> unknownFields = new TreeMap<>();
+
+    @JsonAnyGetter
+    @JsonIgnore
+    Map<String, Object> getUnknownFields() {
+        return unknownFields;
+    }
+
+    @JsonAnySetter
+    void putUnknownField(String name, Object value) {
+        unknownFields.put(name, value);
+    }
 
     /** The result of one of the operator's rules for an incident. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
