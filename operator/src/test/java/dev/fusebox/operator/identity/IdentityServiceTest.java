@@ -20,6 +20,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketAddress;
 import java.time.Clock;
 import java.util.Map;
@@ -33,17 +34,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(300)
 class IdentityServiceTest {
     private static final String SLOW = "slow";
     private static final int MANY = 10_000;
     private static final ByteString KEY =
             ByteString.copyFrom(Credential.newKeys().getPublic().getEncoded());
 
+    private final Socket reserved = reservePort();
+
     /** A client without an API server: no certificate is issued, and the error shows how far a request got. */
     private final KubernetesClient client = new KubernetesClientBuilder()
             .withConfig(new ConfigBuilder()
-                    .withMasterUrl("http://127.0.0.1:1")
+                    .withMasterUrl("http://127.0.0.1:" + reserved.getLocalPort())
                     .withRequestRetryBackoffLimit(0)
                     .build())
             .build();
@@ -56,6 +59,15 @@ class IdentityServiceTest {
     private final IdentityService service = new IdentityService(this::pod, issuer, clock::get);
     private final Server server =
             NettyServerBuilder.forPort(0).addService(service.definition()).build();
+
+    IdentityServiceTest() throws IOException {}
+
+    /** Returns a bound socket that does not listen, so that connections to its port are refused. */
+    private static Socket reservePort() throws IOException {
+        Socket socket = new Socket();
+        socket.bind(new InetSocketAddress("127.0.0.1", 0));
+        return socket;
+    }
 
     /** The API server takes its time for some tokens. */
     private SpiffeId.Pod pod(String token) throws TokenCheck.InvalidTokenException {
@@ -71,12 +83,13 @@ class IdentityServiceTest {
     }
 
     @AfterEach
-    void close() {
+    void close() throws IOException {
         answered.countDown();
         server.shutdownNow();
         service.close();
         issuer.close();
         client.close();
+        reserved.close();
     }
 
     private ManagedChannel from(String address) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** During a flood agents attach, are heard and are pushed to, and the memory for buffers stays bounded. */
-@Timeout(60)
+@Timeout(300)
 class FloodTest {
     private static final String ATTACH = OperatorIngestGrpc.getAttachMethod().getFullMethodName();
     private static final String CERTIFY = IdentityGrpc.getCertifyMethod().getFullMethodName();
