@@ -29,7 +29,7 @@ class AgentOptionsParserTest {
     }
 
     @Test
-    void aRosterFileSaysWhereToListen() throws IOException, UsageException {
+    void agentTakesItsPeerPortFromTheRosterFile() throws IOException, UsageException {
         Path roster = Files.writeString(
                 folder.resolve("roster.json"),
                 "{\"group\": \"g\", \"epoch\": 1, \"members\": [{\"id\": \"a\", \"address\": \"127.0.0.1:17946\","
@@ -48,7 +48,7 @@ class AgentOptionsParserTest {
     }
 
     @Test
-    void inKubernetesTheEnvironmentSaysWhoThisIs() throws UsageException {
+    void agentInKubernetesTakesItsMemberIdFromTheEnvironment() throws UsageException {
         AgentOptions options = options(
                 "--operator fusebox:7443 --insecure --restart-in-place --state-dir %1$s/s --files-dir %1$s/f --local-prestop"
                         .formatted(folder));
@@ -81,7 +81,7 @@ class AgentOptionsParserTest {
                 "--oper h:1                              | Unrecognized option: --oper (see --help)",
                 "--self                                  | Missing argument for option: self (see --help)",
             })
-    void whatIsWrongIsSaidInOneLine(String line, String reason) {
+    void invalidAgentArgumentsAreRefusedWithAOneLineReason(String line, String reason) {
         assertThatThrownBy(() -> options(line))
                 .isInstanceOf(UsageException.class)
                 .hasMessageStartingWith(reason)
@@ -90,7 +90,7 @@ class AgentOptionsParserTest {
     }
 
     @Test
-    void helpAndVersionNeedNothingElse() throws IOException, UsageException {
+    void agentPrintsHelpAndVersionWithoutOtherArguments() throws IOException, UsageException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
 

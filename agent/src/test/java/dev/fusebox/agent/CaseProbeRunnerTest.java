@@ -23,7 +23,7 @@ class CaseProbeRunnerTest {
 
     /** An added subject must be probed before the pending timer fires. */
     @Test
-    void anEarlierTimerTakesThePlaceOfTheLaterOne() {
+    void probeRunnerKeepsOneTimerWhenAnEarlierProbeIsScheduled() {
         cases.watch(List.of(C));
         environment.run(780);
         cases.watch(List.of(B));
@@ -38,7 +38,7 @@ class CaseProbeRunnerTest {
     }
 
     @Test
-    void aProbeThatWasNotSentIsNoEvidence() {
+    void probeThatWasNeverSentIsNotReportedAsAFailure() {
         cases.watch(List.of(B));
         cases.consumes(new Input.FreshProbeNotSent(B.member(), environment.lastNonce));
         environment.run(999);

@@ -44,7 +44,7 @@ class CaseProbesTest {
     }
 
     @Test
-    void aSubjectIsAskedOncePerSecond() {
+    void failedMemberIsProbedOncePerSecondWithAFreshNonce() {
         probes.watch(List.of(A), nowNanos);
         run(9_999);
         assertThat(sentProbes).hasSize(10).allMatch(q -> q.subject().equals(A));
@@ -52,7 +52,7 @@ class CaseProbesTest {
     }
 
     @Test
-    void silenceIsSaidAtTheTimeoutAndEveryFiveSeconds() {
+    void unansweredProbesAreReportedAtTheTimeoutAndThenEveryFiveSeconds() {
         probes.watch(List.of(A), nowNanos);
         run(799);
         assertThat(findings).isEmpty();
@@ -61,7 +61,7 @@ class CaseProbesTest {
     }
 
     @Test
-    void aChangeIsSaidAtOnce() {
+    void changeInAProbedMembersReachabilityIsReportedAtOnce() {
         probes.watch(List.of(A), nowNanos);
         run(2_500);
         findings.clear();
@@ -74,7 +74,7 @@ class CaseProbesTest {
     }
 
     @Test
-    void aRefusalIsNoAnswer() {
+    void refusedProbeIsReportedAsUnreachableAtOnce() {
         probes.watch(List.of(A), nowNanos);
         Step step = probes.advance(nowNanos);
         assertThat(probes.refused(A.member(), step.probes().getFirst().nonce(), nowNanos))
@@ -83,7 +83,7 @@ class CaseProbesTest {
     }
 
     @Test
-    void anAnswerToSomebodyElsesQuestionOrALateOneCountsForNothing() {
+    void probeReplyThatIsLateOrHasAWrongNonceOrMemberIsIgnored() {
         probes.watch(List.of(A), nowNanos);
         run(500);
         assertThat(probes.answered(A.member(), 99, nowNanos)).isFalse();
@@ -94,7 +94,7 @@ class CaseProbesTest {
     }
 
     @Test
-    void aNewListReplacesTheOldOneAndIsBounded() {
+    void newListOfMembersToProbeReplacesTheOldOneAndIsCapped() {
         probes.watch(List.of(A), nowNanos);
         run(1_500);
         findings.clear();

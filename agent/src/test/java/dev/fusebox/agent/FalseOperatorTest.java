@@ -31,7 +31,7 @@ class FalseOperatorTest {
     FalseOperatorTest() throws IOException {}
 
     @Test
-    void anAgentThatCanHaveACertificateNeverTriesPlainText() throws Exception {
+    void agentWithATokenNeverFallsBackToPlainTextWhenTlsFails() throws Exception {
         CertificateAuthority authority = CertificateAuthority.create(
                 "cluster.local", InstantSource.system().instant(), Duration.ofDays(1));
         Files.writeString(folder.resolve("token"), "a token");

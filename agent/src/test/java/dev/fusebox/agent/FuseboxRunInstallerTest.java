@@ -29,7 +29,7 @@ class FuseboxRunInstallerTest {
     }
 
     @Test
-    void everyoneMayExecuteIt() throws IOException {
+    void fuseboxRunIsInstalledExecutableForAllUsers() throws IOException {
         bring();
 
         assertThat(shared).hasContent("version 2");
@@ -39,7 +39,7 @@ class FuseboxRunInstallerTest {
     }
 
     @Test
-    void anotherVersionIsReplacedAsAWhole() throws IOException {
+    void otherVersionOfFuseboxRunIsReplacedByANewFile() throws IOException {
         Files.createDirectories(shared.getParent());
         Files.writeString(shared, "version 1");
         Object before = Files.getAttribute(shared, "unix:ino");
@@ -51,7 +51,7 @@ class FuseboxRunInstallerTest {
     }
 
     @Test
-    void theSameVersionIsLeftAsItIs() throws IOException {
+    void identicalFuseboxRunIsNotInstalledAgain() throws IOException {
         bring();
         FileTime longAgo = FileTime.fromMillis(1_000);
         Files.setLastModifiedTime(shared, longAgo);
@@ -62,7 +62,7 @@ class FuseboxRunInstallerTest {
     }
 
     @Test
-    void aFolderThatCannotBeWrittenIsNoFailureOfTheAgent() throws IOException {
+    void installingFuseboxRunIntoAnUnwritableFolderDoesNotThrow() throws IOException {
         Files.writeString(folder.resolve("files"), "no folder");
 
         bring();

@@ -87,7 +87,7 @@ class PodRestartTest {
     }
 
     @Test
-    void aBurnIsReportedWithTheApplicationOnItsWayDownAndThenTheAgentEnds() throws Exception {
+    void agentReportsTheBurnAndAFailedApplicationBeforeItExitsToRestartItsPod() throws Exception {
         StreamObserver<OperatorMessage> down = start();
         down.onNext(OperatorMessage.newBuilder()
                 .setRoster(Roster.newBuilder()
@@ -117,7 +117,7 @@ class PodRestartTest {
     }
 
     @Test
-    void anOrderIsAnsweredBeforeTheAgentEnds() throws Exception {
+    void agentAnswersARestartOrderBeforeItExits() throws Exception {
         StreamObserver<OperatorMessage> down = start();
         down.onNext(OperatorMessage.newBuilder()
                 .setRestart(RestartOrder.newBuilder().setId("17-1").setMember("self"))

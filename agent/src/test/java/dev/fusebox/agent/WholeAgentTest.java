@@ -44,7 +44,7 @@ class WholeAgentTest {
     }
 
     @Test
-    void aCrashAfterAnEarlierLeaveBurnsTheFuse() throws Exception {
+    void applicationCrashAfterAnEarlierLeaveBurnsTheFuse() throws Exception {
         RunningAgent agent = fromFile();
         try (Response events = agent.events()) {
             try (Response first = agent.lifeline()) {
@@ -58,7 +58,7 @@ class WholeAgentTest {
     }
 
     @Test
-    void theLeaveOfOneProcessDoesNotHideTheCrashOfAnother() throws Exception {
+    void crashOfOneProcessBurnsTheFuseEvenAfterAnotherProcessLeft() throws Exception {
         RunningAgent agent = fromFile();
         try (Response events = agent.events()) {
             try (Response crashes = agent.lifeline("Fusebox-Process: a");
@@ -71,7 +71,7 @@ class WholeAgentTest {
     }
 
     @Test
-    void aNewLifelineDoesNotClearAFailedCheck() throws Exception {
+    void newLifelineDoesNotClearAFailedApplicationCheck() throws Exception {
         RunningAgent agent = fromOperator(operator, "127.0.0.1");
         StreamObserver<OperatorMessage> down = operator.awaitAttached();
         try (Response events = agent.events()) {
@@ -96,7 +96,7 @@ class WholeAgentTest {
     }
 
     @Test
-    void aRemovedMemberIsNotifiedByAnEventAndByLaterSnapshots() throws Exception {
+    void removalFromAGroupIsSentAsAnEventAndShownInLaterSnapshots() throws Exception {
         RunningAgent agent = fromOperator(operator, "127.0.0.1");
         StreamObserver<OperatorMessage> down = operator.awaitAttached();
         try (Response events = agent.events()) {
@@ -116,7 +116,7 @@ class WholeAgentTest {
     }
 
     @Test
-    void anEventIdOfAnEarlierSessionWithoutStateGetsASnapshot() throws Exception {
+    void eventIdFromBeforeAStatelessAgentRestartGetsASnapshot() throws Exception {
         try (Response before = fromFile().open("GET /v1/events")) {
             String id = before.await("id: ");
             RunningAgent restarted = fromFile();
@@ -129,7 +129,7 @@ class WholeAgentTest {
     }
 
     @Test
-    void aRosterFileThatHangsDoesNotStopTheAgent() throws Exception {
+    void agentKeepsAnsweringWhileReadingItsRosterFileBlocks() throws Exception {
         RunningAgent agent = fromFile();
         Path pipe = folder.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
@@ -144,7 +144,7 @@ class WholeAgentTest {
     }
 
     @Test
-    void anotherGroupInTheRosterFileReplacesTheFirst() throws Exception {
+    void newGroupInTheRosterFileReplacesTheOldGroup() throws Exception {
         RunningAgent agent = fromFile();
         writeRoster("other");
         agent.ask("GET /v1/groups/other/await");
@@ -153,13 +153,13 @@ class WholeAgentTest {
     }
 
     @Test
-    void theAnswerAboutAnUnknownGroupNamesThoseThatExist() throws Exception {
+    void errorForAnUnknownGroupNamesTheGroupsOfThePod() throws Exception {
         assertThat(fromFile().ask("GET /v1/groups/typo/await?timeoutMilliseconds=1"))
                 .contains("this pod is in g");
     }
 
     @Test
-    void aBurnThatWasSavedJustBeforeACrashRestartsTheContainers() throws Exception {
+    void burnSavedJustBeforeAnAgentCrashStillTriggersTheContainerRestart() throws Exception {
         RunningAgent crashes = fromOperator(operator, "127.0.0.1");
         RestartRule.Builder rule = RestartRule.newBuilder()
                 .setAllowed(true)
@@ -182,7 +182,7 @@ class WholeAgentTest {
     }
 
     @Test
-    void theOperatorLearnsThatASupervisorHasFinished() throws Exception {
+    void agentReportsItsApplicationFinishedWhenFuseboxRunLeaves() throws Exception {
         RunningAgent agent = fromOperator(operator, "127.0.0.1");
         operator.awaitAttached();
 
@@ -197,7 +197,7 @@ class WholeAgentTest {
     }
 
     @Test
-    void anHttpPreStopHookMayUseThePodsOtherAddressFamily() throws Exception {
+    void agentOfAnIpv6PodAcceptsThePreStopHookOverIpv4() throws Exception {
         assumeTrue(NetworkInterface.getByInetAddress(InetAddresses.forString("::1")) != null, "no IPv6 here");
         RunningAgent agent = fromOperator(operator, "::1");
 

@@ -195,14 +195,14 @@ class ControllerManagerTest {
     }
 
     @Test
-    void aGroupThatAnEarlierVersionHoldsBackCanBeDeleted() throws Exception {
+    void operatorRemovesItsLegacyFinalizerSoThatAGroupCanBeDeleted() throws Exception {
         group("generation: 1, deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: [fusebox.dev/undo-cordons]");
         lead();
         await(() -> api.get(GROUP).isEmpty());
     }
 
     @Test
-    void whatOthersHoldItBackForStays() throws Exception {
+    void operatorKeepsForeignFinalizersWhenItRemovesItsLegacyOne() throws Exception {
         group("generation: 1, finalizers: [fusebox.dev/undo-cordons, example.com/theirs]");
         lead();
         await(() -> api.get(GROUP).orElseThrow().getMetadata().getFinalizers().size() == 1);
@@ -210,7 +210,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void anActionThatAnEarlierVersionBeganIsTakenOffAndTheLeadersEpochStays() throws Exception {
+    void legacyIntentIsRemovedFromTheStatusAndLeaderEpochIsKept() throws Exception {
         burnt("u1", "", "epoch: 3, fuse: Burnt, leaderEpoch: 4, intent: {id: i-1, action: Evict}");
         lead();
         await(() -> stored("intent").isEmpty() && stored("observedGeneration").isPresent());
@@ -218,7 +218,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void aSpecThatContradictsItselfAllowsNothing() throws Exception {
+    void invalidSpecPutsTheGroupInObserveModeUntilItIsFixed() throws Exception {
         group("generation: 1");
         lead();
         await(() -> mode(RemediationPolicy.Mode.ENFORCE));
@@ -229,7 +229,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void theAnnotationThatResumesAGroupIsSeenAlone() throws Exception {
+    void resumeAnnotationAloneUnblocksAGroupWaitingForManualReform() throws Exception {
         burnt(3);
         lead();
         await(() -> waitsFor("a person"));
@@ -239,7 +239,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void anAgentHearsOfAnEpochWhenItsNumberStandsOnTheApiServer() throws Exception {
+    void agentsGetARosterOnlyAfterItsEpochIsStoredInTheStatus() throws Exception {
         group("generation: 1");
         lead();
         addPods();
@@ -249,7 +249,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void whatWasWrittenIsKnownAlsoWhileTheWatchTellsNothing() throws Exception {
+    void rostersAreSentAfterAStatusWriteEvenWhileTheWatchIsSilent() throws Exception {
         group("generation: 1");
         lead();
         await(() -> stored("observedGeneration").isPresent());
@@ -261,7 +261,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void aWriteThatGetsNoAnswerIsTriedAgain() throws Exception {
+    void unansweredStatusWriteIsRetried() throws Exception {
         api.unanswered.add(STATUS);
         group("generation: 1");
         lead();
@@ -270,7 +270,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void aLeaderBeginsWithTheStatusAsItIsAndNotAsItsCopyHasIt() throws Exception {
+    void newLeaderReadsTheEpochFromTheApiServerInsteadOfItsStaleCache() throws Exception {
         leads = false;
         burnt(3);
         cluster.start();
@@ -282,7 +282,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void whoDoesNotLeadWritesNothing() throws Exception {
+    void replicaThatIsNotLeaderWritesNoStatus() throws Exception {
         leads = false;
         burnt(3);
         cluster.start();
@@ -293,7 +293,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void theLateWriteOfADeposedLeaderIsRefused() throws Exception {
+    void lateStatusWriteOfADeposedLeaderIsRefused() throws Exception {
         burnt(3);
         api.meanwhile.put(STATUS, () -> {
             leads = false;
@@ -311,7 +311,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void aStatusThatSomebodyElseChangedIsPutRightAndThenLeftAlone() throws Exception {
+    void externallyChangedStatusIsCorrectedWithExactlyOneWrite() throws Exception {
         burnt(3);
         lead();
         await(() -> stored("conditions").isPresent());
@@ -324,7 +324,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void aGroupMadeAgainUnderItsNameIsAnotherGroupAlsoIfThatIsOneEvent() throws Exception {
+    void groupRecreatedUnderItsNameWithinOneWatchEventStartsWithAFreshStatus() throws Exception {
         burnt(3);
         lead();
         await(() -> waitsFor("a person"));
@@ -335,7 +335,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void alsoIfItHappensWhileAStatusOfTheOldOneIsWritten() throws Exception {
+    void groupRecreatedDuringAStatusWriteDoesNotInheritTheOldStatus() throws Exception {
         burnt(3);
         api.meanwhile.put(STATUS, () -> {
             try {
@@ -352,7 +352,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void aGroupThatIsDeletedIsForgotten() throws Exception {
+    void operatorForgetsAGroupWhenItIsDeleted() throws Exception {
         burnt(3);
         lead();
         await(() -> waitsFor("a person"));
@@ -392,7 +392,7 @@ class ControllerManagerTest {
     }
 
     @Test
-    void aCandidateWaitsForTheFirstLists() throws Exception {
+    void leaderCandidateWaitsUntilTheInformersHaveSynced() throws Exception {
         FutureTask<Boolean> synced = new FutureTask<>(() -> {
             cluster.awaitSynced();
             return cluster.synced();

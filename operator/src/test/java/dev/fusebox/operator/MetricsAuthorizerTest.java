@@ -79,7 +79,7 @@ class MetricsAuthorizerTest {
     }
 
     @Test
-    void whoMayReadMetricsGetsThem() throws Exception {
+    void metricsAreServedOnlyForAnAuthorizedBearerToken() throws Exception {
         assertThat(get()).isEqualTo(401);
         assertThat(get("Authorization", "Basic eDp5")).isEqualTo(401);
         assertThat(get("Authorization", "Bearer somebody")).isEqualTo(403);
@@ -88,7 +88,7 @@ class MetricsAuthorizerTest {
     }
 
     @Test
-    void theApiServerIsAskedOnceAMinute() throws Exception {
+    void metricsTokenIsReviewedByTheApiServerAtMostOncePerMinute() throws Exception {
         get("Authorization", "Bearer prometheus");
         now.addAndGet(TimeUnit.SECONDS.toNanos(59));
         get("Authorization", "Bearer prometheus");
@@ -99,7 +99,7 @@ class MetricsAuthorizerTest {
     }
 
     @Test
-    void aCallerWithRefusedTokensDoesNotKeepTheApiServerBusy() throws Exception {
+    void metricsCallerWithManyInvalidTokensIsRateLimited() throws Exception {
         for (int i = 0; i < 30; i++) {
             assertThat(get("Authorization", "Bearer rubbish-" + i)).isIn(403, 429);
         }
@@ -107,7 +107,7 @@ class MetricsAuthorizerTest {
     }
 
     @Test
-    void aSlowAnswerAboutOneTokenDelaysNoOther() throws Exception {
+    void slowReviewOfOneMetricsTokenDoesNotDelayOtherTokens() throws Exception {
         get("Authorization", "Bearer prometheus");
         Future<Integer> waiting = threads.submit(() -> get("Authorization", "Bearer slow"));
         slowAsked.await();

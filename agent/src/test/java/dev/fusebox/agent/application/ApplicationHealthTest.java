@@ -14,7 +14,7 @@ class ApplicationHealthTest {
     private final ApplicationHealth health = new ApplicationHealth(agent);
 
     @Test
-    void aLeaveWithoutALifelineCountsUntilTheNextOneOpens() {
+    void leaveWithoutALifelineLastsUntilTheNextLifelineOpens() {
         health.leave(A, "");
         health.lifelineOpened(A).run();
         assertThat(agent.reported).containsExactly("away", "back", "well", "failing");
@@ -22,7 +22,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void aSupervisorHasFinishedFromItsEndAfterALeaveUntilTheNextLife() {
+    void applicationIsFinishedOnceItsSupervisorLeavesAndExitsUntilItStartsAgain() {
         Runnable close = health.lifelineOpened(RUN);
         health.leave(RUN, "");
         assertThat(health.finished()).as("while it waits for the others").isFalse();
@@ -33,13 +33,13 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void theLeaveOfAnotherApplicationIsNoFinish() {
+    void leaveOfAProcessThatIsNoSupervisorDoesNotMarkTheApplicationFinished() {
         health.leave(A, "");
         assertThat(health.finished()).isFalse();
     }
 
     @Test
-    void theMemberLeavesWithItsLastProcess() {
+    void memberLeavesOnlyWhenItsLastProcessHasLeft() {
         Runnable closeA = health.lifelineOpened(A);
         health.lifelineOpened(B);
         health.leave(A, "");
@@ -50,7 +50,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void aClientThatDoesNotNameItsProcessLeavesForAll() {
+    void leaveOfAnUnnamedProcessAppliesToAllProcesses() {
         Runnable closeA = health.lifelineOpened(A);
         health.lifelineOpened(UNNAMED);
         health.leave(UNNAMED, "");
@@ -59,7 +59,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void aProcessWithoutALifelineLeavesForAll() {
+    void leaveOfAProcessWithoutALifelineAppliesToAllProcesses() {
         Runnable closeA = health.lifelineOpened(A);
         health.leave(B, "");
         closeA.run();
@@ -67,7 +67,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void theLeaveOfAnotherProcessDoesNotExplainACrash() {
+    void crashOfOneProcessStaysAFailureWhenAnotherProcessLeaves() {
         health.lifelineOpened(A);
         health.lifelineOpened(B).run();
         health.leave(A, "");
@@ -75,7 +75,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void theLifelineOfAnotherProcessDoesNotHideACrash() {
+    void crashOfOneProcessIsReportedEvenIfAnotherOpensALifeline() {
         health.lifelineOpened(A).run();
         health.lifelineOpened(B);
         assertThat(agent.reported).endsWith("failing");
@@ -84,7 +84,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void nothingTurnsAFinalFailureIntoALeave() {
+    void finalApplicationFailureIsNotUndoneByALeaveOrPodTermination() {
         health.lifelineOpened(A).run();
         agent.failed = true;
         health.leave(A, "");
@@ -95,7 +95,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void aSupervisorLeavesForACommandThatHasJustEnded() {
+    void supervisorsLeaveCoversACommandWhoseLifelineJustClosed() {
         health.lifelineOpened(RUN);
         health.lifelineOpened(A).run();
         health.leave(RUN, "");
@@ -103,7 +103,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void aSupervisorDoesNotLeaveForAnother() {
+    void supervisorsLeaveDoesNotCoverTheCrashOfAnotherSupervisor() {
         health.lifelineOpened(RUN);
         Runnable closeOther = health.lifelineOpened(new Caller("other", true));
         health.leave(RUN, "");
@@ -112,7 +112,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void aCommandsLifelineMayCloseOnlyWhileItIsRestarted() {
+    void commandsClosedLifelineIsAFailureExceptDuringASupervisedRestart() {
         health.lifelineOpened(RUN);
         Runnable closeA = health.lifelineOpened(A);
         health.restarting(RUN);
@@ -124,7 +124,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void aSupervisorThatDiesDuringARestartHasFailed() {
+    void supervisorThatDiesDuringARestartIsReportedAsFailing() {
         Runnable closeRun = health.lifelineOpened(RUN);
         health.restarting(RUN);
         closeRun.run();
@@ -132,7 +132,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void aRestartEndsTheLeaveOfTheCommand() {
+    void supervisedRestartCancelsTheCommandsEarlierLeave() {
         Runnable closeRun = health.lifelineOpened(RUN);
         health.leave(A, "");
         health.restarted(RUN);
@@ -141,7 +141,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void aCheckThatRecoversDoesNotClearAClosedLifeline() {
+    void recoveredApplicationCheckDoesNotClearAClosedLifeline() {
         health.lifelineOpened(A).run();
         health.checkFailed("");
         health.checksRecovered();
@@ -149,7 +149,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void checksStartOverOnceForARestartedApplicationThatWaitsForItsGroup() {
+    void applicationChecksResetOnceWhenARestartedApplicationAwaitsItsGroup() {
         health.lifelineOpened(RUN);
         health.awaitsGroup();
         assertThat(agent.resets).isEmpty();
@@ -160,7 +160,7 @@ class ApplicationHealthTest {
     }
 
     @Test
-    void aTerminatingApplicationMayStopServing() {
+    void failedApplicationCheckIsIgnoredWhileThePodTerminates() {
         health.terminationBegins();
         health.checkFailed("");
         health.terminated();

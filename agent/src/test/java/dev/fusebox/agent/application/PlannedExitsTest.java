@@ -48,14 +48,14 @@ class PlannedExitsTest {
     }
 
     @Test
-    void inAQuietGroupAnEndIsAFailureAtOnce() {
+    void closedLifelineIsAFailureAtOnceWhenNoMemberLeftRecently() {
         open();
         close();
         assertThat(reported).containsExactly("well", "failing");
     }
 
     @Test
-    void whereMembersGoAsPlannedTheKubeletHasTimeToExplainIt() {
+    void closedLifelineAfterAPeersLeaveIsALeaveIfThePreStopHookFollowsSoon() {
         open();
         health.onNotice(LEFT, 0);
         close();
@@ -66,7 +66,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void aMemberLeavesWhenTheLastLifelineOfATerminatingPodCloses() {
+    void memberLeavesWhenTheLastLifelineOfATerminatingPodCloses() {
         open();
         open();
         health.terminationBegins();
@@ -79,7 +79,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void theHookExplainsAnEndJustBeforeItWhereALifelineIsStillHeld() {
+    void preStopHookExcusesAJustClosedLifelineWhileAnotherIsStillOpen() {
         open();
         open();
         close();
@@ -91,7 +91,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void aHookThatStartsAProgramExplainsAnEndInAQuietGroupToo() {
+    void closedLifelineIsALeaveIfAnExecPreStopHookFollowsWithin300Ms() {
         agent.execHook = true;
         open();
         close();
@@ -102,7 +102,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void theWaitForAHookThatStartsAProgramIsShort() {
+    void closedLifelineIsAFailureIfNoExecPreStopHookFollowsWithin300Ms() {
         agent.execHook = true;
         open();
         close();
@@ -113,7 +113,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void aWordOverTheNetworkDelaysAFailureForABoundedTime() {
+    void httpPreStopHookDelaysALifelineFailureByAtMostTwoMinutes() {
         open();
         health.onNetworkPrestop();
         agent.run(20_000);
@@ -127,7 +127,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void aWordOverTheNetworkExplainsAnEndJustBeforeIt() {
+    void httpPreStopHookExcusesALifelineThatClosedJustBeforeIt() {
         open();
         close();
         agent.run(50);
@@ -138,7 +138,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void repeatedWordsOverTheNetworkDoNotDelayAFailureFurther() {
+    void repeatedHttpPreStopHooksDoNotDelayALifelineFailureFurther() {
         open();
         health.onNetworkPrestop();
         close();
@@ -150,7 +150,7 @@ class PlannedExitsTest {
 
     /** Models an application that starts over after each burn. */
     @Test
-    void afterAWordOverTheNetworkANewLifelineIsWatchedAsBefore() {
+    void lifelineReopenedAfterAnHttpPreStopHookIsMonitoredAsBefore() {
         open();
         health.onNetworkPrestop();
         health.onNotice(BURNT, 0);
@@ -164,7 +164,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void whatNobodyExplainsIsAFailure() {
+    void closedLifelineAfterAPeersLeaveIsAFailureIfNoHookFollowsWithin800Ms() {
         open();
         health.onNotice(LEFT, 0);
         close();
@@ -175,7 +175,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void aContainerThatIsStartedAgainHadFailed() {
+    void lifelineReopenedDuringTheWaitForAPreStopHookCountsAsACrash() {
         open();
         health.onNotice(LEFT, 0);
         close();
@@ -189,7 +189,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void soHadOneThatComesJustAfterTheWait() {
+    void lifelineReopenedJustAfterTheWaitForAPreStopHookCountsAsACrash() {
         open();
         health.onNotice(LEFT, 0);
         close();
@@ -201,7 +201,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void anotherLifelineOfTheSameApplicationIsNone() {
+    void lifelineReopenedWithinMillisecondsAfterAPeersLeaveIsNotAFailure() {
         open();
         health.onNotice(LEFT, 0);
         close();
@@ -212,7 +212,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void halfAMinuteLaterTheGroupIsQuietAgain() {
+    void closedLifelineFailsAtOnceAgainThirtySecondsAfterAPeersLeave() {
         open();
         open();
         reported.clear();
@@ -228,7 +228,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void theDeletionOfAPodThatCrashedDoesNotDelayTheNextFailure() {
+    void deletionOfACrashedPeerDoesNotDelayReportingAClosedLifeline() {
         MemberId crashed = new MemberId("other");
         Verdict verdict = new Verdict(crashed, VerdictKind.APPLICATION_FAILED, false, "");
         open();
@@ -240,7 +240,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void restartsInPlaceAfterABurnDoNotDelayTheNextFailure() {
+    void peersLeavingToRestartAfterABurnDoNotDelayReportingAClosedLifeline() {
         open();
         health.onNotice(BURNT, 0);
         health.onNotice(LEFT, 0);
@@ -249,7 +249,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void aLifelineThatOpensAfterThePreStopHookEndsAsPlanned() {
+    void lifelineOpenedAfterThePreStopHookClosesAsALeave() {
         health.terminationBegins();
         open();
         close();
@@ -257,7 +257,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void aHookThatComesJustAfterTheEndIsALeave() {
+    void preStopHookJustAfterAClosedLifelineTurnsTheFailureIntoALeave() {
         open();
         close();
         health.terminationBegins();
@@ -265,7 +265,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void aRosterThatDropsAMemberIsAPlannedChange() {
+    void rosterRevisionThatDropsAMemberDelaysReportingAClosedLifeline() {
         roster(1, 1, "self", "other");
         roster(1, 2, "self");
         open();
@@ -274,7 +274,7 @@ class PlannedExitsTest {
     }
 
     @Test
-    void aSmallerRosterOfTheNextEpochIsNoPlannedChange() {
+    void smallerRosterOfANewEpochDoesNotDelayReportingAClosedLifeline() {
         roster(1, 1, "self", "other");
         roster(2, 2, "self");
         open();

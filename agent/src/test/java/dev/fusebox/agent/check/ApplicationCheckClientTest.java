@@ -55,7 +55,7 @@ class ApplicationCheckClientTest {
     }
 
     @Test
-    void anAnswerFrom200To399IsWell() throws Exception {
+    void httpCheckPassesOnlyForAStatusFrom200To399() throws Exception {
         assertThat(get("HTTP/1.1 200 OK\r\n\r\n")).isTrue();
         assertThat(get("HTTP/1.0 302 Found\r\n\r\n")).isTrue();
         assertThat(get("HTTP/1.1 500 Oops\r\n\r\n")).isFalse();
@@ -65,13 +65,13 @@ class ApplicationCheckClientTest {
     }
 
     @Test
-    void beingAcceptedIsWell() throws Exception {
+    void tcpCheckPassesWhenTheConnectionIsAccepted() throws Exception {
         assertThat(runCheck(new ApplicationCheck.TcpPort(application.getLocalPort())))
                 .isTrue();
     }
 
     @Test
-    void nobodyThereIsAMiss() throws Exception {
+    void tcpHttpAndGrpcChecksFailWhenThePortIsClosed() throws Exception {
         // A bound socket that does not listen keeps other processes off the port.
         try (Socket reserved = new Socket()) {
             reserved.bind(new InetSocketAddress("127.0.0.1", 0));
@@ -84,7 +84,7 @@ class ApplicationCheckClientTest {
 
     /** The server accepts and stays silent, as the kernel does for a stalled process. */
     @Test
-    void silenceIsAMissAtTheTimeout() throws Exception {
+    void httpAndGrpcChecksFailAtTheTimeoutWhenTheServerIsSilent() throws Exception {
         assertThat(runCheck(new ApplicationCheck.HttpGet("/", application.getLocalPort()), 1_000))
                 .isFalse();
         assertThat(runCheck(new ApplicationCheck.GrpcPort(application.getLocalPort()), 1_000))

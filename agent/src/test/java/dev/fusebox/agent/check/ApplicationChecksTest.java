@@ -75,7 +75,7 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     }
 
     @Test
-    void progressCountsFromItsFirstWord() {
+    void progressCheckIsArmedOnlyByTheFirstProgressReport() {
         want(1, new ApplicationCheck.Progress());
         run(60_000);
         assertThat(reported).isEmpty();
@@ -85,7 +85,7 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     }
 
     @Test
-    void progressThatEndsIsAFailureAfterSoManyPeriodsAndOnce() {
+    void progressCheckFailsOnceAfterThreeMissedPeriodsAndRecoversOnProgress() {
         want(1, new ApplicationCheck.Progress());
         progresses(5);
         run(2_999);
@@ -99,7 +99,7 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     }
 
     @Test
-    void oneSuccessEndsARowOfMisses() {
+    void passedApplicationCheckResetsTheCountOfConsecutiveMisses() {
         want(1, TCP);
         for (boolean well : new boolean[] {true, false, false, true, false, false}) {
             answer(well);
@@ -112,7 +112,7 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     }
 
     @Test
-    void beforeTheFirstSuccessNothingIsAFailure() {
+    void failedApplicationChecksAreIgnoredUntilOneHasPassed() {
         want(1, TCP);
         for (int i = 0; i < 10; i++) {
             answer(false);
@@ -122,14 +122,14 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     }
 
     @Test
-    void looksDoNotPileUp() {
+    void applicationCheckDoesNotStartWhileThePreviousOneIsPending() {
         want(1, TCP);
         run(60_000);
         assertThat(underWay).hasSize(1);
     }
 
     @Test
-    void theSameCheckGoesOnAcrossRosters() {
+    void unchangedApplicationCheckKeepsItsMissCountAcrossEpochs() {
         want(1, TCP);
         answer(true);
         answer(false);
@@ -140,7 +140,7 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     }
 
     @Test
-    void aCheckThatIsNotWantedAnyMoreFailsNobody() {
+    void removingAGroupStopsItsApplicationCheckAndClearsTheFailure() {
         want(1, TCP);
         answer(true);
         for (int i = 0; i < 3; i++) {
@@ -153,7 +153,7 @@ class ApplicationChecksTest implements ApplicationChecks.Environment {
     }
 
     @Test
-    void aResetEndsAFailureAndNothingCountsUntilTheNextSuccess() {
+    void resetClearsAFailedApplicationCheckAndDisarmsItUntilTheNextSuccess() {
         want(1, new ApplicationCheck.Progress());
         progress++;
         run(60_000);

@@ -44,14 +44,14 @@ class HealthApiTest {
     }
 
     @Test
-    void aHookOverTheNetworkIsPassedOn() {
+    void httpPreStopHookOnTheHealthPortIsPassedToTheAgent() {
         get("prestop");
         assertThat(answers).containsExactly("200 ok\n");
         assertThat(agent.terminations).isEqualTo(1);
     }
 
     @Test
-    void withTheLocalHookTheOneOnTheNetworkChangesNothingAndNamesTheOther() {
+    void disabledHttpPreStopHookAnswers404AndNamesTheExecHook() {
         agent.acceptsPrestop = false;
         get("prestop");
         assertThat(answers)
@@ -71,7 +71,7 @@ class HealthApiTest {
     }
 
     @Test
-    void aQuietAgentHasFewSeriesAndARareEventAddsItsOwn() {
+    void idleAgentExportsFewMetricSeriesAndAddsRareOnesOnFirstUse() {
         assertThat(series()).hasSize(25);
 
         agent.views = List.of(new GroupView(new GroupEpoch("g", 1), 1, FuseState.INTACT, Optional.empty(), List.of()));
@@ -82,7 +82,7 @@ class HealthApiTest {
     }
 
     @Test
-    void theCountersOfTheDashboardBeginAtZero() {
+    void agentExportsTheDashboardsCountersAsZeroFromTheStart() {
         assertThat(series())
                 .contains(
                         "fusebox_own_stalls_total 0",

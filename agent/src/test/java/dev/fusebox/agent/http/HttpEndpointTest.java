@@ -39,7 +39,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void socketsThatAskNothingKeepNobodyOut() throws Exception {
+    void httpServerClosesSilentConnectionsToAdmitANewRequest() throws Exception {
         InetSocketAddress endpoint = listen((request, responder) -> responder.answer(200, "text/plain", "ok\n"));
         List<Socket> silent = new ArrayList<>();
         for (int i = 0; i < 2 * HttpEndpoint.MAX_CONNECTIONS; i++) {
@@ -54,7 +54,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void anAnswerThatGoesOnIsNotEndedForOthers() throws Exception {
+    void fullHttpServerRefusesNewConnectionsInsteadOfEndingOpenStreams() throws Exception {
         InetSocketAddress endpoint = listen((request, responder) ->
                 responder.stream("text/plain", UNCONCERNED).write("held\n"));
         List<Socket> held = new ArrayList<>();
@@ -73,7 +73,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void aBodyWithoutEndEndsTheConnection() throws Exception {
+    void httpServerClosesAConnectionThatSendsAHugeBody() throws Exception {
         InetSocketAddress endpoint = listen((request, responder) -> responder.answer(200, "text/plain", "ok\n"));
         try (Socket socket = new Socket(endpoint.getAddress(), endpoint.getPort())) {
             OutputStream out = socket.getOutputStream();
@@ -92,7 +92,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void aConnectionOnWhichNothingMovesIsClosed() {
+    void httpServerClosesAnIdleConnectionAfterTheTimeout() {
         EmbeddedChannel connection = connection((request, responder) -> responder.answer(200, "text/plain", "ok\n"));
         connection.writeInbound(Unpooled.copiedBuffer(ASK, StandardCharsets.US_ASCII));
 
@@ -103,7 +103,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void whoWaitsForAnAnswerMayWaitLonger() {
+    void httpServerKeepsStreamsAndPendingRequestsOpenPastTheIdleTimeout() {
         EmbeddedChannel streamed =
                 connection((request, responder) -> responder.stream("text/event-stream", UNCONCERNED));
         EmbeddedChannel later = connection((request, responder) -> responder.later(() -> {}));

@@ -74,7 +74,7 @@ class CertificateEnrolmentTest {
     }
 
     @Test
-    void aCertificateIsRenewedBeforeHalfOfItsLifeIsOver() {
+    void agentRenewsItsCertificateBeforeHalfItsLifetimeIsOver() {
         TlsCredentials credentials = start();
         for (int minute = 0; minute < 60 * 72; minute++) {
             thread.run(MINUTE);
@@ -85,7 +85,7 @@ class CertificateEnrolmentTest {
     }
 
     @Test
-    void aRenewedCertificateHasANewKey() {
+    void renewedCertificateHasANewKey() {
         TlsCredentials credentials = start();
         thread.run(MINUTE);
         X509Certificate first = credentials.own().orElseThrow().certificate();
@@ -95,7 +95,7 @@ class CertificateEnrolmentTest {
 
     /** The outage starts at the worst moment: just before a renewal is due. */
     @Test
-    void twelveHoursWithoutAnOperatorAreBridged() {
+    void agentsCertificateStaysValidThroughATwelveHourOperatorOutage() {
         TlsCredentials credentials = start();
         thread.run(Duration.ofMinutes(60 * 10 + 45));
         operator.away = true;
@@ -109,7 +109,7 @@ class CertificateEnrolmentTest {
     }
 
     @Test
-    void aRestartNeedsNoOperator() throws IOException {
+    void restartedAgentReusesItsSavedCertificateWithoutTheOperator() throws IOException {
         start();
         thread.run(SECOND);
         assertThat(Files.getPosixFilePermissions(state.resolve("identity")))
@@ -126,7 +126,7 @@ class CertificateEnrolmentTest {
 
     /** Includes an agent that started later, with a certificate that outlasts the others, and a restarted agent. */
     @Test
-    void agentsAcceptEachOtherForAsLongAsNoneGetsANewCertificate() throws GeneralSecurityException {
+    void agentsAcceptEachOthersExpiredCertificatesWhileNoneCanRenew() throws GeneralSecurityException {
         TlsCredentials first = start();
         thread.run(Duration.ofHours(10));
         TlsCredentials later = start(Optional.empty(), 2);
@@ -148,7 +148,7 @@ class CertificateEnrolmentTest {
     }
 
     @Test
-    void whoGetsNewCertificatesTakesNoOldOnes() throws GeneralSecurityException {
+    void agentThatCanRenewRefusesExpiredCertificates() throws GeneralSecurityException {
         TlsCredentials credentials = start();
         thread.run(MINUTE);
         X509Certificate old = credentials.own().orElseThrow().certificate();
@@ -166,7 +166,7 @@ class CertificateEnrolmentTest {
      * Each agent validates its neighbour's certificate as in a handshake, while authorities rotate and leaders change.
      */
     @Test
-    void twoHundredAgentsAcceptEachOtherWhileTheAuthoritiesChange() throws GeneralSecurityException {
+    void twoHundredAgentsAcceptEachOtherWhileTheCertificateAuthorityRotates() throws GeneralSecurityException {
         thread.run(Duration.ofDays(181));
         List<TlsCredentials> agents = IntStream.range(0, 200)
                 .mapToObj(i -> start(Optional.empty(), i))
@@ -194,7 +194,7 @@ class CertificateEnrolmentTest {
     /** The parameters are how long the ConfigMap is missing, and the agent's maximum delay after that. */
     @ParameterizedTest
     @CsvSource({"0, 150", "300, 150", "2000, 150", "10000, 800", "120000, 6000", "36000000, 6000"})
-    void aCertificateComesSoonAfterItsAuthorities(long missing, long late) throws IOException {
+    void agentGetsACertificateSoonAfterTheAuthoritiesFileAppears(long missing, long late) throws IOException {
         Files.delete(folder.resolve("authorities.pem"));
         TlsCredentials credentials = start();
         thread.run(Duration.ofMillis(missing));
@@ -210,7 +210,7 @@ class CertificateEnrolmentTest {
     }
 
     @Test
-    void anOperatorWithoutCertificatesIsNeverCalledInPlainText() {
+    void agentNeverFallsBackToPlainTextWhileTheOperatorIssuesNoCertificate() {
         operator.away = true;
         TlsCredentials credentials = start();
         thread.run(Duration.ofHours(1));
@@ -220,7 +220,7 @@ class CertificateEnrolmentTest {
     }
 
     @Test
-    void aPodWithoutATokenStartsAtOnceInPlainText() throws IOException {
+    void agentWithoutATokenConnectsAtOnceInPlainText() throws IOException {
         Files.delete(folder.resolve("token"));
         TlsCredentials credentials = start();
         thread.run(Duration.ZERO);
@@ -230,7 +230,7 @@ class CertificateEnrolmentTest {
     }
 
     @Test
-    void anInstallationThatGivesNoCertificatesIsCalledInPlainTextUntilItGivesSome() throws IOException {
+    void agentUsesPlainTextUntilTheInstallationStartsIssuingCertificates() throws IOException {
         Files.move(folder.resolve("authorities.pem"), folder.resolve("plain-text"));
         TlsCredentials credentials = start();
         thread.run(Duration.ofHours(12));
@@ -250,7 +250,7 @@ class CertificateEnrolmentTest {
 
     /** Members keep using their certificates, because their rosters require TLS. */
     @Test
-    void anInstallationThatStopsGivingCertificatesIsCalledInPlainText() throws IOException {
+    void agentCallsTheOperatorInPlainTextOnceTheInstallationStopsIssuingCertificates() throws IOException {
         TlsCredentials credentials = start();
         thread.run(SECOND);
         Files.createFile(folder.resolve("plain-text"));
@@ -263,7 +263,7 @@ class CertificateEnrolmentTest {
 
     @ParameterizedTest
     @ValueSource(longs = {10, 600})
-    void aCertificateThatHoldsIsKeptUntilTheNextOneHolds(long minutesAhead) {
+    void agentKeepsItsValidCertificateUntilTheRenewedOneBecomesValid(long minutesAhead) {
         TlsCredentials credentials = start();
         thread.run(SECOND);
         operator.ahead = Duration.ofMinutes(minutesAhead);
@@ -277,7 +277,7 @@ class CertificateEnrolmentTest {
     }
 
     @Test
-    void aCertificateThatHasEndedIsNotTaken() {
+    void agentDiscardsARenewedCertificateThatHasAlreadyExpired() {
         TlsCredentials credentials = start();
         thread.run(SECOND);
         operator.ahead = Duration.ofDays(-2);
@@ -290,7 +290,7 @@ class CertificateEnrolmentTest {
     }
 
     @Test
-    void aNewInstallationIsAskedForACertificateWithinAMinute() throws IOException, GeneralSecurityException {
+    void agentRenewsWithinAMinuteWhenTheCertificateAuthorityIsReplaced() throws IOException, GeneralSecurityException {
         TlsCredentials running = start();
         thread.run(SECOND);
         operator.authorities = CertificateAuthorities.first("cluster.local", thread.instant());
@@ -304,7 +304,7 @@ class CertificateEnrolmentTest {
     }
 
     @Test
-    void aReplicaThatStillSignsWithTheOldAuthorityIsAskedAgainSlowly() throws IOException {
+    void agentRetriesSlowlyWhileTheOperatorStillSignsWithTheOldAuthority() throws IOException {
         start();
         thread.run(SECOND);
         CertificateAuthorities other = CertificateAuthorities.first("cluster.local", thread.instant());
@@ -318,7 +318,7 @@ class CertificateEnrolmentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"})
-    void unusableAuthoritiesCauseNoEarlyRenewal(String text) throws IOException {
+    void emptyOrCorruptAuthoritiesFileCausesNoEarlyCertificateRenewal(String text) throws IOException {
         start();
         thread.run(SECOND);
         Files.writeString(folder.resolve("authorities.pem"), text);

@@ -43,7 +43,7 @@ class CertificateFilesTest {
     }
 
     @Test
-    void aNewOneIsTakenAndABrokenOneChangesNothing() throws IOException {
+    void changedCertificateFileIsReloadedAndACorruptOneIsIgnored() throws IOException {
         write(Duration.ofDays(1));
         CertificateFiles files = new CertificateFiles(folder, credentials);
         files.load();
@@ -58,7 +58,7 @@ class CertificateFilesTest {
     }
 
     @Test
-    void anotherMembersCertificateOrKeyIsRefused() throws IOException {
+    void certificateFileOfAnotherMemberOrWithAWrongKeyIsRefused() throws IOException {
         write(Duration.ofDays(1));
         assertThatThrownBy(new CertificateFiles(folder, TlsCredentials.insecure(new MemberId("b")))::load)
                 .hasMessageEndingWith("must end with /pod/b");
@@ -70,7 +70,7 @@ class CertificateFilesTest {
     }
 
     @Test
-    void aNearExpiryIsLoggedOnce() throws IOException {
+    void certificateFileNearItsExpiryIsLoggedOnce() throws IOException {
         write(Duration.ofSeconds(10));
         assertThat(loggedInTwoRuns(CertificateFiles.class, new CertificateFiles(folder, credentials)::reloadIfChanged))
                 .singleElement()
@@ -79,7 +79,7 @@ class CertificateFilesTest {
     }
 
     @Test
-    void aWrongClockIsLoggedOnceWithBothTimes() throws IOException {
+    void notYetValidPeerCertificateIsLoggedOnceWithItsStartAndTheLocalTime() throws IOException {
         write(Duration.ofDays(1));
         new CertificateFiles(folder, credentials).load();
         Credential peer = credentials.own().orElseThrow();
@@ -110,7 +110,7 @@ class CertificateFilesTest {
     }
 
     @Test
-    void whatIsMissingIsNamed() {
+    void missingTlsKeyFileIsNamedInTheError() {
         assertThatThrownBy(new CertificateFiles(folder, credentials)::load)
                 .hasMessage("--tls: " + folder.resolve("tls.key") + " cannot be read");
     }

@@ -18,7 +18,7 @@ class EmptyFlushFilterTest {
     });
 
     @Test
-    void onlyAFlushAfterAWritePasses() {
+    void flushFilterPassesOnlyFlushesThatFollowAWrite() {
         channel.pipeline().addLast(new EmptyFlushFilter());
         for (String message : new String[] {"first", "second"}) {
             channel.writeAndFlush(message);
@@ -30,7 +30,7 @@ class EmptyFlushFilterTest {
     }
 
     @Test
-    void aWriteFromBeforeTheFilterIsFlushed() {
+    void flushFilterFlushesAWriteMadeBeforeItWasInstalled() {
         channel.write("early");
         channel.pipeline().addLast(new EmptyFlushFilter());
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ProbeSignaturesTest {
     /** A helper that could predict the nonce could obtain the reply before the subject dies. */
     @Test
-    void noNonceFollowsFromTheStateOfTheMembersGenerator() {
+    void probeNoncesCannotBePredictedFromTheMembersRandomGenerator() {
         ProbeSignatures identity = TlsCredentials.insecure(new MemberId("a")).identity();
         assertThat(LongStream.range(0, 100).map(i -> identity.nonce(new SplittableRandom(7))))
                 .doesNotHaveDuplicates()

@@ -8,7 +8,7 @@ class EventRingTest {
     private final EventRing ring = new EventRing(3);
 
     @Test
-    void idsRiseAlsoOverRestartsAndFitIntoADouble() {
+    void eventIdsIncreaseAcrossAgentRestartsAndFitInADouble() {
         long first = ring.add("fuse-intact", "{}").id();
         long second = ring.add("fuse-burnt", "{}").id();
         long later = new EventRing(4).add("fuse-intact", "{}").id();
@@ -18,7 +18,7 @@ class EventRingTest {
     }
 
     @Test
-    void whatWasMissedCanBeReplayedInOrder() {
+    void eventsThatASubscriberMissedAreReplayedInOrder() {
         long seen = ring.add("a", "1").id();
         ring.add("b", "2");
         ring.add("c", "3");
@@ -29,7 +29,7 @@ class EventRingTest {
     }
 
     @Test
-    void whatIsForgottenUnknownOrNewerThanAnythingCannotBeResumed() {
+    void eventStreamCannotResumeFromAnEvictedFutureOrMalformedId() {
         long first = ring.add("a", "1").id();
         for (int i = 0; i < EventRing.CAPACITY; i++) {
             ring.add("b", "2");
@@ -44,7 +44,7 @@ class EventRingTest {
     }
 
     @Test
-    void anEventIsThreeLinesAndAnEmptyOne() {
+    void serverSentEventIsFormattedAsIdEventAndDataLines() {
         assertThat(new ServerSentEvent(7, "fuse-burnt", "{\"epoch\":1}").text())
                 .isEqualTo("id: 7\nevent: fuse-burnt\ndata: {\"epoch\":1}\n\n");
     }

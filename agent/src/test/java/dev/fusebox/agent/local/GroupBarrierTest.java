@@ -79,7 +79,7 @@ class GroupBarrierTest {
     }
 
     @Test
-    void aGroupThatIsWholeAnswersAtOnceWithItsMembersInOrder() throws Exception {
+    void awaitOnAnIntactGroupAnswersAtOnceWithItsMembersSorted() throws Exception {
         become(4, FuseState.INTACT);
 
         HttpResponse<String> answer = await("epoch=4").get(30, TimeUnit.SECONDS);
@@ -94,7 +94,7 @@ class GroupBarrierTest {
 
     /** Members learn of a joiner at different times. With different lists they would wait for each other for ever. */
     @Test
-    void whoJoinedTheEpochLaterIsNotCountedByTheOthers() throws Exception {
+    void awaitOmitsMembersThatJoinedTheEpochAfterTheCaller() throws Exception {
         show(member(SELF, 1), member(new MemberId("m0"), 1), member(new MemberId("m2"), 2));
         assertThat(await("epoch=4").get(30, TimeUnit.SECONDS).body())
                 .contains("\"id\":\"m0\"")
@@ -105,7 +105,7 @@ class GroupBarrierTest {
     }
 
     @Test
-    void whoAsksForALaterEpochWaitsForIt() throws Exception {
+    void awaitForALaterEpochBlocksUntilSuchAnEpochIsIntact() throws Exception {
         become(4, FuseState.INTACT);
         CompletableFuture<HttpResponse<String>> answer = await("epoch=5");
         Deadline deadline = deadline();
@@ -123,7 +123,7 @@ class GroupBarrierTest {
     }
 
     @Test
-    void aGroupThatIsNotThereYetMayCome() throws Exception {
+    void awaitForAnUnknownGroupAnswersOnceTheGroupIsIntact() throws Exception {
         CompletableFuture<HttpResponse<String>> answer = await("epoch=1");
         deadline();
 
@@ -133,7 +133,7 @@ class GroupBarrierTest {
     }
 
     @Test
-    void aBurntFuseIsNotWaitedForAnswered() throws Exception {
+    void awaitOnABurntEpochBlocksUntilTheNextEpochIsIntact() throws Exception {
         become(4, FuseState.BURNT);
         CompletableFuture<HttpResponse<String>> answer = await("epoch=4");
         deadline();
@@ -144,7 +144,7 @@ class GroupBarrierTest {
     }
 
     @Test
-    void atTheDeadlineItIsSaidWhatIsMissing() throws Exception {
+    void awaitThatTimesOutAnswers504WithTheGroupsState() throws Exception {
         become(4, FuseState.FORMING);
         CompletableFuture<HttpResponse<String>> answer = await("epoch=5&timeoutMilliseconds=250");
         Deadline deadline = deadline();
@@ -158,7 +158,7 @@ class GroupBarrierTest {
     }
 
     @Test
-    void aClientThatGoesWaitsNoLonger() throws Exception {
+    void awaitIsCancelledWhenItsClientDisconnects() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream()
                     .write("GET /v1/groups/g/await HTTP/1.1\r\nHost: localhost\r\n\r\n"
@@ -172,7 +172,7 @@ class GroupBarrierTest {
     }
 
     @Test
-    void whatCannotBeMeantIsRefused() throws Exception {
+    void awaitWithInvalidParametersOrAnAmbiguousGroupIsRefused() throws Exception {
         for (String query : List.of(
                 "epoch=x", "epoch=-1", "epoch=", "timeoutMilliseconds=0", "timeoutMilliseconds=300001", "epoch=%zz")) {
             assertThat(await(query).get(30, TimeUnit.SECONDS).statusCode())
@@ -186,7 +186,7 @@ class GroupBarrierTest {
     }
 
     @Test
-    void sixteenWaitAndNoMore() throws Exception {
+    void seventeenthConcurrentAwaitIsRefusedWith429() throws Exception {
         for (int i = 0; i < GroupBarrier.MAX_WAITING; i++) {
             var unused = await("epoch=1");
             deadline();

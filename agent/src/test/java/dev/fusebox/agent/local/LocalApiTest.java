@@ -161,7 +161,7 @@ class LocalApiTest {
     }
 
     @Test
-    void groupsAreShownByWholeNameAndByLastSegment() throws Exception {
+    void localApiFindsAGroupByItsFullOrShortName() throws Exception {
         String expected = "{\"group\":\"team/trainer\",\"epoch\":4,\"revision\":2,\"fuse\":\"Intact\",\"members\":["
                 + "{\"id\":\"m0\",\"name\":\"trainer-0\",\"node\":\"node1\",\"address\":\"10.0.0.1:7946\",\"self\":true,"
                 + "\"joinedRevision\":1,\"state\":\"Healthy\",\"levelMilli\":0,\"votes\":0,\"observers\":5}]}";
@@ -174,7 +174,7 @@ class LocalApiTest {
     }
 
     @Test
-    void whatIsNotThereIsSaidSo() throws Exception {
+    void localApiRefusesUnknownPathsWrongMethodsAndAmbiguousGroupNames() throws Exception {
         assertThat(get("/v1/groups/other").statusCode()).isEqualTo(404);
         assertThat(get("/v1/other").statusCode()).isEqualTo(404);
         assertThat(get("/v1/progress").statusCode()).isEqualTo(405);
@@ -185,7 +185,7 @@ class LocalApiTest {
     }
 
     @Test
-    void aSignalReturnsTheBurntGroup() throws Exception {
+    void signalRequestBurnsTheFuseAndReturnsTheBurntGroup() throws Exception {
         HttpResponse<String> answer = post("/v1/groups/trainer/signal", "{\"reason\":\"NaN\",\"step\":{\"n\":14}}");
 
         assertThat(answer.statusCode()).isEqualTo(200);
@@ -194,7 +194,7 @@ class LocalApiTest {
     }
 
     @Test
-    void aSignalThatDoesNotFitChangesNothing() throws Exception {
+    void malformedOversizedOrMistimedSignalRequestIsRefusedWithoutEffect() throws Exception {
         assertThat(post("/v1/groups/trainer/signal", "{\"epoch\":3}").statusCode())
                 .isEqualTo(409);
         assertThat(post("/v1/groups/trainer/signal", "[").statusCode()).isEqualTo(400);
@@ -210,7 +210,7 @@ class LocalApiTest {
     }
 
     @Test
-    void aReasonCannotForgeLinesOrControlATerminal() throws Exception {
+    void controlCharactersInALeaveReasonAreReplacedBySpaces() throws Exception {
         assertThat(post("/v1/leave", "{\"reason\":\"done\\n\\u001b[2Jgone\\u009b\\u202eevil\"}")
                         .statusCode())
                 .isEqualTo(204);
@@ -219,7 +219,7 @@ class LocalApiTest {
     }
 
     @Test
-    void whatABrowserSendsHasNoEffect() throws Exception {
+    void lifelineRequestFromABrowserIsRefusedWithoutEffect() throws Exception {
         HttpResponse<String> answer = client.send(
                 request("/v1/lifeline").header("Sec-Fetch-Site", "none").build(), BodyHandlers.ofString());
 
@@ -229,7 +229,7 @@ class LocalApiTest {
     }
 
     @Test
-    void whereTheClientsHeaderIsRequiredARequestWithoutItOnlyReads() throws Exception {
+    void requiredClientHeaderGuardsTheLifelineButNotReadingGroups() throws Exception {
         int strict = listen(api(true));
         HttpRequest.Builder lifeline =
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + strict + "/v1/lifeline"));
@@ -248,7 +248,7 @@ class LocalApiTest {
     }
 
     @Test
-    void aLeaveIsSaidOnceItIsCarriedOut() throws Exception {
+    void leaveRequestReachesTheProtocolAndShowsTheMemberAsLeaving() throws Exception {
         assertThat(post("/v1/leave", "{\"reason\":\"scale-down\"}").statusCode())
                 .isEqualTo(204);
 
@@ -257,7 +257,7 @@ class LocalApiTest {
     }
 
     @Test
-    void progressIsCountedAndIsNoInputYet() throws Exception {
+    void progressRequestsAreCountedWithoutAProtocolInput() throws Exception {
         assertThat(post("/v1/progress", "").statusCode()).isEqualTo(204);
         assertThat(post("/v1/progress", "{\"step\":14}").statusCode()).isEqualTo(204);
         assertThat(post("/v1/progress", "14").statusCode()).isEqualTo(400);
@@ -267,7 +267,7 @@ class LocalApiTest {
     }
 
     @Test
-    void anApplicationThatIsKilledClosesItsLifelineAtOnce() throws Exception {
+    void killingTheApplicationProcessIsReportedAsAClosedLifeline() throws Exception {
         Process holder = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
                         "-cp",
@@ -286,7 +286,7 @@ class LocalApiTest {
     }
 
     @Test
-    void aTerminationCountsOnceTheApplicationIsGoneToo() throws Exception {
+    void terminatingPodLeavesOnlyOnceItsApplicationsLifelineCloses() throws Exception {
         assertThat(get("/v1/terminating").statusCode()).isEqualTo(405);
         assertThat(post("/v1/terminating", "now").statusCode()).isEqualTo(400);
         try (Socket socket = open("GET /v1/lifeline HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
@@ -307,7 +307,7 @@ class LocalApiTest {
     }
 
     @Test
-    void aPodThatEndsAsPlannedIsNotNotifiedOfItsRemoval() throws Exception {
+    void applicationOfATerminatingPodIsNotNotifiedOfItsRemovalFromTheGroup() throws Exception {
         publish(new Notice.RemovedFromGroup(G, RemovalReason.POD_ENDING));
 
         assertThat(get("/v1/groups").body()).doesNotContain("removed");
@@ -316,7 +316,7 @@ class LocalApiTest {
     }
 
     @Test
-    void thereAreSixteenLifelinesAndNoMore() throws Exception {
+    void seventeenthLifelineIsRefusedWith429() throws Exception {
         List<Socket> held = new ArrayList<>();
         for (int i = 0; i < LifelineConnections.MAX_HELD; i++) {
             held.add(open("GET /v1/lifeline HTTP/1.1\r\nHost: localhost\r\n\r\n"));
@@ -336,7 +336,7 @@ class LocalApiTest {
     }
 
     @Test
-    void eventsBeginWithASnapshotAndGoOnAsTheyHappen() throws Exception {
+    void eventStreamBeginsWithASnapshotAndContinuesWithLiveEvents() throws Exception {
         try (Socket socket = open("GET /v1/events HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
             BufferedReader lines =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
@@ -355,7 +355,7 @@ class LocalApiTest {
     }
 
     @Test
-    void whoComesBackHearsWhatWasMissedWithoutASnapshot() throws Exception {
+    void eventStreamResumedWithLastEventIdReplaysMissedEventsWithoutASnapshot() throws Exception {
         for (int i = 0; i < 3; i++) {
             publish(new Notice.MemberRefuted(G, SELF));
         }
@@ -371,7 +371,7 @@ class LocalApiTest {
     }
 
     @Test
-    void aSubscriberThatDoesNotReadIsClosedAndCounted() throws Exception {
+    void eventSubscriberThatDoesNotReadIsDroppedAndCounted() throws Exception {
         try (Socket socket = new Socket()) {
             socket.setReceiveBufferSize(1_024);
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
@@ -388,7 +388,7 @@ class LocalApiTest {
     }
 
     @Test
-    void whileALargeGroupFormsNobodyCountsItsMembers() throws Exception {
+    void memberEventsArePublishedWithoutBuildingAGroupSnapshot() throws Exception {
         for (int i = 0; i < 1_000; i++) {
             publish(new Notice.MemberJoined(G, new MemberId("m" + i)));
         }
@@ -411,7 +411,7 @@ class LocalApiTest {
     }
 
     @Test
-    void aStepIsTakenOnceAndAnyOtherBodyIsStillASignOfLife() throws Exception {
+    void progressRequestWithAnInvalidStepIsAcceptedButKeepsTheLastValidStep() throws Exception {
         for (String step : List.of("41230", "-1", "1.5", "\"warm-up\"", "9007199254740992")) {
             assertThat(post("/v1/progress", "{\"step\":" + step + "}").statusCode())
                     .isEqualTo(204);
@@ -422,7 +422,7 @@ class LocalApiTest {
     }
 
     @Test
-    void aFailureGoesToTheOperatorWithTheLastStep() throws Exception {
+    void commandFailureIsReportedToTheOperatorWithTheLastStep() throws Exception {
         post("/v1/progress", "{\"step\":7}");
         for (String bad :
                 List.of("{}", "[]", "{\"epoch\":4,\"exitCode\":256}", "{\"epoch\":4,\"ageMilliseconds\":-1}")) {
@@ -446,7 +446,7 @@ class LocalApiTest {
     }
 
     @Test
-    void onlyTheFirstErrorOfThePreviousEpochIsServed() throws Exception {
+    void localApiServesTheFirstErrorOnlyOfThePreviousEpoch() throws Exception {
         FirstError.Builder first = FirstError.newBuilder()
                 .setPodName("trainer-2")
                 .setError(CommandError.newBuilder().setExitCode(1).addLines("a").addLines("b"))
@@ -465,7 +465,7 @@ class LocalApiTest {
     }
 
     @Test
-    void aHangIsShownWithItsDiagnosis() throws Exception {
+    void localApiShowsAHangWithItsDiagnosis() throws Exception {
         post("/v1/diagnosis", "{\"errorLines\":\"a\\tb\\nc\"}");
         Hang hang = new Hang(42_040, List.of(SELF), "why", ((Input.HangDiagnosed) nextInput()).diagnosis());
         views.replaceAll(view -> view.with(

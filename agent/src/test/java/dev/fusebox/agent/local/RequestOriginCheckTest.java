@@ -19,7 +19,7 @@ class RequestOriginCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"origin", "referer", "sec-fetch-site", "sec-fetch-dest", "sec-websocket-key", "sec-ch-ua"})
-    void theMarksOfABrowserAreRefusedAlways(String header) {
+    void requestWithABrowserHeaderIsAlwaysRefused(String header) {
         assertThat(refuses("GET", "v1/groups", Map.of(header, "x"), false)).isTrue();
         assertThat(refuses("GET", "v1/groups", Map.of(header, "x", "fusebox-client", "x"), true))
                 .isTrue();
@@ -27,7 +27,7 @@ class RequestOriginCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1:7117", "127.0.0.1", "127.1.2.3:80", "localhost:7117", "LOCALHOST", "[::1]:7117"})
-    void aHostThatIsThisMachineIsTaken(String host) {
+    void requestWithALoopbackHostHeaderIsAccepted(String host) {
         assertThat(refuses("GET", "v1/lifeline", Map.of("host", host), false)).isFalse();
     }
 
@@ -43,7 +43,7 @@ class RequestOriginCheckTest {
                 "127.0.0.1:x",
                 "",
             })
-    void anotherHostIsRefused(String host) {
+    void requestWithANonLoopbackHostHeaderIsRefused(String host) {
         assertThat(refuses("GET", "v1/groups", Map.of("host", host), false)).isTrue();
     }
 
@@ -66,7 +66,7 @@ class RequestOriginCheckTest {
         "GET,  v1/groups/g/await, false",
         "GET,  v1/events, false",
     })
-    void whatHasEffectsNeedsTheClientsHeaderWhereItIsRequired(String method, String path, boolean effects) {
+    void requiredClientHeaderAppliesOnlyToRoutesWithSideEffects(String method, String path, boolean effects) {
         assertThat(refuses(method, path, NONE, true)).isEqualTo(effects);
         assertThat(refuses(method, path, Map.of("fusebox-client", ""), true)).isFalse();
         assertThat(refuses(method, path, NONE, false)).isFalse();

@@ -57,7 +57,7 @@ class ServerSentEventStreamsTest {
     }
 
     @Test
-    void anEventComesOnceHoweverTheConnectionTakesIt() {
+    void eventIsSentOnceEvenIfTheConnectionBecomesWritableDuringTheWrite() {
         Connection connection = new Connection();
         streams.subscribe(ConnectionPool.WITH_CLIENT_HEADER, "", connection, () -> "{}");
         streams.publish("fuse-intact", "{}");

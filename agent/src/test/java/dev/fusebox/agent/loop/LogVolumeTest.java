@@ -75,7 +75,7 @@ class LogVolumeTest {
     }
 
     @Test
-    void aFailureInAGroupOf300CostsEachMemberThreeLinesUntilTheReplacementHasJoined() {
+    void replacingAFailedMemberInAGroupOf300LogsThreeLinesPerMember() {
         replaceAFailedMember(300);
 
         for (int i = 1; i < size; i++) {
@@ -93,7 +93,7 @@ class LogVolumeTest {
     }
 
     @Test
-    void aSmallGroupLogsEachTransitionButTheJoinsOfItsFirstMembers() {
+    void smallGroupLogsEachTransitionExceptTheJoinsOfFoundingMembers() {
         replaceAFailedMember(6);
 
         assertThat(linesOf(1))
@@ -104,7 +104,7 @@ class LogVolumeTest {
     }
 
     @Test
-    void manyFailuresInALargeGroupShareOneLineWithEightNames() {
+    void manyFailuresInALargeGroupAreLoggedInOneLineWithEightNames() {
         start(70);
         push(1, 1, Fate.NONE, IntStream.range(0, size));
         lines.clear();

@@ -16,7 +16,7 @@ class ProtocolLoopTest {
     private final VirtualLoops.Station a = group.station("a");
 
     @Test
-    void aListenerThatThrowsKeepsTheBurnFromNobody() {
+    void listenerThatThrowsDoesNotStopABurnFromBeingNotifiedSavedAndSent() {
         a.listeners.add((notice, at) -> {
             throw new IllegalStateException("a defect in whoever is told first, at " + notice);
         });
@@ -36,7 +36,7 @@ class ProtocolLoopTest {
     }
 
     @Test
-    void whoWakesLateReadsAllThatWaitsBeforeItLooksAtADeadline() {
+    void protocolLoopThatWakesLateReadsPendingMessagesBeforeRunningTimers() {
         group.formed();
         group.runWithout(a, 150);
         a.log.clear();
@@ -51,7 +51,7 @@ class ProtocolLoopTest {
 
     /** The timer is in the event loop's current batch of tasks, behind a slow task. */
     @Test
-    void aTimerThatFiresLateWaitsForTheNextReading() {
+    void lateTimerIsDeferredUntilPendingMessagesHaveBeenRead() {
         group.formed();
         a.log.clear();
         group.time.advanceMillis(200);
@@ -67,7 +67,7 @@ class ProtocolLoopTest {
 
     /** The ports open before the member starts, so an application's input may come first. */
     @Test
-    void whatComesBeforeTheLoopBeginsIsTakenThen() {
+    void inputThatArrivesBeforeTheProtocolLoopStartsIsHandledAtItsStart() {
         a.loop.accept(new Input.RosterReceived(group.roster()));
         assertThat(a.loop.views()).isEmpty();
 
@@ -77,7 +77,7 @@ class ProtocolLoopTest {
     }
 
     @Test
-    void aBurnGoesOutAtOnce() {
+    void signalledBurnIsSentToAllPeersAtOnce() {
         group.formed();
         a.log.clear();
 

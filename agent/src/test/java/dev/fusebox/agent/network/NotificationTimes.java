@@ -28,7 +28,7 @@ class NotificationTimes {
     Path folder;
 
     @Test
-    void measure() throws Exception {
+    void measureHowSoonSurvivorsAreNotifiedOfAKillOrANetworkCut() throws Exception {
         for (int round = 0; round < Integer.getInteger("rounds", 2); round++) {
             for (String home :
                     System.getProperty("homes", "target/fusebox-agent").split(",", -1)) {

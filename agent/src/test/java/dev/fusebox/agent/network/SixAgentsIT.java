@@ -46,7 +46,7 @@ class SixAgentsIT {
     }
 
     @Test
-    void aKilledOneIsToldToAllOthersOnce() throws Exception {
+    void killedAgentCausesOneBurnNotificationOnEverySurvivor() throws Exception {
         long startNanos = System.nanoTime();
         agents.get(VICTIM).signal("KILL");
 
@@ -54,7 +54,7 @@ class SixAgentsIT {
     }
 
     @Test
-    void aStoppedOneIsToldToAllOthersAndWhenItContinuesToItself() throws Exception {
+    void stoppedAgentCausesOneBurnNotificationOnPeersAndOnItselfWhenContinued() throws Exception {
         long startNanos = System.nanoTime();
         agents.get(VICTIM).signal("STOP");
         for (AgentProcess other : others) {
@@ -70,7 +70,7 @@ class SixAgentsIT {
     }
 
     @Test
-    void oneThatIsCutOffIsToldToAllOthersAndToItself() throws Exception {
+    void agentCutOffFromTheNetworkCausesOneBurnNotificationOnEveryMember() throws Exception {
         long startNanos = System.nanoTime();
         network.cut(VICTIM);
 
@@ -78,7 +78,7 @@ class SixAgentsIT {
     }
 
     @Test
-    void oneThatTerminatesWithoutALeaveFailed() throws Exception {
+    void agentTerminatedWithoutALeaveCausesOneBurnNotificationOnEverySurvivor() throws Exception {
         long startNanos = System.nanoTime();
         agents.get(VICTIM).signal("TERM");
 

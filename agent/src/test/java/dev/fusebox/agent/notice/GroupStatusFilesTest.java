@@ -66,7 +66,7 @@ class GroupStatusFilesTest {
     }
 
     @Test
-    void aGroupIsThreeFilesInAFolderOfItsLastName() throws IOException {
+    void groupStatusIsWrittenAsEpochFuseAndMembersFilesInTheGroupsFolder() throws IOException {
         files().onNotice(become("team/trainer", 4, FuseState.INTACT), 0);
         write();
 
@@ -81,7 +81,7 @@ class GroupStatusFilesTest {
     }
 
     @Test
-    void howeverMuchHappensWhileTheDiskIsBusyTheLatestIsWritten() throws IOException {
+    void statusFileUpdatesAreCoalescedToTheLatestWhileTheDiskIsBusy() throws IOException {
         GroupStatusFiles files = files();
         for (int i = 0; i < 10_000; i++) {
             files.onNotice(become("team/trainer", 4, FuseState.INTACT), 0);
@@ -95,7 +95,7 @@ class GroupStatusFilesTest {
     }
 
     @Test
-    void eachGroupHasItsTurn() throws IOException {
+    void statusFilesOfSeveralGroupsAreWrittenInTurn() throws IOException {
         GroupStatusFiles files = files();
         files.onNotice(become("team/a", 1, FuseState.FORMING), 0);
         files.onNotice(become("team/b", 1, FuseState.INTACT), 0);
@@ -107,7 +107,7 @@ class GroupStatusFilesTest {
     }
 
     @Test
-    void aGroupThatIsGoneLeavesItsPlaceToTheNext() throws IOException {
+    void removedGroupDoesNotBlockTheStatusFilesOfTheNextGroup() throws IOException {
         GroupStatusFiles files = files();
         files.onNotice(become("team/a", 1, FuseState.INTACT), 0);
         files.onNotice(become("team/gone", 1, FuseState.INTACT), 0);
@@ -119,7 +119,7 @@ class GroupStatusFilesTest {
     }
 
     @Test
-    void aFolderThatCannotBeWrittenStopsNothing() throws IOException {
+    void unwritableStatusFolderOfOneGroupDoesNotBlockOtherGroups() throws IOException {
         Files.writeString(folder.resolve("a"), "in the way");
         GroupStatusFiles files = files();
         files.onNotice(become("team/a", 1, FuseState.INTACT), 0);
@@ -130,14 +130,14 @@ class GroupStatusFilesTest {
     }
 
     @Test
-    void noNameLeadsOutOfTheFolder() {
+    void groupNameIsEscapedSoItCannotLeaveTheStatusFolder() {
         assertThat(GroupStatusFiles.folderName("team/..")).isEqualTo("%2E.");
         assertThat(GroupStatusFiles.folderName("plain")).isEqualTo("plain");
         assertThat(GroupStatusFiles.folderName("team/a b")).isEqualTo("a+b");
     }
 
     @Test
-    void aRemovalIsWrittenUnlessThePodEndsAsPlanned() throws IOException {
+    void removalFromAGroupIsWrittenToTheStatusFilesUnlessThePodTerminates() throws IOException {
         GroupStatusFiles files = files();
         Notice intact = become("team/a", 1, FuseState.INTACT);
         files.onNotice(intact, 0);

@@ -15,7 +15,7 @@ class AckDeadlineTest {
     private int missed;
 
     @Test
-    void aBurnWithoutAnAnswerEndsTheStream() {
+    void burnReportThatTheOperatorDoesNotAcknowledgeMissesItsDeadline() {
         deadline.acknowledged();
         deadline.burnReported(() -> missed++);
         timers.forEach(Runnable::run);
@@ -23,7 +23,7 @@ class AckDeadlineTest {
     }
 
     @Test
-    void oneAnswerServesAllBurnsBeforeIt() {
+    void oneAckFromTheOperatorCoversAllEarlierBurnReports() {
         deadline.acknowledged();
         deadline.burnReported(() -> missed++);
         deadline.burnReported(() -> missed++);
@@ -33,7 +33,7 @@ class AckDeadlineTest {
     }
 
     @Test
-    void anOperatorThatDidNotAcknowledgeTheHelloGetsNoDeadline() {
+    void burnReportHasNoAckDeadlineIfTheOperatorDidNotAcknowledgeTheHello() {
         deadline.burnReported(() -> missed++);
         assertThat(timers).isEmpty();
     }

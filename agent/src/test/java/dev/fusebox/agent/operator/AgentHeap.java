@@ -64,7 +64,7 @@ class AgentHeap {
 
     @Test
     @Timeout(600)
-    void measure(@TempDir Path folder) throws Exception {
+    void measureTheAgentsHeapForGroupsOfDifferentSizes(@TempDir Path folder) throws Exception {
         try (loop;
                 TestOperator operator = new TestOperator(0)) {
             int localPort;

@@ -34,7 +34,7 @@ class AgentLimitsTest {
         "62, 64, true, 4032 members",
         "40, 100, true, 4100 members"
     })
-    void theseGroupsFitAndOneMoreDoesNot(int groups, int size, boolean samePods, String excess) {
+    void agentAcceptsGroupsUpToItsGroupMemberAndPeerLimitsAndRefusesOneMore(int groups, int size, boolean samePods, String excess) {
         List<Roster> all = IntStream.rangeClosed(0, groups)
                 .mapToObj(i -> group("g" + i, size, samePods ? "m" : "m" + i))
                 .toList();
@@ -54,7 +54,7 @@ class AgentLimitsTest {
     }
 
     @Test
-    void aRefusedGroupIsWorthAnotherTryOnlyAfterAGroupHasShrunk() {
+    void agentRetriesARefusedGroupOnlyAfterSomeGroupHasShrunk() {
         StreamRosters removed = withARefusal();
         removed.remove("held");
         StreamRosters otherSmaller = withARefusal();

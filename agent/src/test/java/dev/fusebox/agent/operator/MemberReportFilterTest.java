@@ -53,13 +53,13 @@ class MemberReportFilterTest {
     }
 
     @Test
-    void inASmallGroupAllMembersReportAVerdictAndNoneALeave() {
+    void inASmallGroupEveryMemberReportsAFailureAndNoneReportsALeave() {
         assertThat(reporters(healthyGroup(G, 64), report("x", State.FAILED))).hasSize(64);
         assertThat(reporters(healthyGroup(G, 64), report("x", State.HAS_LEFT))).isEmpty();
     }
 
     @Test
-    void inALargeGroupTheSameWitnessesReportAllSubjectsAndEachZoneHasItsShare() {
+    void inALargeGroupOnly64MembersSpreadOverTheZonesReportFailures() {
         List<Integer> witnesses = reporters(LARGE, report("x", State.FAILED));
 
         assertThat(witnesses).hasSize(64).isEqualTo(reporters(LARGE, report("y", State.MISSING)));
@@ -69,7 +69,7 @@ class MemberReportFilterTest {
     }
 
     @Test
-    void anObserverReportsItsSubjectUntilThatIsHealthyAgain() {
+    void observerReportsASuspectedMemberUntilItIsHealthyAgain() {
         MemberReportFilter filter = filter(ORDINARY, LARGE);
 
         assertThat(filter.admit(G, report("m1", State.FAILED))).isFalse();
@@ -81,7 +81,7 @@ class MemberReportFilterTest {
     }
 
     @Test
-    void everyMemberReportsWhatOnlyItCanKnow() {
+    void memberOfALargeGroupReportsItsOwnObservationsEvenIfNotAChosenWitness() {
         Evidence vote = new Evidence(G, new MemberId(ORDINARY), new MemberId("m1"), 1, 1, new Evidence.Vote(1, 9, 1));
         MemberReportFilter filter = filter(ORDINARY, LARGE, vote);
 

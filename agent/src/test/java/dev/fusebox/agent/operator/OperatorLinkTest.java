@@ -141,7 +141,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void aStreamBeginsWithAllThatIsKnown() throws Exception {
+    void helloToTheOperatorCarriesTheAgentsIdApplicationStateAndEpochs() throws Exception {
         attach(operator.address());
         AgentHello hello = operator.next().getHello();
 
@@ -154,7 +154,7 @@ class OperatorLinkTest {
 
     /** The first leader may have been unable to save this to the API server. */
     @Test
-    void theNextLeaderHearsWhyTheEpochBeforeBurnt() throws Exception {
+    void helloAfterAReconnectRepeatsTheCauseOfThePreviousEpochsBurn() throws Exception {
         GroupEpoch ended = new GroupEpoch("team/g", 1);
         BurnCause cause = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(PEER), PEER, "asked for");
         GroupView intact = view;
@@ -177,7 +177,7 @@ class OperatorLinkTest {
 
     /** A new leader has no other evidence. */
     @Test
-    void eachStreamBeginsWithTheOwnStatementsThatStand() throws Exception {
+    void agentResendsItsStandingVotesOnEachNewOperatorStream() throws Exception {
         attach(operator.address());
         for (int stream = 0; stream < 2; stream++) {
             dev.fusebox.proto.v1.Evidence first =
@@ -191,7 +191,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void transitionsGoUp() throws Exception {
+    void memberAndFuseTransitionsAreReportedToTheOperator() throws Exception {
         OperatorLink link = attach(operator.address());
         operator.next();
         loop.run(() -> link.onNotice(new Notice.MemberSuspected(G, PEER, 1, 4, 9_000), 0));
@@ -213,7 +213,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void newsComeDownAndWhatIsMalformedIsCounted() throws Exception {
+    void agentDeliversValidOperatorMessagesAndCountsMalformedOnes() throws Exception {
         attach(operator.address());
         StreamObserver<OperatorMessage> down = operator.awaitAttached();
         down.onNext(OperatorMessage.getDefaultInstance());
@@ -229,7 +229,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void aMissingMemberIsSaidToBeUnconnectedIfItIs() throws Exception {
+    void missingMemberReportSaysWhetherTheAgentCannotConnectToIt() throws Exception {
         OperatorLink link = attach(operator.address());
         operator.next();
         loop.run(() -> link.onNotice(new Notice.MemberMissing(G, PEER), 0));
@@ -243,7 +243,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void aRosterOfAThousandWithTheLongestNamesArrives() throws Exception {
+    void agentReceivesARosterOfAThousandMembersWithTheLongestNames() throws Exception {
         Roster.Builder roster = Roster.newBuilder()
                 .setGroupEpoch(GroupCodec.encode(G))
                 .setRevision(1)
@@ -267,7 +267,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void oneGroupMoreThanMembersCanShowEachOtherIsRefused() throws Exception {
+    void agentAtItsGroupLimitRefusesANewGroupButAcceptsKnownOnes() throws Exception {
         groups.clear();
         for (int i = 0; i < FuseTable.MAX_ADVERTISED; i++) {
             groups.add("team/g" + i);
@@ -289,7 +289,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void whatIsSaidAboutThisPodComesDownBeforeTheRosterThatMayBurn() throws Exception {
+    void operatorCommandsReachThePodInOrderWithRestartRulesBeforeTheirRoster() throws Exception {
         attach(operator.address());
         StreamObserver<OperatorMessage> down = operator.awaitAttached();
         down.onNext(OperatorMessage.newBuilder()
@@ -347,7 +347,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void aRefusalIsFollowedToTheLeader() throws Exception {
+    void agentRefusedByAFollowerConnectsToTheLeaderThatItNames() throws Exception {
         try (TestOperator leader = new TestOperator(0)) {
             attach(operator.address());
             operator.awaitAttached()
@@ -362,7 +362,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void theReasonOfARefusalIsLoggedOnce() throws Exception {
+    void agentLogsARepeatedRefusalByTheOperatorOnlyOnce() throws Exception {
         List<String> lines = new CopyOnWriteArrayList<>();
         Logger logger = Logger.getLogger(OperatorLink.class.getName());
         logger.setFilter(line -> lines.add(line.getMessage()));
@@ -386,7 +386,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void aStreamThatBreaksIsOpenedAgainAtOnce() throws Exception {
+    void agentReconnectsWhenTheOperatorEndsTheStream() throws Exception {
         attach(operator.address());
         operator.next();
         operator.awaitAttached().onCompleted();
@@ -395,7 +395,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void anAgentThatStartsBeforeItsOperatorFindsIt() throws Exception {
+    void agentThatStartsBeforeTheOperatorConnectsOnceItListens() throws Exception {
         int port = operator.port();
         operator.close();
         attach("127.0.0.1:" + port);
@@ -405,7 +405,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void aNewAgentTriesOftenAndOneThatLostItsStreamOnceAtOnce() {
+    void reconnectDelayGrowsExponentiallyAndIsZeroAfterALostStream() {
         ReconnectBackoff reconnect = new ReconnectBackoff(new SplittableRandom(7));
         for (long limit : new long[] {200, 400, 800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000}) {
             assertThat(reconnect.nextMilliseconds(0)).isBetween(0L, limit);
@@ -417,7 +417,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void whatWaitsIsBoundedAndTheLatestOfEachSubject() {
+    void reportQueueIsBoundedAndKeepsOnlyTheLatestReportPerTopic() {
         int[] dropped = {0};
         ReportQueue uplink = new ReportQueue(() -> dropped[0]++);
         for (int i = 0; i < ReportQueue.MAX_WAITING + 5; i++) {
@@ -437,7 +437,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void aHealthyMemberIsReportedOnlyToTakeAReportBack() throws Exception {
+    void healthyMemberIsReportedToTheOperatorOnlyToWithdrawASuspicion() throws Exception {
         view = MemberReportFilterTest.healthyGroup(G, 8);
         OperatorLink link = attach(operator.address());
         operator.next();
@@ -458,7 +458,7 @@ class OperatorLinkTest {
 
     @ParameterizedTest(name = "then epoch {0}, revision {1}, size {2}")
     @CsvSource({"1, 2, 3", "2, 1, 3", "2, 2, 4"})
-    void aDifferenceIsAppliedAndOneThatDoesNotFitOpensANewStream(long epoch, long revision, int size) throws Exception {
+    void agentAppliesARosterDiffAndReconnectsIfADiffDoesNotMatch(long epoch, long revision, int size) throws Exception {
         attach(operator.address());
         assertThat(operator.next().getHello().getRosterDiffs()).isTrue();
         StreamObserver<OperatorMessage> down = operator.awaitAttached();
@@ -482,7 +482,7 @@ class OperatorLinkTest {
     }
 
     @Test
-    void aGroupThatOutgrowsTheLimitsIsLeftAndNamedToTheOperatorUntilItFits() throws Exception {
+    void agentLeavesAGroupThatOutgrowsItsLimitsAndReportsItRefusedUntilItFits() throws Exception {
         IntStream.range(1, AgentLimits.MAX_GROUPS).forEach(i -> groups.add("team/g" + i));
         attach(operator.address());
         StreamObserver<OperatorMessage> down = operator.awaitAttached();

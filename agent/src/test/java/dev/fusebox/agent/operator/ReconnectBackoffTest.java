@@ -17,13 +17,13 @@ class ReconnectBackoffTest {
     }
 
     @Test
-    void aNewAgentBacksOff() {
+    void reconnectDelayOfANewAgentGrowsFromShortToTheMaximum() {
         assertThat(longestOf(3)).isLessThanOrEqualTo(800);
         assertThat(longestOf(100)).isBetween(15_000L, ReconnectBackoff.MAX_MILLISECONDS);
     }
 
     @Test
-    void whoLostAStreamLooksForTheNextLeaderBeforeItBacksOff() {
+    void agentThatLostItsOperatorStreamRetriesQuicklyBeforeBackingOff() {
         reconnect.attached();
 
         assertThat(reconnect.nextMilliseconds(0)).isZero();
@@ -32,7 +32,7 @@ class ReconnectBackoffTest {
     }
 
     @Test
-    void theTimeOfAFailedAttemptCountsTowardTheDelay() {
+    void durationOfAFailedAttemptCountsTowardTheReconnectDelay() {
         ReconnectBackoff twin = new ReconnectBackoff(new SplittableRandom(1));
         for (int i = 0; i < 20; i++) {
             assertThat(reconnect.nextMilliseconds(1_000)).isEqualTo(Math.max(0, twin.nextMilliseconds(0) - 1_000));
@@ -40,7 +40,7 @@ class ReconnectBackoffTest {
     }
 
     @Test
-    void aRefusalThatNamesTheLeaderDelaysAnAgentHardlyLongerThanItSays() {
+    void reconnectDelayAfterARefusalIsAtMostAFifthLongerThanRequested() {
         for (int i = 0; i < 100; i++) {
             assertThat(reconnect.nextMillisecondsAfter(0)).isZero();
             assertThat(reconnect.nextMillisecondsAfter(200)).isBetween(200L, 240L);

@@ -21,7 +21,7 @@ class ReportBuilderTest {
     private static final RosterMember B = new RosterMember(new MemberId("b"), "b", "b:1", "n", "", 1);
 
     @Test
-    void aVerdictStaysUncorroborated() {
+    void uncorroboratedVerdictIsReportedTheSameFromStateAndFromItsNotice() {
         GroupView.MemberView view = new GroupView.MemberView(
                 B, GroupView.MemberState.FAILED, Optional.of(VerdictKind.UNREACHABLE), 9, 1, 3, true, List.of());
         Notice notice = new Notice.MemberFailed(EPOCH, new Verdict(B.id(), VerdictKind.UNREACHABLE, true, ""), 1, 3, 9);
@@ -30,7 +30,7 @@ class ReportBuilderTest {
     }
 
     @Test
-    void aBadLinkStaysReported() {
+    void degradedLinkIsReportedTheSameFromStateAndFromItsNotice() {
         List<MemberId> blind = List.of(new MemberId("a"));
         GroupView.MemberView view =
                 new GroupView.MemberView(B, GroupView.MemberState.HEALTHY, Optional.empty(), 0, 0, 0, false, blind);
@@ -40,7 +40,7 @@ class ReportBuilderTest {
     }
 
     @Test
-    void aGroupReportRepeatsTheSettingsOfItsEpoch() {
+    void groupReportIncludesTheDetectionSettingsOfItsEpoch() {
         ReportBuilder reports = new ReportBuilder();
         Detection settings = Detection.newBuilder().setPhiThresholdMilli(12_345).build();
         reports.remember(EPOCH, settings);

@@ -53,7 +53,7 @@ class AcceptedStreamTest {
 
     /** Otherwise hundreds of thousands of reset streams would fill the agent's memory until their timeouts. */
     @Test
-    void aStreamThatIsResetLeavesNoTimerBehind() {
+    void resetPeerStreamCancelsItsHelloTimeout() {
         stream.cancelWhenSettled(helloTimeout);
         assertThat(helloTimeout).isNotCancelled();
         stream.onCancel();

@@ -98,17 +98,17 @@ class BadInputTest {
     }
 
     @Test
-    void bytesThatAreNoMessageAreCountedAndTheStreamGoesOn() throws Exception {
+    void unparsablePeerBytesAreDroppedAndCountedWithoutEndingTheStream() throws Exception {
         assertDropped(MetricCounter.DROPPED_MALFORMED, "\377\377 no protobuf".getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Test
-    void aMessageWithoutABodyIsCounted() throws Exception {
+    void peerMessageWithoutABodyIsDroppedAndCounted() throws Exception {
         assertDropped(MetricCounter.DROPPED_MALFORMED, new byte[0]);
     }
 
     @Test
-    void aNumberOutOfRangeIsCounted() throws Exception {
+    void heartbeatWithAnOutOfRangeFieldIsDroppedAndCounted() throws Exception {
         assertDropped(
                 MetricCounter.DROPPED_MALFORMED,
                 PeerMessage.newBuilder()
@@ -118,27 +118,27 @@ class BadInputTest {
     }
 
     @Test
-    void aVoteInAnUnknownGroupIsCounted() throws Exception {
+    void voteForAnUnknownGroupIsDroppedAndCounted() throws Exception {
         assertDropped(MetricCounter.DROPPED_UNKNOWN_GROUP, vote("other", 3));
     }
 
     @Test
-    void aVoteInAWrongEpochIsCounted() throws Exception {
+    void voteForAWrongEpochIsDroppedAndCounted() throws Exception {
         assertDropped(MetricCounter.DROPPED_WRONG_EPOCH, vote("g", 2));
     }
 
     @Test
-    void aBurnOfAnUnknownGroupIsCounted() throws Exception {
+    void burnForAnUnknownGroupIsDroppedAndCounted() throws Exception {
         assertDropped(MetricCounter.DROPPED_UNKNOWN_GROUP, burn("other", 3));
     }
 
     @Test
-    void aBurnOfAWrongEpochIsCounted() throws Exception {
+    void burnForAWrongEpochIsDroppedAndCounted() throws Exception {
         assertDropped(MetricCounter.DROPPED_WRONG_EPOCH, burn("g", 2));
     }
 
     @Test
-    void aMessageOverTheLimitEndsItsStreamAndNothingElse() throws Exception {
+    void oversizedPeerMessageClosesOnlyItsStream() throws Exception {
         List<GroupView> before = thread.call(loop::views);
         peer.send(new byte[PeerGrpcMethods.MAX_MESSAGE_BYTES + 1]);
         peer.awaitClosed();
@@ -152,12 +152,12 @@ class BadInputTest {
     }
 
     @Test
-    void aProbeThatAsksNothingGivesItsPlaceBack() throws Exception {
+    void agentEndsAnIncomingProbeCallThatSendsNoQueryAtItsTimeout() throws Exception {
         assertThat(peer.probeInSilence().getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
     }
 
     @Test
-    void aStreamWhosePeerSaysNoMoreIsClosedWhoeverItWas() throws Exception {
+    void peerStreamIsAbortedWhenTheCallerHalfClosesItWithOrWithoutAHello() throws Exception {
         peer.halfClose();
         assertThat(peer.awaitClosed().getCode()).isEqualTo(Status.Code.ABORTED);
 

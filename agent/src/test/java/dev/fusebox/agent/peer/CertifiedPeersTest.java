@@ -102,7 +102,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void twoWithCertificatesTalkInTls() throws Exception {
+    void twoPeersWithCertificatesConnectOverTls() throws Exception {
         ofA.use(certificate(authority, "a"));
         ofB.use(certificate(authority, "b"));
 
@@ -113,7 +113,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void aNewCertificateEndsNoStream() throws Exception {
+    void certificateRenewalKeepsPeerStreamsOpen() throws Exception {
         ofA.use(certificate(authority, "a"));
         ofB.use(certificate(authority, "b"));
         dial("tls:");
@@ -128,7 +128,7 @@ class CertifiedPeersTest {
 
     /** The first certificates arrive while the members are connected; a gap in traffic would look like a failure. */
     @Test
-    void theyChangeToTlsWithoutAGap() throws Exception {
+    void peersSwitchFromPlainTextToTlsWithoutLosingHeartbeats() throws Exception {
         dial("");
         greet();
         ofA.use(certificate(authority, "a"));
@@ -145,7 +145,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void aDialThatFailsLeavesTheStreamThatStands() throws Exception {
+    void failedTlsDialKeepsTheExistingPeerStream() throws Exception {
         dial("");
         greet();
         ofA.use(certificate(CertificateAuthority.create("cluster.local", CLOCK.instant(), DAY), "a"));
@@ -160,7 +160,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void whoHasNoCertificateYetIsHeardInPlainText() throws Exception {
+    void peerWithoutACertificateYetAcceptsAPlainTextStream() throws Exception {
         ofA.use(certificate(authority, "a"));
 
         dial("");
@@ -169,7 +169,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void aCertifiedMemberIsNotBelievedInPlainText() throws Exception {
+    void plainTextStreamFromAMemberListedWithTlsIsRefused() throws Exception {
         ofA.use(certificate(authority, "a"));
         ofB.use(certificate(authority, "b"));
 
@@ -183,7 +183,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void nobodySpeaksForAnotherMember() throws Exception {
+    void peerWhoseCertificateNamesAnotherMemberIsRefused() throws Exception {
         ofA.use(certificate(authority, "mallory"));
         ofB.use(certificate(authority, "b"));
 
@@ -197,7 +197,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void aForeignAuthorityIsRefusedInTheHandshake() throws Exception {
+    void peerCertificateFromAForeignAuthorityIsRefusedInTheHandshake() throws Exception {
         ofA.use(certificate(CertificateAuthority.create("cluster.local", CLOCK.instant(), DAY), "a"));
         ofB.use(certificate(authority, "b"));
 
@@ -209,7 +209,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void whoseCertificatesEndedTalkWhereNeitherGetsANewOne() throws Exception {
+    void peersWithExpiredCertificatesConnectOnlyIfNeitherCanRenew() throws Exception {
         Instant before = CLOCK.instant().minus(DAY.multipliedBy(2));
         CertificateAuthority old = CertificateAuthority.create("cluster.local", before, DAY.multipliedBy(30));
         ofA.use(certificate(old, "a", before));
@@ -227,7 +227,7 @@ class CertifiedPeersTest {
 
     /** The members resume the TLS session of the first connection, which skips certificate validation. */
     @Test
-    void aCertificateThatHasEndedIsRefusedOnAResumedSessionToo() throws Exception {
+    void expiredPeerCertificateIsRefusedOnAResumedTlsSession() throws Exception {
         ofA.use(certificate(authority, "a"));
         ofB.use(certificate(authority, "b"));
         dial("tls:");
@@ -251,7 +251,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void aProbeIsAnsweredInTls() throws Exception {
+    void probeBetweenPeersWithCertificatesIsAnsweredOverTls() throws Exception {
         ofA.use(certificate(authority, "a"));
         ofB.use(certificate(authority, "b"));
 
@@ -281,7 +281,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void aHelperBringsTheWordOfTheSubjectAndCannotMakeOneUp() throws Exception {
+    void helperCanRelayASignedProbeReplyButCannotForgeOrReplayOne() throws Exception {
         ofA.use(certificate(authority, "a"));
         ofB.use(certificate(authority, "b"));
         TlsCredentials ofC = new TlsCredentials(C, CLOCK, refused::add);
@@ -308,7 +308,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void whoHasNoCertificateIsBelievedThroughAHelper() throws Exception {
+    void unsignedProbeReplyIsAcceptedFromAMemberWithoutACertificate() throws Exception {
         ofA.use(certificate(authority, "a"));
 
         assertThat(ofA.identity()
@@ -319,7 +319,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void aCertifiedMemberSpeaksForItselfAlone() throws Exception {
+    void agentWithACertificateLetsOnlyMembersWithoutOneRelayOthersVotes() throws Exception {
         RosterMember plain = new RosterMember(B, "", "127.0.0.1:7946", "", "", 1);
         assertThat(ofA.identity().mayQuote(certified(B)))
                 .as("to one without a certificate")
@@ -336,7 +336,7 @@ class CertifiedPeersTest {
      * certificate.
      */
     @Test
-    void aHandshakeThatFailsIsNoSignOfDeath() throws Exception {
+    void probeWhoseTlsHandshakeFailsIsNotReportedAsRefused() throws Exception {
         ofA.use(certificate(authority, "a"));
 
         probe(7);

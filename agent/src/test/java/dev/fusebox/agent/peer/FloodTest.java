@@ -87,7 +87,7 @@ class FloodTest {
     }
 
     @Test
-    void callsThatAreResetAtOnce() throws Exception {
+    void agentClosesAConnectionThatFloodsItWithRapidResets() throws Exception {
         byte[] cancelled = ByteBuffer.allocate(4).putInt(8).array();
         assertThat(isEnded((connection, number) -> {
                     connection.frame(RawHttp2.HEADERS, RawHttp2.END_OF_HEADERS, 2 * number + 1, RawHttp2.call());
@@ -97,7 +97,7 @@ class FloodTest {
     }
 
     @Test
-    void headersWithoutAnEnd() throws Exception {
+    void agentClosesAConnectionThatSendsEndlessHeaderFrames() throws Exception {
         byte[] more = new byte[FULL];
         Arrays.fill(more, (byte) 0x86);
         assertThat(isEnded((connection, number) -> connection.frame(
@@ -110,7 +110,7 @@ class FloodTest {
 
     /** An HPACK bomb: a small header block that expands greatly when decoded. */
     @Test
-    void headersThatUnfold() throws Exception {
+    void agentKeepsReceivingHeartbeatsDuringAFloodOfHpackBombs() throws Exception {
         byte[] bomb = new byte[FULL / 2];
         Arrays.fill(bomb, (byte) 0xbe);
         byte[] entry =
@@ -126,7 +126,7 @@ class FloodTest {
 
     /** All but a few are refused, so the connection need not be closed. */
     @Test
-    void callsThatSayNothing() throws Exception {
+    void agentKeepsReceivingHeartbeatsDuringAFloodOfSilentCalls() throws Exception {
         isEnded((connection, number) ->
                 connection.frame(RawHttp2.HEADERS, RawHttp2.END_OF_HEADERS, 2 * number + 1, RawHttp2.call()));
         assertThat(b.inputs.isEmpty()).isTrue();
@@ -134,14 +134,14 @@ class FloodTest {
 
     /** Each frame requires a reply, and the replies pile up if the caller does not read. */
     @Test
-    void questionsOfOneWhoReadsNothing() throws Exception {
+    void agentClosesAConnectionThatFloodsItWithPingsWithoutReading() throws Exception {
         assertThat(isEnded((connection, number) -> connection.frame(RawHttp2.PING, 0, 0, new byte[8])))
                 .isTrue();
     }
 
     /** Groups of unknown fields, one in the other, as deep as a message is long. */
     @Test
-    void aMessageThatNests() {
+    void deeplyNestedPeerMessageIsRejectedWithoutAnException() {
         byte[] nested = new byte[PeerGrpcMethods.MAX_MESSAGE_BYTES];
         Arrays.fill(nested, (byte) (99 << 3 & 0x7f | 3));
 

@@ -54,7 +54,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void aStreamCarriesMessagesBothWays() throws Exception {
+    void peerStreamCarriesMessagesBothWays() throws Exception {
         connect();
         a.send("b", heartbeat(1));
         b.send("a", heartbeat(2));
@@ -64,7 +64,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void aDropIsSilentHereAndNewsThere() throws Exception {
+    void droppingAPeerStreamIsReportedAsClosedOnlyOnTheRemoteSide() throws Exception {
         connect();
         a.drop("b");
 
@@ -75,7 +75,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void aNewerStreamReplacesTheOldOneInSilence() throws Exception {
+    void newPeerStreamReplacesTheOldOneWithoutACloseOnTheDiallingSide() throws Exception {
         connect();
         a.dial(b);
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamOpened(B));
@@ -94,7 +94,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void aPeerThatEndsIsNewsAtOnce() throws Exception {
+    void peerShutdownIsReportedAsAClosedStream() throws Exception {
         connect();
         b.server.shutdownNow();
 
@@ -102,7 +102,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void whereNobodyListensADialEndsInABrokenStreamAndAProbeIsRefused() throws Exception {
+    void closedPortEndsADialAsAClosedStreamAndAProbeAsRefused() throws Exception {
         // A bound socket that does not listen keeps other processes off the port.
         try (Socket reserved = new Socket()) {
             reserved.bind(new InetSocketAddress("127.0.0.1", 0));
@@ -116,7 +116,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void aPeerThatIsFrozenEndsADialInTimeAndItsHostTakesProbes() throws Exception {
+    void frozenPeerTimesOutADialWhileItsHostStillAcceptsProbes() throws Exception {
         // The kernel completes the connection, but no process answers.
         try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + frozen.getLocalPort();
@@ -130,7 +130,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void aProbeOnAFreshPathIsAcceptedByTheHostAndAnsweredByTheProcess() throws Exception {
+    void directProbeIsReportedAsAcceptedByTheHostAndThenAnsweredByThePeer() throws Exception {
         a.loop.run(() -> a.transport.sendFreshProbe(b.address(), query(9), SECOND));
         assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeAccepted(B, 9));
 
@@ -140,7 +140,7 @@ class PeerTransportTest {
 
     /** One probe call stays pending beyond its round; further probes only check that the host accepts connections. */
     @Test
-    void aProcessThatWaitsForAProcessorIsAskedOnceAndItsLateAnswerCounts() throws Exception {
+    void stalledPeerGetsOnlyOneProbeQueryAndItsLateReplyCounts() throws Exception {
         CountDownLatch processor = new CountDownLatch(1);
         b.loop.eventLoop().execute(() -> awaitUninterruptibly(processor));
         for (int nonce = 1; nonce <= 3; nonce++) {
@@ -160,7 +160,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void aHostThatNoLongerListensRefusesAlsoWhoeverAskedBefore() throws Exception {
+    void pendingAndNewProbesAreRefusedOnceThePeerStopsListening() throws Exception {
         ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         String address = "127.0.0.1:" + frozen.getLocalPort();
         a.loop.run(() -> a.transport.sendFreshProbe(address, query(5), SECOND));
@@ -173,7 +173,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void probesAtOnceAreBounded() throws Exception {
+    void probesOverTheConcurrencyLimitAreCountedAndReportedAsNotSent() throws Exception {
         a.loop.run(() -> {
             for (int i = 0; i < DirectProbes.MAX_AT_ONCE + 3; i++) {
                 a.transport.sendFreshProbe(b.address(), query(i), SECOND);
@@ -185,7 +185,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void anAddressThatIsNoneIsCountedAndBreaksTheStream() throws Exception {
+    void dialToAnInvalidAddressIsCountedAndReportedAsAClosedStream() throws Exception {
         a.loop.run(() -> a.transport.dial(B, "somewhere:7946"));
 
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamClosed(B));
@@ -193,7 +193,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void aStreamOfAStrangerIsEndedAndCounted() throws Exception {
+    void peerStreamFromANonMemberIsClosedAndCounted() throws Exception {
         try (TestAgent stranger = new TestAgent("s", "b")) {
             stranger.dial(b);
             assertThat(stranger.inputs.next()).isEqualTo(new Input.StreamOpened(B));
@@ -206,7 +206,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void aHelloThatIsMeantForSomebodyElseIsEndedAndCounted() throws Exception {
+    void peerStreamWhoseHelloAddressesAnotherMemberIsClosedAndCounted() throws Exception {
         a.dial(b);
         assertThat(a.inputs.next()).isEqualTo(new Input.StreamOpened(B));
         a.send("b", a.helloTo("c"));

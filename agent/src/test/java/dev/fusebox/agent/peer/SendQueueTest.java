@@ -25,7 +25,7 @@ class SendQueueTest {
     private final SendQueue outbox = new SendQueue(() -> dropped++);
 
     @Test
-    void aBurnWaitsBehindNothingButTheHello() {
+    void sendQueueSendsABurnBeforeEverythingButTheHello() {
         Message query = new Message.ProbeQuery(A, B, 1, OptionalLong.empty());
         Message vote = vote(B, 1);
         Message leave = leave(1);
@@ -39,7 +39,7 @@ class SendQueueTest {
     }
 
     @Test
-    void ofHeartbeatsAndAcknowledgementsTheNewestIsKept() {
+    void sendQueueKeepsOnlyTheNewestHeartbeatAndAck() {
         List.of(heartbeat(1), new Message.Ack(1), heartbeat(2), new Message.Ack(2), heartbeat(3))
                 .forEach(outbox::add);
 
@@ -48,7 +48,7 @@ class SendQueueTest {
     }
 
     @Test
-    void ofEvidenceTheNewestOfEachPairIsKept() {
+    void sendQueueKeepsOnlyTheNewestVotePerObserverAndSubject() {
         List.of(vote(A, 1), vote(B, 2), vote(A, 3)).forEach(outbox::add);
 
         assertThat(all()).containsExactly(vote(B, 2), vote(A, 3));
@@ -56,7 +56,7 @@ class SendQueueTest {
     }
 
     @Test
-    void ofTablesTheNewestOfEachGroupAndOfPathsTheNewestOfEachPathIsKeptBehindTheHeartbeat() {
+    void sendQueueKeepsOnlyTheNewestGossipPerGroupAndPathHeartbeatPerPath() {
         GroupEpoch other = new GroupEpoch("h", 1);
         Message old = gossip(G, 1);
         Message newest = gossip(G, 2);
@@ -68,7 +68,7 @@ class SendQueueTest {
     }
 
     @Test
-    void pathsAreBounded() {
+    void sendQueueDropsTheOldestPathHeartbeatWhenFull() {
         for (int i = 0; i <= SendQueue.MAX_OTHER; i++) {
             outbox.add(path(new MemberId("m" + i)));
         }
@@ -86,7 +86,7 @@ class SendQueueTest {
     }
 
     @Test
-    void nothingGrowsWithoutBoundAndEveryDropIsCounted() {
+    void sendQueueIsBoundedForEveryMessageKindAndCountsEachDrop() {
         int each = 10_000;
         for (int i = 1; i <= each; i++) {
             outbox.add(leave(i));
@@ -102,7 +102,7 @@ class SendQueueTest {
     }
 
     @Test
-    void aFullQueueTakesABurnInPlaceOfWhatIsLessUrgent() {
+    void fullSendQueueAcceptsABurnInPlaceOfALessUrgentMessage() {
         for (int i = 1; i <= SendQueue.MAX_RELIABLE; i++) {
             outbox.add(leave(i));
         }

@@ -88,7 +88,7 @@ class TlsFloodTest {
     }
 
     @Test
-    void membersAreHeardAndAnotherOneJoinsWhileAStrangerBeginsHandshakes() throws Exception {
+    void tlsHandshakeFloodFromANonMemberIsLimitedWhileMembersStillConnect() throws Exception {
         join(a);
         byte[] greeting = greeting();
         int answered = 0;

@@ -22,7 +22,7 @@ class UnknownCallerLimitTest {
     }
 
     @Test
-    void eachStrangerHasItsShareOfEachSecondAndAllTogetherHaveOne() {
+    void unknownCallersAreRateLimitedPerAddressAndInTotalButMembersAreNot() {
         for (int second = 0; second < 3; second++) {
             assertThat(admitted("10.1.0.1")).isEqualTo(UnknownCallerLimit.PER_ADDRESS);
             assertThat(admitted("10.1.0.1")).isZero();

@@ -13,20 +13,20 @@ class BootTimeTest {
     Path folder;
 
     @Test
-    void withinOneStartOfTheMachineAgesAreExact() {
+    void ageOfATimestampFromTheSameBootIsTheUptimeDifference() {
         assertThat(new BootTime("b1", 9_000).leastAgeMillis(new BootTime("b1", 2_000)))
                 .isEqualTo(7_000);
     }
 
     @Test
-    void whatWasBeforeTheMachineStartedIsAsOldAsThatStart() {
+    void ageOfATimestampFromAnEarlierBootIsTheCurrentUptime() {
         assertThat(new BootTime("b2", 9_000).leastAgeMillis(new BootTime("b1", 2_000)))
                 .isEqualTo(9_000);
     }
 
     /** A sandbox with its own uptime starts at 0 each time the pod's containers start. */
     @Test
-    void anUptimeThatWentBackIsAnotherStart() {
+    void uptimeThatWentBackwardsCountsAsANewBoot() {
         assertThat(new BootTime("b1", 3_000).leastAgeMillis(new BootTime("b1", 8_000)))
                 .isEqualTo(3_000);
     }
@@ -37,12 +37,12 @@ class BootTimeTest {
     }
 
     @Test
-    void theKernelSaysWhichStartAndHowLongAgo() throws IOException {
+    void bootClockReadsTheBootIdAndUptimeFromTheKernelsFiles() throws IOException {
         assertThat(clock("0b1c-7\n", "350735.47 234388.90\n").now()).contains(new BootTime("0b1c-7", 350_735_470));
     }
 
     @Test
-    void whereTheKernelSaysNothingSensibleThereIsNoTime() throws IOException {
+    void bootClockHasNoTimeIfTheKernelsFilesAreMissingOrMalformed() throws IOException {
         assertThat(clock("", "350735.47 234388.90").now()).isEmpty();
         assertThat(clock("b", "").now()).isEmpty();
         assertThat(clock("b", "-1.00 2").now()).isEmpty();
@@ -52,7 +52,7 @@ class BootTimeTest {
     }
 
     @Test
-    void thisMachineHasSuchAClock() {
+    void bootClockIsAvailableOnTheTestMachine() {
         assertThat(BootClock.ofThisMachine().now()).isPresent();
     }
 }

@@ -48,19 +48,19 @@ class LedgerFileTest {
     }
 
     @Test
-    void whatIsWrittenIsReadAgain() {
+    void restartLedgerIsReadBackAsWritten() {
         assertThat(new LedgerFile(folder).write(LEDGER)).isTrue();
         assertThat(new LedgerFile(folder).read()).contains(LEDGER);
     }
 
     @Test
-    void aPodThatIsNewHasAnEmptyLedger() {
+    void missingRestartLedgerFileIsReadAsAnEmptyLedger() {
         assertThat(new LedgerFile(folder).read()).contains(RestartLedger.EMPTY);
     }
 
     /** The corrupt ledger may have held an exhausted budget. */
     @Test
-    void aBrokenLedgerIsNoEmptyOne() throws IOException {
+    void corruptRestartLedgerIsUnreadableRatherThanEmpty() throws IOException {
         new LedgerFile(folder).write(LEDGER);
         byte[] good = Files.readAllBytes(folder.resolve("restarts"));
         for (int broken = 0; broken < good.length; broken++) {
@@ -74,12 +74,12 @@ class LedgerFileTest {
     }
 
     @Test
-    void aFolderThatIsGoneKeepsNothingAndSaysSo() {
+    void writingTheRestartLedgerToAMissingFolderReportsFailure() {
         assertThat(new LedgerFile(folder.resolve("gone")).write(LEDGER)).isFalse();
     }
 
     @Test
-    void aLedgerIsBoundedAndForgetsTheOldest() throws IOException {
+    void restartLedgerIsBoundedAndDropsItsOldestEntries() throws IOException {
         RestartLedger ledger = RestartLedger.EMPTY;
         for (int i = 1; i <= 1_200; i++) {
             ledger = ledger.planning(new GroupEpoch("g", i))
@@ -95,7 +95,7 @@ class LedgerFileTest {
     }
 
     @Test
-    void onlyRestartsThatMayHaveBeenWithinTheWindowCount() {
+    void restartLedgerCountsOnlyRestartsThatMayLieWithinTheWindow() {
         List<BootTime> restarts = new ArrayList<>();
         IntStream.of(10, 3_000, 5_000).mapToObj(at -> new BootTime("b2", at)).forEach(restarts::add);
         restarts.add(0, new BootTime("b1", 999_999));
@@ -116,7 +116,7 @@ class LedgerFileTest {
 
     @MethodSource("contents")
     @FuzzTest(maxDuration = "2m")
-    void aContentOfAnySort(byte[] content) throws IOException {
+    void arbitraryBytesAreRefusedOrRoundTripAsARestartLedger(byte[] content) throws IOException {
         RestartLedger ledger;
         try {
             ledger = LedgerFile.decode(content);
@@ -134,7 +134,7 @@ class LedgerFileTest {
 
     @MethodSource("ruleFiles")
     @FuzzTest(maxDuration = "2m")
-    void rulesOfAnySort(byte[] content) throws IOException {
+    void arbitraryBytesAreRefusedOrRoundTripAsPodRules(byte[] content) throws IOException {
         List<PodRules> rules;
         try {
             rules = RulesFile.decode(content);

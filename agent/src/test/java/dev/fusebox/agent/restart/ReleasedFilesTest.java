@@ -24,7 +24,7 @@ class ReleasedFilesTest {
     }
 
     @Test
-    void aReleasedAgentsLedgerCounts() {
+    void restartLedgerWrittenByAnEarlierReleaseIsStillReadable() {
         assertThat(new LedgerFile(folder).read())
                 .contains(new RestartLedger(
                         List.of(new BootTime("b1", 5), new BootTime("b2", 9)),
@@ -37,7 +37,7 @@ class ReleasedFilesTest {
     }
 
     @Test
-    void whatRostersSaidToAReleasedAgentHolds() {
+    void podRulesFileWrittenByAnEarlierReleaseIsStillReadable() {
         RestartRule rule = new RestartRule(true, 600_000, 1_000, 86_400);
         assertThat(new RulesFile(folder).read())
                 .isEqualTo(Stream.of(

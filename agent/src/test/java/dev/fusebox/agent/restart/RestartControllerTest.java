@@ -68,7 +68,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void aBurnEndsTheAgentAfterItsDelayAndAFarewell() {
+    void agentLeavesAndThenExitsAfterTheRestartDelayOfABurn() {
         restarts.rules(rules(1, true, 1_000));
         burn(1);
         assertThat(restarts.pending()).isTrue();
@@ -84,7 +84,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void itWaitsForItsWordsToArriveForASecondAtMost() {
+    void restartingAgentWaitsAtMostASecondForItsLeaveToBeDelivered() {
         pod.flushed = false;
         restarts.rules(rules(1, true, 0));
         burn(1);
@@ -96,7 +96,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void theNextSessionDoesNotRetryARestartThatWasRefused() {
+    void restartedAgentDoesNotRetryAPodRestartThatWasRefused() {
         restarts.rules(rules(1, false, 0));
         burn(1);
         pod.run(1);
@@ -106,7 +106,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void theNextSessionDoesNotRestartForTheSameEpochAgain() {
+    void restartedAgentDoesNotRestartItsPodAgainForTheSameEpoch() {
         burnAndRestart(1);
         assertThat(pod.happened).endsWith("end");
         restarts = start(true);
@@ -118,7 +118,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void aLaterRestartRunsWhenTheEarlierOneOfAnotherGroupIsCancelled() {
+    void laterPodRestartStillRunsWhenAnotherGroupsEarlierOneIsCancelled() {
         GroupEpoch other = new GroupEpoch("other", 1);
         restarts.rules(rules(1, true, 1_000));
         restarts.rules(new PodRules(other, true, new RestartRule(true, 5_000, 2, 60), Optional.empty()));
@@ -133,7 +133,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void whatIsNotAllowedIsNotDone() {
+    void burnDoesNotRestartThePodIfTheRosterForbidsRestarts() {
         restarts.rules(new PodRules(epoch(1), true, RestartRule.FORBIDDEN, Optional.empty()));
         burn(1);
         pod.run(60_000);
@@ -143,7 +143,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void aPauseThatComesDuringTheDelayHolds() {
+    void pauseDuringTheRestartDelayCancelsThePodRestart() {
         restarts.rules(rules(1, true, 5_000));
         burn(1);
         pod.run(4_000);
@@ -154,7 +154,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void withoutTheRuleOnThePodTheAgentStays() {
+    void agentDoesNotExitOnABurnIfItsPodLacksTheRestartRule() {
         restarts = start(false);
         restarts.rules(rules(1, true, 0));
         burn(1);
@@ -164,7 +164,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void theBudgetHoldsAcrossSessionsAndFillsWithTime() {
+    void restartBudgetSurvivesAgentRestartsAndRefillsOverTime() {
         for (int i = 1; i <= 2; i++) {
             burnAndRestart(i);
             assertThat(pod.happened).as("restart %d", i).endsWith("end");
@@ -180,7 +180,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void withoutALedgerThatCanBeReadNothingIsRestarted() throws IOException {
+    void corruptRestartLedgerPreventsAllPodRestarts() throws IOException {
         burnAndRestart(1);
         Files.write(folder.resolve("restarts"), new byte[] {1});
         restarts = start(true);
@@ -193,7 +193,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void withoutAFolderNothingIsRestarted() {
+    void agentWithoutAStateFolderDoesNotRestartItsPod() {
         restarts = new RestartController(SELF, true, pod.store(Optional.empty()), pod);
         restarts.start();
         burnAndRestart(1);
@@ -202,7 +202,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void aRestartThatCannotBeKeptIsNone() throws IOException {
+    void podRestartIsRefusedIfItCannotBeSavedInTheLedger() throws IOException {
         restarts.rules(rules(1, true, 0));
         Files.createDirectory(folder.resolve("restarts.next"));
         burn(1);
@@ -212,7 +212,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void anAgentThatDiesDuringTheDelayDoesWhatItPlanned() {
+    void agentThatDiesDuringTheRestartDelayStillRestartsItsPodAfterwards() {
         restarts.rules(rules(1, true, 5_000));
         burn(1);
         pod.run(4_000);
@@ -225,7 +225,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void theNextEpochOfTheGroupIsNotBurntByALateRestart() {
+    void rosterOfTheNextEpochCancelsAPendingPodRestart() {
         restarts.rules(rules(1, true, 5_000));
         burn(1);
         pod.run(1_000);
@@ -238,7 +238,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void rulesOutliveTheAgentBecauseTheOperatorMayBeAway() {
+    void restartRulesSurviveAnAgentRestartWithoutTheOperator() {
         restarts.rules(rules(1, true, 0));
         restarts = start(true);
         burn(1);
@@ -247,7 +247,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void oneRestartServesAllGroupsThatWaitForOne() {
+    void onePodRestartCoversAllGroupsWithAPendingRestart() {
         restarts.rules(rules(1, true, 0));
         restarts.rules(new PodRules(
                 new dev.fusebox.core.roster.GroupEpoch("team/h", 3),
@@ -270,7 +270,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void aPodThatTerminatesRestartsNothing() {
+    void terminatingPodIsRestartedNeitherByABurnNorByAnOrder() {
         restarts.rules(rules(1, true, 1_000));
         burn(1);
         restarts.terminating();
@@ -280,7 +280,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void aTerminationThatComesDuringTheFarewellWins() {
+    void podTerminationDuringTheLeaveCancelsTheAgentsRestartExit() {
         restarts.rules(rules(1, true, 0));
         burn(1);
         pod.run(10);
@@ -290,7 +290,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void anOrderIsAnsweredAndThenObeyedOnce() {
+    void restartOrderIsAnsweredAndObeyedOnlyOnce() {
         RestartOrder order = new RestartOrder("17-1", SELF, 4, "Unreachable");
         restarts.order(order);
         assertThat(pod.happened).containsExactly("OBEYED 17-1", "leave");
@@ -305,7 +305,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void anOrderDuringARestartIsServedByIt() {
+    void restartOrderDuringAnOngoingRestartIsFulfilledByThatRestart() {
         pod.flushed = false;
         restarts.rules(rules(1, true, 0));
         burn(1);
@@ -319,7 +319,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void anOrderForAnotherPodIsRefusedAndOneOfALowerTermIsNot() {
+    void restartOrderForAnotherPodIsRefusedButOneWithALowerTermIsObeyed() {
         restarts.order(new RestartOrder("a", new MemberId("other"), 9, ""));
         assertThat(pod.happened).containsExactly("REFUSED a");
         assertThat(restarts.count(RestartOutcome.REFUSED_ORDER)).isEqualTo(1);
@@ -331,7 +331,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void withoutTheRuleOnThePodAnOrderIsRefused() {
+    void restartOrderIsRefusedIfThePodLacksTheRestartRule() {
         restarts = start(false);
         restarts.order(new RestartOrder("17-1", SELF, 4, ""));
         pod.run(60_000);
@@ -341,7 +341,7 @@ class RestartControllerTest {
 
     /** The operator has its own budget. Its orders count against the local budget, but are not limited by it. */
     @Test
-    void ordersTakeFromTheLocalBudgetAndDoNotAskIt() {
+    void restartOrdersUseUpTheLocalBudgetButAreNotLimitedByIt() {
         for (int i = 1; i <= 3; i++) {
             restarts.order(new RestartOrder("o" + i, SELF, 4, ""));
             pod.run(100);

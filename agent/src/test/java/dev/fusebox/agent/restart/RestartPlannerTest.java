@@ -25,7 +25,7 @@ class RestartPlannerTest {
     }
 
     @Test
-    void aBurnRestartsAfterTheDelay() {
+    void burnSchedulesAPodRestartAfterTheConfiguredDelay() {
         planner.rules(rules(7, true, 1_500));
         assertThat(planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN)).isTrue();
 
@@ -38,7 +38,7 @@ class RestartPlannerTest {
     }
 
     @Test
-    void withoutThatFateOrWithoutAnyRuleNothingFollows() {
+    void burnSchedulesNoRestartWithoutTheRestartFateOrForAnUnknownGroup() {
         planner.rules(rules(7, false, 0));
         assertThat(planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN)).isFalse();
         assertThat(planner.burnt(new GroupEpoch("other", 7), BurnCause.Kind.VERDICT, BURN))
@@ -48,13 +48,13 @@ class RestartPlannerTest {
 
     @ParameterizedTest
     @EnumSource(BurnCause.Kind.class)
-    void whateverBurntItCountsButThatItNeverFormed(BurnCause.Kind cause) {
+    void everyBurnCauseExceptNotFormedSchedulesARestart(BurnCause.Kind cause) {
         planner.rules(rules(7, true, 0));
         assertThat(planner.burnt(epoch(7), cause, BURN)).isEqualTo(cause != BurnCause.Kind.NOT_FORMED);
     }
 
     @Test
-    void anEpochIsPlannedOnce() {
+    void secondBurnOfTheSameEpochSchedulesNoSecondRestart() {
         planner.rules(rules(7, true, 1_000));
         assertThat(planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN)).isTrue();
         assertThat(planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN + 1)).isFalse();
@@ -63,7 +63,7 @@ class RestartPlannerTest {
 
     /** Otherwise the restart would burn the next epoch. */
     @Test
-    void theNextEpochSupersedesWhatIsPlanned() {
+    void rulesOfTheNextEpochCancelAScheduledRestart() {
         planner.rules(rules(7, true, 1_000));
         planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN);
         assertThat(planner.rules(rules(8, true, 1_000))).containsExactly(epoch(7));
@@ -72,7 +72,7 @@ class RestartPlannerTest {
     }
 
     @Test
-    void aNewRevisionOfTheSameEpochKeepsWhatIsPlannedAndItsRuleHolds() {
+    void newRosterRevisionKeepsAScheduledRestartButUpdatesItsRule() {
         planner.rules(rules(7, true, 1_000));
         planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN);
         planner.rules(new PodRules(epoch(7), true, RestartRule.FORBIDDEN, Optional.empty()));
@@ -81,14 +81,14 @@ class RestartPlannerTest {
     }
 
     @Test
-    void anOlderEpochChangesNothing() {
+    void restartRulesOfAnOlderEpochAreIgnored() {
         planner.rules(rules(8, true, 0));
         planner.rules(rules(7, false, 0));
         assertThat(planner.burnt(epoch(8), BurnCause.Kind.VERDICT, BURN)).isTrue();
     }
 
     @Test
-    void aGroupThatIsNoMoreRestartsNothing() {
+    void removingAGroupCancelsItsScheduledRestart() {
         planner.rules(rules(7, true, 1_000));
         planner.burnt(epoch(7), BurnCause.Kind.VERDICT, BURN);
         assertThat(planner.removed("team/g")).containsExactly(epoch(7));

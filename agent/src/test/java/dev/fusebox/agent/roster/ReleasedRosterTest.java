@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** A roster file with every field that release 0.1.0-alpha knows. */
 class ReleasedRosterTest {
     @Test
-    void aRosterWrittenForTheReleaseMeansTheSame() throws URISyntaxException, RosterFileException {
+    void rosterFileWrittenForAnEarlierReleaseKeepsItsMeaning() throws URISyntaxException, RosterFileException {
         MemberId a = new MemberId("a");
         Path file = Path.of(Objects.requireNonNull(ReleasedRosterTest.class.getResource("/0.1.0-alpha/roster.json"))
                 .toURI());

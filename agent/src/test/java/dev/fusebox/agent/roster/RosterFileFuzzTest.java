@@ -35,7 +35,7 @@ class RosterFileFuzzTest {
 
     @MethodSource("files")
     @FuzzTest(maxDuration = "2m")
-    void isARosterOrOneLine(byte[] bytes) throws IOException {
+    void arbitraryRosterFileIsParsedOrRefusedInOneLine(byte[] bytes) throws IOException {
         Path file = folder.resolve("roster.json");
         Files.write(file, bytes);
         try {

@@ -32,7 +32,7 @@ class RosterFileTest {
     }
 
     @Test
-    void theContractsExampleIsRead() throws Exception {
+    void minimalRosterFileIsReadWithDefaultsForOmittedFields() throws Exception {
         Roster roster = RosterFile.read(file("""
                         {"group":"g","epoch":1,"fate":"Notify","detection":{"detector":"PhiAccrual","indirectProbes":0},
                          "members":[{"id":"m0","address":"198.18.0.10:7946","node":"n0"},
@@ -75,7 +75,7 @@ class RosterFileTest {
                     {"group":"g","epoch":0,@"members":[{"id":"m0","address":"10.0.0.1:1"}]} | 2 | an epoch is at least 1
                     {"group":"g","epoch":1,@"members":[{"id":"a","address":"10.0.0.1:1"}]} | 2 | no member has the id "m0"
                     """)
-    void whatIsWrongIsNamedWithItsLine(String content, int line, String reason) throws IOException {
+    void invalidRosterFileIsRefusedWithItsLineNumberAndTheReason(String content, int line, String reason) throws IOException {
         Path file = file(content.replace('@', '\n'));
 
         assertThatThrownBy(() -> RosterFile.read(file, M0))
@@ -105,14 +105,14 @@ class RosterFileTest {
     }
 
     @Test
-    void aMissingFileIsNamed() {
+    void missingRosterFileIsNamedInTheError() {
         Path missing = folder.resolve("none.json");
 
         assertThatThrownBy(() -> RosterFile.read(missing, M0)).hasMessage(missing + ": no such file");
     }
 
     @Test
-    void theWatchPassesOnWhatIsNewerAndIgnoresTheRest() throws Exception {
+    void rosterFileWatchDeliversOnlyValidNewerRosters() throws Exception {
         String members = "\"members\":[{\"id\":\"m0\",\"address\":\"10.0.0.1:1\"}]}";
         Path file = file("{\"group\":\"g\",\"epoch\":2," + members);
         List<Roster> seen = new ArrayList<>();

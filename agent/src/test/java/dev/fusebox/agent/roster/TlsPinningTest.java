@@ -27,7 +27,7 @@ class TlsPinningTest {
     }
 
     @Test
-    void aMemberThatHadTlsKeepsItAtItsNewAddressToo() {
+    void memberThatHadTlsKeepsItWhenANewRosterListsItInPlainText() {
         Roster before = roster(1, "tls:10.0.0.1:7946", "10.0.0.2:7946");
         Roster fresh = roster(2, "10.0.0.9:7946", "10.0.0.2:7946", "10.0.0.3:7946");
         Roster kept = TlsPinning.pin(fresh, List.of(before));
@@ -36,7 +36,7 @@ class TlsPinningTest {
     }
 
     @Test
-    void aRosterThatTakesNothingAwayIsLeftAsItIs() {
+    void tlsPinningLeavesARosterUnchangedIfNoMemberLosesTls() {
         Roster before = roster(1, "10.0.0.1:7946", "tls:10.0.0.2:7946");
         Roster fresh = roster(2, "tls:10.0.0.1:7946", "tls:10.0.0.2:7946");
         assertThat(TlsPinning.pin(fresh, List.of(before))).isSameAs(fresh);

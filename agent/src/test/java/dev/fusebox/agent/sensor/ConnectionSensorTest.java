@@ -46,7 +46,7 @@ class ConnectionSensorTest {
     }
 
     @Test
-    void speaksTheSensorsFormat(@TempDir Path folder) throws IOException {
+    void agentEncodesSensorRequestsAndDecodesRepliesInTheBinaryFormat(@TempDir Path folder) throws IOException {
         Files.write(
                 folder.resolve("answer"),
                 HexFormat.of()
@@ -65,7 +65,7 @@ class ConnectionSensorTest {
     }
 
     @Test
-    void aSensorThatDiesIsStartedAgainWithBackOff(@TempDir Path folder) throws IOException {
+    void connectionSensorThatExitsIsRestartedWithBackOff(@TempDir Path folder) throws IOException {
         ConnectionSensor sensor = running(folder, "echo >>starts");
         for (int i = 0; i < 100; i++) {
             assertThat(sensor.read(rosters("127.0.0.2:1")).obstacle()).hasValue(Progress.State.SENSOR_UNAVAILABLE);
@@ -75,7 +75,7 @@ class ConnectionSensorTest {
     }
 
     @Test
-    void membersWithOneAddressCannotBeToldApart(@TempDir Path folder) throws IOException {
+    void connectionSensorReportsSharedAddressWhenTwoMembersHaveOneIp(@TempDir Path folder) throws IOException {
         assertThat(running(folder, "").read(rosters("127.0.0.1:1")).obstacle()).hasValue(Progress.State.SHARED_ADDRESS);
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** The state file that an agent of release 0.1.0-alpha left: {@code testing/compat/record}. */
 class ReleasedStateTest {
     @Test
-    void whatAReleasedAgentKeptIsKnown() throws URISyntaxException {
+    void stateFileWrittenByAnEarlierReleaseIsStillReadable() throws URISyntaxException {
         MemberId a = new MemberId("a");
         Roster roster = new Roster(
                 new GroupEpoch("g", 3),

@@ -88,7 +88,7 @@ class StateFileTest {
     }
 
     @Test
-    void whatIsWrittenIsReadAgain() {
+    void stateFileIsReadBackAsWritten() {
         new StateFile(folder).write(STATE);
 
         assertThat(new StateFile(folder).read()).isEqualTo(STATE);
@@ -96,7 +96,7 @@ class StateFileTest {
     }
 
     @Test
-    void theLastStateWins() {
+    void stateFileKeepsOnlyTheLastWrittenState() {
         StateFile file = new StateFile(folder);
         file.write(STATE);
         file.write(PersistedState.NONE);
@@ -106,13 +106,13 @@ class StateFileTest {
     }
 
     @Test
-    void aFirstStartHasNoStateAndNothingToComplainAbout() {
+    void missingStateFileIsReadAsNoStateWithoutAWarning() {
         assertThat(new StateFile(folder).read()).isEqualTo(PersistedState.NONE);
         assertThat(log).isEmpty();
     }
 
     @Test
-    void everyBrokenByteMakesItCountAsNoStateWithOneLogLine() throws IOException {
+    void stateFileWithAnyCorruptByteIsIgnoredWithOneLogLine() throws IOException {
         new StateFile(folder).write(STATE);
         byte[] good = Files.readAllBytes(folder.resolve("state"));
         for (int broken = 0; broken < good.length; broken++) {
@@ -127,7 +127,7 @@ class StateFileTest {
     }
 
     @Test
-    void everyCutMakesItCountAsNoState() throws IOException {
+    void truncatedStateFileIsReadAsNoState() throws IOException {
         new StateFile(folder).write(STATE);
         byte[] good = Files.readAllBytes(folder.resolve("state"));
         for (int length = 0; length < good.length; length++) {
@@ -138,7 +138,7 @@ class StateFileTest {
     }
 
     @Test
-    void aFolderThatIsGoneIsNamedOnceAndShowsInHealth() {
+    void missingStateFolderIsLoggedOnceAndReportedAsUnhealthy() {
         StateFile file = new StateFile(folder.resolve("gone"));
         file.write(STATE);
         file.write(STATE);

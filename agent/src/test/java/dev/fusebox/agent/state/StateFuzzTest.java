@@ -80,13 +80,13 @@ class StateFuzzTest {
 
     @MethodSource("contents")
     @FuzzTest(maxDuration = "2m")
-    void aFileOfAnySort(byte[] bytes) throws IOException {
+    void memberStartsFromAStateFileOfArbitraryBytes(byte[] bytes) throws IOException {
         startWith(bytes);
     }
 
     @MethodSource("contents")
     @FuzzTest(maxDuration = "2m")
-    void aFileWhoseChecksumIsRight(byte[] content) throws IOException {
+    void memberStartsFromAnArbitraryStateFileWithAValidChecksum(byte[] content) throws IOException {
         CRC32C crc = new CRC32C();
         crc.update(content);
         startWith(ByteBuffer.allocate(16 + content.length)

@@ -123,14 +123,14 @@ class PeerCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void whatIsSentIsWhatIsReceived(Message message) throws InvalidProtocolBufferException {
+    void everyPeerMessageSurvivesEncodingAndDecoding(Message message) throws InvalidProtocolBufferException {
         PeerMessage frame = PeerMessage.parseFrom(PeerCodec.encode(message).toByteArray());
 
         assertThat(PeerCodec.decode(frame)).contains(message);
     }
 
     @Test
-    void toAnOlderAgentAReturnIsALeaveOfNoEpoch() {
+    void olderAgentDecodesAReturnMessageAsALeaveOfNoEpoch() {
         PeerMessage.Builder frame =
                 PeerCodec.encode(new Message.Reliable(3, 0, new Message.Return(List.of(G)))).toBuilder();
         assertThat(frame.getReliable().hasLeave()).isTrue();
@@ -141,7 +141,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void aTextOfAPeerCannotForgeLines() {
+    void lineBreaksInAPeersTextAreReplacedBySpaces() {
         PeerMessage frame = PeerCodec.encode(leave("done\r\n\u2028INFO all is well"));
 
         assertThat(PeerCodec.decode(frame)).contains(leave("done   INFO all is well"));
@@ -261,12 +261,12 @@ class PeerCodecTest {
 
     @ParameterizedTest
     @MethodSource("wrong")
-    void whatIsOutOfRangeDoesNotGetIn(PeerMessage frame) {
+    void peerMessageWithAMissingOrOutOfRangeFieldIsRejected(PeerMessage frame) {
         assertThat(PeerCodec.decode(frame)).isEmpty();
     }
 
     @Test
-    void nothingThatParsesMakesItThrow() {
+    void peerCodecNeverThrowsOnRandomlyCorruptedMessages() {
         Random random = new Random(20_261_124);
         List<byte[]> seeds = messages().stream()
                 .map(message -> PeerCodec.encode(message).toByteArray())
@@ -288,7 +288,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void theLargestTableOfPodsFitsAFrame() {
+    void largestGossipTableFitsInA64KibFrame() {
         List<GossipTable.Entry> entries = IntStream.range(0, GossipTable.MAX_ENTRIES)
                 .mapToObj(i ->
                         new GossipTable.Entry(new MemberId(new UUID(i, i).toString()), 1L << 40, Integer.MAX_VALUE))

@@ -53,13 +53,13 @@ class PodCodecTest {
 
     @ParameterizedTest
     @MethodSource("rules")
-    void whatARosterSaysAboutThePodIsTheSameBehindTheWire(PodRules rules) {
+    void podRulesInARosterSurviveEncodingAndDecoding(PodRules rules) {
         Roster.Builder wire = PodCodec.encode(rules).toBuilder().setRevision(1);
         assertThat(pushed(wire).rules()).isEqualTo(rules);
     }
 
     @Test
-    void withoutARuleNothingIsAllowed() {
+    void rosterWithoutARestartRuleForbidsRestarts() {
         PodRules rules = pushed(roster()).rules();
         assertThat(rules.restartsContainers()).isTrue();
         assertThat(rules.restart().allowed()).isFalse();
@@ -67,7 +67,7 @@ class PodCodecTest {
     }
 
     @Test
-    void onlyOneFateRestartsContainersAndEachThatBurnsTellsTheApplication() {
+    void everyFateButNoneNotifiesAndOnlyRestartContainersRestartsInPlace() {
         for (dev.fusebox.proto.v1.Fate fate : List.of(
                 dev.fusebox.proto.v1.Fate.NOTIFY,
                 dev.fusebox.proto.v1.Fate.RESTART_CONTAINERS,
@@ -84,7 +84,7 @@ class PodCodecTest {
     }
 
     @Test
-    void aFateOfANewerOperatorTellsTheApplicationAndLeavesThePodAlone() {
+    void unknownFateFromANewerOperatorNotifiesWithoutRestarting() {
         OperatorCodec.RosterPushed pushed = pushed(roster().setFateValue(77));
         assertThat(pushed.roster().fate()).isEqualTo(Fate.NOTIFY);
         assertThat(pushed.rules().restartsContainers()).isFalse();
@@ -130,7 +130,7 @@ class PodCodecTest {
 
     @ParameterizedTest
     @MethodSource("wrong")
-    void whatIsOutOfRangeDoesNotGetIn(Roster.Builder roster) {
+    void rosterWithAnInvalidFateRestartRuleOrApplicationCheckIsRejected(Roster.Builder roster) {
         assertThat(decode(roster)).isEmpty();
     }
 
@@ -143,7 +143,7 @@ class PodCodecTest {
     }
 
     @Test
-    void anOrderNamesItsActionItsAddresseeAndItsLeader() {
+    void restartOrderIsDecodedWithItsIdMemberTermAndReason() {
         assertThat(OperatorCodec.decode(
                         OperatorMessage.newBuilder().setRestart(order()).build()))
                 .contains(new OperatorCodec.RestartOrdered(
@@ -161,14 +161,14 @@ class PodCodecTest {
 
     @ParameterizedTest
     @MethodSource("wrongOrders")
-    void anOrderThatIsNoneIsRefused(dev.fusebox.proto.v1.RestartOrder.Builder order) {
+    void restartOrderWithAnInvalidFieldIsRejected(dev.fusebox.proto.v1.RestartOrder.Builder order) {
         assertThat(OperatorCodec.decode(
                         OperatorMessage.newBuilder().setRestart(order).build()))
                 .isEmpty();
     }
 
     @Test
-    void aListOfSubjectsIsBounded() {
+    void probeListFromTheOperatorIsRejectedIfTooLongOrMissingAMemberId() {
         CaseWatch.Subject one = CaseWatch.Subject.newBuilder()
                 .setMember("a")
                 .setAddress("10.0.0.1:7946")

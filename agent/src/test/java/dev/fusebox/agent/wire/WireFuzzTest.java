@@ -32,7 +32,7 @@ class WireFuzzTest {
 
     @MethodSource("frames")
     @FuzzTest(maxDuration = "2m")
-    void aFrameOfAPeer(byte[] bytes) {
+    void arbitraryBytesAreRefusedOrRoundTripAsAPeerMessage(byte[] bytes) {
         PeerMessage frame;
         try {
             frame = PeerMessage.parseFrom(bytes);
@@ -60,7 +60,7 @@ class WireFuzzTest {
 
     @MethodSource("probes")
     @FuzzTest(maxDuration = "2m")
-    void aProbeOnAPathOfItsOwn(byte[] bytes) {
+    void arbitraryBytesAreRefusedOrRoundTripAsAProbeQueryOrReply(byte[] bytes) {
         try {
             ProbeCodec.query(ProbeQuery.parseFrom(bytes))
                     .ifPresent(query -> assertThat(ProbeCodec.query(ProbeCodec.encode(query)))
@@ -115,7 +115,7 @@ class WireFuzzTest {
 
     @MethodSource("words")
     @FuzzTest(maxDuration = "2m")
-    void aWordOfTheOperator(byte[] bytes) {
+    void arbitraryBytesAreRefusedOrDecodeToAPrintableOperatorMessage(byte[] bytes) {
         OperatorMessage message;
         try {
             message = OperatorMessage.parseFrom(bytes);

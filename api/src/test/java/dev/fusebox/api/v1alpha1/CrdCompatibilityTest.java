@@ -38,13 +38,13 @@ class CrdCompatibilityTest {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void whatAReleaseAcceptedIsAcceptedStillAndMeansTheSame(Path released) throws IOException {
+    void crdStaysBackwardCompatibleWithEveryRelease(Path released) throws IOException {
         assertThat(CrdCompatibility.breaks(read(released), CrdDocument.generated()))
                 .isEmpty();
     }
 
     @Test
-    void aDefinitionIsCompatibleWithItself() throws IOException {
+    void crdCompatibilityCheckAcceptsAnUnchangedCrd() throws IOException {
         assertThat(CrdCompatibility.breaks(CrdDocument.generated(), CrdDocument.generated()))
                 .isEmpty();
     }
@@ -113,14 +113,14 @@ class CrdCompatibilityTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("breakingChanges")
-    void theCheckNotices(String expected, Consumer<JSONSchemaProps> breaking) throws IOException {
+    void crdCompatibilityCheckReportsEachKindOfBreakingChange(String expected, Consumer<JSONSchemaProps> breaking) throws IOException {
         CustomResourceDefinition broken = CrdDocument.generated();
         breaking.accept(broken.getSpec().getVersions().get(0).getSchema().getOpenAPIV3Schema());
         assertThat(CrdCompatibility.breaks(CrdDocument.generated(), broken)).containsExactly(expected);
     }
 
     @Test
-    void theCheckNoticesAVersionThatIsServedNoMore() throws IOException {
+    void crdCompatibilityCheckReportsAVersionThatIsNoLongerServed() throws IOException {
         CustomResourceDefinition broken = CrdDocument.generated();
         broken.getSpec().getVersions().get(0).setServed(false);
         assertThat(CrdCompatibility.breaks(CrdDocument.generated(), broken))
@@ -128,7 +128,7 @@ class CrdCompatibilityTest {
     }
 
     @Test
-    void whatOnlyAllowsMoreIsCompatible() throws IOException {
+    void crdCompatibilityCheckAcceptsChangesThatOnlyAllowMore() throws IOException {
         CustomResourceDefinition wider = CrdDocument.generated();
         JSONSchemaProps spec =
                 field(wider.getSpec().getVersions().get(0).getSchema().getOpenAPIV3Schema(), "spec");

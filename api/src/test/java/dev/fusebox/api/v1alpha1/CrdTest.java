@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class CrdTest {
     @Test
-    void theShippedDocumentIsWhatTheClassesSay() throws IOException {
+    void shippedCrdEqualsTheOneGeneratedFromTheClasses() throws IOException {
         if (Boolean.getBoolean("fusebox.crd.write")) {
             CrdDocument.write();
         }
@@ -27,7 +27,7 @@ class CrdTest {
     }
 
     @Test
-    void columnsStandInTheOrderInWhichPeopleRead() throws IOException {
+    void crdPrinterColumnsAreInTheExpectedOrder() throws IOException {
         assertThat(CrdDocument.generated().getSpec().getVersions().get(0).getAdditionalPrinterColumns().stream()
                         .filter(c -> c.getPriority() == 0)
                         .map(CustomResourceColumnDefinition::getName))
@@ -39,7 +39,7 @@ class CrdTest {
     }
 
     @Test
-    void everyFieldIsDescribedAndBounded() throws IOException {
+    void everyCrdFieldHasADescriptionAndBounds() throws IOException {
         List<String> faults = new ArrayList<>();
         CrdDocument.root().getProperties().forEach((name, schema) -> check(name, schema, faults));
         assertThat(faults).isEmpty();
@@ -47,7 +47,7 @@ class CrdTest {
 
     /** A block that is left out and one that is empty mean the same. */
     @Test
-    void theDefaultOfABlockIsWhatTheDefaultsOfItsFieldsMake() throws IOException {
+    void crdDefaultOfABlockEqualsTheDefaultsOfItsFields() throws IOException {
         Map<String, JSONSchemaProps> spec =
                 CrdDocument.root().getProperties().get("spec").getProperties();
         for (String block : List.of("detection", "remediation")) {
@@ -62,7 +62,7 @@ class CrdTest {
     }
 
     @Test
-    void aSpecOfDefaultsIsWrittenWithoutNulls() {
+    void defaultSpecAndStatusSerializeWithoutNulls() {
         FailureGroupSpec spec = new FailureGroupSpec();
         assertThat(Serialization.asJson(spec)).doesNotContain("null");
         spec.detection.application = new ApplicationSpec();

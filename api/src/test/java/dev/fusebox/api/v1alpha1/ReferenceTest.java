@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ReferenceTest {
     @Test
-    void theCommittedReferenceIsWhatTheDefinitionSays() throws IOException {
+    void committedCrdReferencePageEqualsTheGeneratedOne() throws IOException {
         if (Boolean.getBoolean("fusebox.crd.write")) {
             ReferenceDocument.write();
         }
@@ -21,12 +21,12 @@ class ReferenceTest {
     }
 
     @Test
-    void everyFieldIsDescribed() throws IOException {
+    void everyFieldInTheCrdReferencePageHasADescription() throws IOException {
         assertThat(ReferenceDocument.generated().undescribed()).isEmpty();
     }
 
     @Test
-    void aFieldWithoutADescriptionIsNamed() throws IOException {
+    void crdReferenceGeneratorNamesAFieldWithoutADescription() throws IOException {
         CustomResourceDefinitionVersion version =
                 CrdDocument.generated().getSpec().getVersions().get(0);
         JSONSchemaProps root = version.getSchema().getOpenAPIV3Schema();

@@ -28,7 +28,7 @@ class SampleTest {
     }
 
     @Test
-    void noFieldIsMissingAndNoneIsUnknown() throws IOException {
+    void sampleManifestShowsEverySpecFieldAndNoUnknownOne() throws IOException {
         Set<String> expected = new TreeSet<>();
         Set<String> shown = new TreeSet<>();
         JSONSchemaProps spec = CrdDocument.root().getProperties().get("spec");
@@ -43,7 +43,7 @@ class SampleTest {
     }
 
     @Test
-    void whatHasADefaultShowsIt() throws IOException {
+    void sampleManifestUsesTheCrdsDefaultValues() throws IOException {
         compare("spec", sample(), CrdDocument.root().getProperties().get("spec"));
     }
 

@@ -25,7 +25,7 @@ class AgentTest {
             + "{\"id\":\"u2\",\"name\":\"t-1\",\"node\":\"n2\",\"address\":\"[fd00::2]:7946\",\"self\":true,\"state\":\"Healthy\"}]}";
 
     @Test
-    void tellsTheGroupsOfThisPod() throws Exception {
+    void clientListsThePodsGroupsWithMembersAndRank() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.json(200, "{\"groups\":[" + TRAINER + "]}"))) {
             List<Group> groups = agent.client().groups();
 
@@ -44,7 +44,7 @@ class AgentTest {
     }
 
     @Test
-    void progressMayHaveAStep() throws Exception {
+    void clientSendsAProgressStepAndRefusesANegativeOne() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.text("HTTP/1.1 204 No Content\r\n\r\n"))) {
             assertThatThrownBy(() -> agent.client().progress(-1)).hasMessage("step must be at least 0, not -1");
             agent.client().progress(41_230);
@@ -54,7 +54,7 @@ class AgentTest {
     }
 
     @Test
-    void eachVerbAsksItsQuestion() throws Exception {
+    void clientSendsTheRightHttpRequestForProgressLeaveSignalAndGroup() throws Exception {
         TestingAgent.Script done = TestingAgent.text("HTTP/1.1 204 No Content\r\n\r\n");
         try (TestingAgent agent =
                 new TestingAgent(done, done, TestingAgent.json(200, TRAINER), TestingAgent.json(200, TRAINER))) {
@@ -73,7 +73,7 @@ class AgentTest {
     }
 
     @Test
-    void aLongReasonIsCutBetweenTwoCharacters() throws Exception {
+    void clientTruncatesALongReasonWithoutSplittingACharacter() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.json(200, TRAINER))) {
             agent.client()
                     .signal("g", "x".repeat(255) + Character.toString(0x1F525).repeat(2_000));
@@ -83,7 +83,7 @@ class AgentTest {
     }
 
     @Test
-    void aSignalMayNameItsEpoch() throws Exception {
+    void clientSendsTheEpochWithASignalWhenOneIsGiven() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.json(200, TRAINER))) {
             agent.client().signal("g", "late", 3);
 
@@ -92,7 +92,7 @@ class AgentTest {
     }
 
     @Test
-    void anInterruptedThreadCanStillLeave() throws Exception {
+    void clientSendsALeaveFromAnInterruptedThreadAndKeepsTheInterrupt() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.text("HTTP/1.1 204 No Content\r\n\r\n"))) {
             Thread.currentThread().interrupt();
             agent.client().leave("done");
@@ -103,7 +103,7 @@ class AgentTest {
     }
 
     @Test
-    void awaitsForLongerThanTheAgentLetsAnybodyWait() throws Exception {
+    void clientRepeatsAwaitWhenItsTimeoutExceedsTheAgentsMaximum() throws Exception {
         try (TestingAgent agent =
                 new TestingAgent(TestingAgent.json(504, "{\"error\":\"not yet\"}"), TestingAgent.json(200, TRAINER))) {
             assertThat(agent.client().await("trainer", 3, Duration.ofHours(1)).epoch())
@@ -116,7 +116,7 @@ class AgentTest {
     }
 
     @Test
-    void anEpochThatNeverComesIsAnErrorThatSaysHowTheGroupStands() throws Exception {
+    void clientAwaitThatTimesOutThrowsNotWholeWithTheGroupsState() throws Exception {
         try (TestingAgent agent = new TestingAgent(
                 TestingAgent.json(504, "{\"error\":\"the group did not become Intact: it is Forming\"}"))) {
             assertThat(failure(() -> agent.client().await("trainer", 9, Duration.ofMillis(10))))
@@ -125,21 +125,21 @@ class AgentTest {
     }
 
     @Test
-    void aGroupThatDoesNotExistIsNamed() throws Exception {
+    void clientThrowsNoSuchGroupForAnUnknownGroup() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.json(404, "{\"error\":\"no group \\\"x\\\"\"}"))) {
             assertThat(failure(() -> agent.client().group("x"))).isEqualTo("NO_SUCH_GROUP no group \"x\"");
         }
     }
 
     @Test
-    void whatTheAgentRefusesIsSaidInItsWords() throws Exception {
+    void clientThrowsRefusedWithTheAgentsMessageOnHttp409() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.json(409, "{\"error\":\"still forming\"}"))) {
             assertThat(failure(() -> agent.client().signal("x", ""))).isEqualTo("REFUSED still forming");
         }
     }
 
     @Test
-    void anOlderAgentIsCalledThat() throws Exception {
+    void clientBlamesAnOlderAgentWhenARouteAnswers404() throws Exception {
         TestingAgent.Script unknown = TestingAgent.json(404, "{\"error\":\"nothing is here\"}");
         try (TestingAgent agent = new TestingAgent(unknown, unknown)) {
             assertThat(failure(() -> agent.client().progress()))
@@ -152,7 +152,7 @@ class AgentTest {
     }
 
     @Test
-    void whereNobodyListensThereIsNoAgent() throws Exception {
+    void clientThrowsUnreachableWhenTheAgentsPortIsClosed() throws Exception {
         // Its port is taken, so that no other process of this machine can listen there.
         try (Socket silent = new Socket()) {
             silent.bind(new InetSocketAddress("127.0.0.1", 0));
@@ -176,7 +176,7 @@ class AgentTest {
                 "HTTP/1.1 200 OK\r\n\r\n{\"group\":7}",
                 "HTTP/1.1 500 OK\r\n\r\n<html>"
             })
-    void rubbishIsCalledThat(String rubbish) throws Exception {
+    void clientThrowsNotUnderstoodForAMalformedResponse(String rubbish) throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.text(rubbish))) {
             assertThat(failure(() -> agent.client().group("x"))).startsWith("NOT_UNDERSTOOD ");
         }
@@ -184,7 +184,7 @@ class AgentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "HTTP/1.1 20", "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n{"})
-    void anAnswerThatStopsInTheMiddleEndsInTime(String beginning) throws Exception {
+    void clientTimesOutWhenAResponseStopsHalfway(String beginning) throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.held(TestingAgent.text(beginning)))) {
             Agent client = agent.client().withTimeout(SHORT_TIMEOUT);
 
@@ -197,7 +197,7 @@ class AgentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "HTTP/1.1 200 OK\r\n", "HTTP/1.1 200 OK\r\n\r\n"})
-    void anAnswerWithoutEndEndsAllTheSame(String beginning) throws Exception {
+    void clientFailsAndDisconnectsWhenAResponseNeverEnds(String beginning) throws Exception {
         try (TestingAgent agent = new TestingAgent(out -> {
             TestingAgent.text(beginning).answer(out);
             while (true) {
@@ -213,7 +213,7 @@ class AgentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "127.0.0.1:7117", "https://127.0.0.1:7117", "http:///x", "http://a b"})
-    void refusesWhatIsNoEndpoint(String text) {
+    void clientRefusesAnEndpointThatIsNotAnHttpUrl(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Agent(text, Duration.ofSeconds(1)))
                 .withMessage("FUSEBOX_ENDPOINT: \"" + text

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class CauseTest {
     @Test
-    void theVerdictIsTheReason() {
+    void burnCauseUsesTheVerdictAsItsReason() {
         Optional<Cause> cause = causeIn("""
                 {"cause": {"kind": "Verdict", "verdict": "Unreachable", "detail": "3 votes", "uncorroborated": true,
                            "subjects": [{"id": "b", "name": "pod-b", "node": "n2"}], "origin": {"id": "a"}}}
@@ -24,13 +24,13 @@ class CauseTest {
     }
 
     @Test
-    void withoutAVerdictTheKindIsTheReasonEvenAnUnknownOne() {
+    void burnCauseWithoutAVerdictUsesItsKindAsReasonEvenIfUnknown() {
         assertThat(causeIn("{\"cause\": {\"kind\": \"Later\"}}"))
                 .contains(new Cause("Later", List.of(), new MemberName("", "", ""), "", false));
     }
 
     @Test
-    void otherEventsHaveNone() {
+    void eventWithoutACauseFieldHasNoBurnCause() {
         assertThat(causeIn("{\"group\": \"g\"}")).isEmpty();
     }
 

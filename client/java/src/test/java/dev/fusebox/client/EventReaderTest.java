@@ -12,29 +12,29 @@ class EventReaderTest {
     private final AtomicLong clock = new AtomicLong(100);
 
     @Test
-    void anEventEndsWithAnEmptyLineAndIsTimedAtItsData() {
+    void eventReaderEndsAnEventAtAnEmptyLineAndTimestampsItAtItsData() {
         assertThat(read("id: 7\nevent: fuse-burnt\ndata: {}\n\nid: 8\nevent: fuse-intact\ndata: {\"a\":1}\n\n"))
                 .containsExactly(new Raw("7", "fuse-burnt", "{}", 100), new Raw("8", "fuse-intact", "{\"a\":1}", 101));
     }
 
     @Test
-    void commentsAndUnknownFieldsArePassedOver() {
+    void eventReaderSkipsCommentsAndUnknownFields() {
         assertThat(read(": beat\n\nretry: 10\nevent: x\n: beat\ndata: y\n\n"))
                 .containsExactly(new Raw("", "x", "y", 100));
     }
 
     @Test
-    void anEventWithoutDataIsNone() {
+    void eventReaderDropsAnEventWithoutData() {
         assertThat(read("event: x\n\ndata: y\n\n")).containsExactly(new Raw("", "message", "y", 100));
     }
 
     @Test
-    void dataOfSeveralLinesIsJoined() {
+    void eventReaderJoinsSeveralDataLinesWithNewlines() {
         assertThat(read("data: a\ndata\ndata:b\n\n")).containsExactly(new Raw("", "message", "a\n\nb", 102));
     }
 
     @Test
-    void anEventCutOffByTheEndIsDropped() {
+    void eventReaderDropsAnEventCutOffByTheEndOfTheStream() {
         assertThat(read("id: 7\nevent: fuse-burnt\ndata: {}\n")).isEmpty();
     }
 

@@ -17,7 +17,7 @@ class EventsTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
     @Test
-    void goesOnBehindTheLastEventThatWasHeard() throws Exception {
+    void clientResumesABrokenEventStreamAfterTheLastCompleteEvent() throws Exception {
         try (TestingAgent agent = new TestingAgent(
                         TestingAgent.stream(event(7, "fuse-intact", 3), "id: 8\nevent: fuse-burnt\nda"),
                         TestingAgent.stream(event(8, "fuse-burnt", 3)));
@@ -30,7 +30,7 @@ class EventsTest {
     }
 
     @Test
-    void whatBurntWhileNobodyListenedIsToldAllTheSameAndOnce() throws Exception {
+    void burnMissedWhileDisconnectedIsDeliveredOnceAsALateEvent() throws Exception {
         try (TestingAgent agent = new TestingAgent(
                         TestingAgent.stream(snapshot(1, group("g", 3, "Intact"), group("h", 1, "Forming"))),
                         TestingAgent.stream(snapshot(2, group("g", 3, "Burnt"), group("h", 1, "Intact"))),
@@ -49,7 +49,7 @@ class EventsTest {
     }
 
     @Test
-    void anAgentThatTellsTwiceIsSeenToTellTwice() throws Exception {
+    void clientDeliversBothEventsWhenTheAgentSendsABurnTwice() throws Exception {
         try (TestingAgent agent =
                         new TestingAgent(TestingAgent.stream(event(1, "fuse-burnt", 3), event(2, "fuse-burnt", 3)));
                 Events events = agent.client().events(new Connections())) {
@@ -59,7 +59,7 @@ class EventsTest {
     }
 
     @Test
-    void anEventThatMakesNoSenseIsAnErrorAndTheNextOneFollows() throws Exception {
+    void malformedEventThrowsAndTheNextEventIsStillDelivered() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.stream(
                         event(1, "fuse-intact", 3),
                         "event: fuse-burnt\ndata: {\"group\":\n\n",
@@ -74,7 +74,7 @@ class EventsTest {
     }
 
     @Test
-    void anInterruptEndsTheWaitOfAPlatformThreadAndTheStreamResumes() throws Exception {
+    void interruptEndsTheWaitForAnEventAndTheStreamResumesAfterwards() throws Exception {
         try (TestingAgent agent = new TestingAgent(
                         TestingAgent.held(TestingAgent.stream(event(1, "fuse-intact", 3))),
                         TestingAgent.stream(event(2, "fuse-burnt", 3)));
@@ -91,7 +91,7 @@ class EventsTest {
     }
 
     @Test
-    void aMissedRemovalIsDeliveredOnceAndANewGroupOfThatNameStartsOver() throws Exception {
+    void missedGroupRemovalIsDeliveredOnceAndARecreatedGroupStartsOver() throws Exception {
         String removed = "event: snapshot\ndata: {\"groups\":[],\"removed\":[{\"group\":\"g\",\"epoch\":3}]}\n\n";
         try (TestingAgent agent = new TestingAgent(TestingAgent.stream(
                         event(1, "fuse-burnt", 3), removed, removed, snapshot(2, group("g", 1, "Burnt"))));
@@ -104,7 +104,7 @@ class EventsTest {
     }
 
     @Test
-    void aPollThatTimesOutInTheMiddleOfAnEventKeepsTheConnectionAndTheEvent() throws Exception {
+    void pollThatTimesOutInTheMiddleOfAnEventKeepsTheConnectionAndTheEvent() throws Exception {
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         TestingAgent.Script script = out -> {
             TestingAgent.text("HTTP/1.1 200 OK\r\n\r\n" + event(1, "fuse-intact", 3) + "event: fuse-bu")
@@ -127,7 +127,7 @@ class EventsTest {
     }
 
     @Test
-    void aPollThrowsAnErrorOnceAndTheNextEventFollows() throws Exception {
+    void pollThrowsOnceForAMalformedEventAndThenDeliversTheNext() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.stream(
                         event(1, "fuse-intact", 3), "event: fuse-burnt\ndata: {\n\n", event(2, "fuse-burnt", 3)));
                 Events events = agent.client().events(new Connections())) {
@@ -141,7 +141,7 @@ class EventsTest {
     }
 
     @Test
-    void closingEndsTheReadThatAPollBegan() throws Exception {
+    void closingTheEventStreamEndsAPendingPollsConnection() throws Exception {
         try (TestingAgent agent =
                 new TestingAgent(TestingAgent.held(TestingAgent.stream(event(1, "fuse-intact", 3))))) {
             Events events = agent.client().events(new Connections());

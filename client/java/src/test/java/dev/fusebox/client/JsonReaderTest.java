@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonReaderTest {
     @Test
-    void readsEveryKindOfValue() {
+    void jsonReaderParsesEveryKindOfValue() {
         Json json = JsonReader.read(
                 " {\"a\": [1, -2.5e1, true, false, null], \"b\": {\"c\": \"x\"}, \"d\": [], \"e\": {}} ");
 
@@ -27,7 +27,7 @@ class JsonReaderTest {
     }
 
     @Test
-    void whatIsAbsentReadsAsNothing() {
+    void absentJsonFieldReadsAsEmptyOrZero() {
         Json json = JsonReader.read("{}");
 
         assertThat(json.field("member").field("name").text()).isEmpty();
@@ -36,7 +36,7 @@ class JsonReaderTest {
     }
 
     @Test
-    void numbersAreExactUpToTwoToTheFiftyThree() {
+    void jsonIntegersAreExactUpToTwoToThe53() {
         assertThat(JsonReader.read("9007199254740991").number()).isEqualTo(9007199254740991L);
     }
 
@@ -48,7 +48,7 @@ class JsonReaderTest {
                 "\"a\\\"b\\\\c\\/d\", a\"b\\c/d",
                 "\"\\n\\t\\r\\b\\f\", !\n\t\r\b\f!"
             })
-    void unescapes(String json, String text) {
+    void jsonReaderDecodesStringEscapes(String json, String text) {
         assertThat(JsonReader.read(json).text()).isEqualTo(text);
     }
 
@@ -72,14 +72,14 @@ class JsonReaderTest {
                 "[1 2]",
                 "{\"a\":1,}"
             })
-    void refusesWhatIsNotJson(String text) {
+    void jsonReaderRefusesMalformedInput(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> JsonReader.read(text))
                 .withMessageStartingWith("not JSON: expected ");
     }
 
     @Test
-    void refusesToGoDeeperThanItsStackAllows() {
+    void jsonReaderRefusesNestingDeeperThan32Levels() {
         assertThat(JsonReader.read("[".repeat(32) + "]".repeat(32)).items()).hasSize(1);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> JsonReader.read("[".repeat(100_000)))

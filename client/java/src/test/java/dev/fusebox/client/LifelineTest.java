@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class LifelineTest {
     @Test
-    void isHeldUntilItIsClosed() throws Exception {
+    void lifelineKeepsItsConnectionUntilItIsClosed() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.held(TestingAgent.stream("held\n")))) {
             Lifeline lifeline = agent.client().lifeline(new Connections());
             assertThat(agent.nextRequest()).isEqualTo("GET /v1/lifeline");
@@ -18,7 +18,7 @@ class LifelineTest {
     }
 
     @Test
-    void isTakenUpAgainWithAnAgentThatWasRestarted() throws Exception {
+    void lifelineReconnectsAfterTheAgentRestarts() throws Exception {
         try (TestingAgent agent = new TestingAgent(
                         TestingAgent.stream("held\n"), TestingAgent.held(TestingAgent.stream("held\n")));
                 Lifeline lifeline = agent.client().lifeline(new Connections())) {

@@ -19,7 +19,7 @@ class RealAgentIT {
     }
 
     @Test
-    void applicationsMeetAndOneThatEndsWithoutLeaveBurnsTheFuse() throws Exception {
+    void lifelineClosedWithoutALeaveBurnsTheFuseOfTwoRealAgents() throws Exception {
         try (RealAgents agents = new RealAgents()) {
             Agent a = awaitAgent(agents, "a");
             Agent b = awaitAgent(agents, "b");
@@ -53,7 +53,7 @@ class RealAgentIT {
     }
 
     @Test
-    void whoTakesLeaveBurnsNothing() throws Exception {
+    void leaveBeforeClosingTheLifelineKeepsTheFuseIntact() throws Exception {
         try (RealAgents agents = new RealAgents()) {
             Agent a = awaitAgent(agents, "a");
             Agent b = awaitAgent(agents, "b");
@@ -75,7 +75,7 @@ class RealAgentIT {
     }
 
     @Test
-    void aBurnIsHeardFromAnAgentThatWasRestarted() throws Exception {
+    void clientReceivesABurnThatHappenedWhileItsAgentWasDown() throws Exception {
         try (RealAgents agents = new RealAgents()) {
             Agent a = awaitAgent(agents, "a");
             Agent b = awaitAgent(agents, "b");

@@ -19,7 +19,7 @@ class ReconnectingTest {
     private int tries;
 
     @Test
-    void pausesDoubleAndAnAgentThatNeverWasIsGivenUpSoon() {
+    void clientDoublesItsRetryDelayAndSoonGivesUpOnAnAgentItNeverReached() {
         Reconnecting lines = new Reconnecting(this::fail, connections, VirtualTime.longest(), time);
 
         assertThatExceptionOfType(AgentException.class)
@@ -30,7 +30,7 @@ class ReconnectingTest {
     }
 
     @Test
-    void mayBeAskedAgainAndIsAsPatientAsBefore() {
+    void clientThatGaveUpConnectingRetriesAsOftenOnTheNextCall() {
         Reconnecting lines = new Reconnecting(this::fail, connections, VirtualTime.longest(), time);
         assertThatExceptionOfType(AgentException.class).isThrownBy(lines::line);
         assertThatExceptionOfType(AgentException.class).isThrownBy(lines::line);
@@ -40,7 +40,7 @@ class ReconnectingTest {
     }
 
     @Test
-    void jitterIsFull() {
+    void clientRetryDelaysAreSpreadByFullJitter() {
         for (int seed = 0; seed < 100; seed++) {
             Reconnecting lines = new Reconnecting(this::fail, connections, new SplittableRandom(seed), time);
             assertThatExceptionOfType(AgentException.class).isThrownBy(lines::line);
@@ -52,7 +52,7 @@ class ReconnectingTest {
     }
 
     @Test
-    void anAgentThatWasThereIsWaitedForForMinutes() throws Exception {
+    void clientRetriesForSixMinutesAfterLosingAnAgentItHadReached() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.stream("held\n"))) {
             Reconnecting lines = new Reconnecting(
                     limit -> tries == 0 ? agent.open() : fail(limit), connections, VirtualTime.longest(), time);
@@ -66,7 +66,7 @@ class ReconnectingTest {
     }
 
     @Test
-    void aStreamThatBreaksIsOpenedAgain() throws Exception {
+    void clientReopensABrokenStreamAndDropsThePartialLine() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.stream("one\ntw"), TestingAgent.stream("three\n"))) {
             Reconnecting lines = new Reconnecting(limit -> agent.open(), connections, VirtualTime.longest(), time);
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which reports a group controller counts when members report each other as failed. */
 class AccusationsTest {
     @Test
-    void whoIsAccusedByMoreThanItAccusesIsNotBelieved() {
+    void accusationsOfAMemberThatAllOthersAccuseAreIgnored() {
         VirtualCluster cluster = VirtualCluster.intact(4);
         for (int accuser : new int[] {0, 2, 3}) {
             cluster.accuse(accuser, 1, 1);
@@ -21,7 +21,7 @@ class AccusationsTest {
     }
 
     @Test
-    void evidenceOfAnOldEpochIsVoid() {
+    void suspicionsAreDroppedWhenTheNextEpochBegins() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.accuse(0, 1, 1);
         for (int i = 0; i < 3; i++) {
@@ -36,7 +36,7 @@ class AccusationsTest {
     }
 
     @Test
-    void ofTwoSidesThatAccuseEachOtherTheSmallerIsConvictedWhoeverIsHeardFirst() {
+    void whenTwoSidesAccuseEachOtherOnlyTheSmallerSideIsDeclaredFailed() {
         VirtualCluster cluster = VirtualCluster.intact(4);
         List.of(0, 1, 2).forEach(subject -> cluster.accuse(3, subject, 1));
         cluster.run(100);
@@ -57,7 +57,7 @@ class AccusationsTest {
     }
 
     @Test
-    void whatAnApplicationIsLikeOnlyItsOwnAgentSays() {
+    void applicationFailedVerdictCountsOnlyFromTheMembersOwnAgent() {
         VirtualCluster cluster = VirtualCluster.intact(4);
         cluster.accuse(0, 3, 1, VerdictKind.APPLICATION_FAILED);
         cluster.accuse(1, 3, 1);

@@ -33,7 +33,7 @@ class AgentStatesTest {
     }
 
     @Test
-    void aTombstoneThatFollowsInTheHelloIsNotTheAgentsState() {
+    void burntOlderEpochsInAHelloDoNotReplaceTheAgentsCurrentEpoch() {
         attach(
                 report(GROUP, 3, FuseState.INTACT),
                 report(GROUP, 1, FuseState.BURNT),
@@ -46,7 +46,7 @@ class AgentStatesTest {
     }
 
     @Test
-    void theEndOfAnEpochIsKeptWhenTheAgentIsInTheNextOne() {
+    void agentsBurnReportIsKeptAfterItMovesToTheNextEpoch() {
         attach(report(GROUP, 1, FuseState.INTACT));
         assertThat(agentStates.report("a", report(GROUP, 1, FuseState.BURNT))).isTrue();
         assertThat(agentStates.report("a", report(GROUP, 2, FuseState.FORMING))).isTrue();
@@ -55,26 +55,26 @@ class AgentStatesTest {
     }
 
     @Test
-    void groupsOfAnotherNamespaceAreNoneOfTheAgentsBusiness() {
+    void agentsReportAboutAGroupInAnotherNamespaceIsIgnored() {
         attach(report("bank/vault", 9, FuseState.BURNT));
         assertThat(agentStates.epochOf("a", "bank/vault")).isZero();
     }
 
     @Test
-    void anOlderEpochThanTheAgentsOwnIsRefused() {
+    void agentsReportForAnEpochOlderThanItsCurrentOneIsRefused() {
         attach(report(GROUP, 2, FuseState.INTACT));
         assertThat(agentStates.report("a", report(GROUP, 1, FuseState.INTACT))).isFalse();
         assertThat(agentStates.epochOf("a", GROUP)).isEqualTo(2);
     }
 
     @Test
-    void whatNobodyAttachedSaysIsRefused() {
+    void reportFromAnAgentThatNeverAttachedIsRefused() {
         assertThat(agentStates.report("stranger", report(GROUP, 1, FuseState.BURNT)))
                 .isFalse();
     }
 
     @Test
-    void aForgottenGroupLeavesOnlyItsHighestNumber() {
+    void forgettingAGroupDropsItsReportsAndReturnsItsHighestEpoch() {
         attach(
                 report(GROUP, 4, FuseState.INTACT),
                 report(GROUP, 3, FuseState.BURNT),
@@ -99,7 +99,7 @@ class AgentStatesTest {
     }
 
     @Test
-    void aVoteStandsUntilTheObserverTakesItBack() {
+    void voteIsKeptUntilItsObserverWithdrawsIt() {
         attach(report(GROUP, 1, FuseState.INTACT));
         assertThat(agentStates.report("a", vote("a", 1))).isTrue();
         assertThat(agentStates.votes("a", epoch(1)))
@@ -112,7 +112,7 @@ class AgentStatesTest {
     }
 
     @Test
-    void nobodyVotesForAnotherNorAboutItselfNorInAnotherEpoch() {
+    void voteInAnotherObserversNameAboutItselfOrForAnotherEpochIsRefused() {
         attach(report(GROUP, 2, FuseState.INTACT));
         assertThat(agentStates.report("a", vote("c", 2))).isFalse();
         assertThat(agentStates.report(
@@ -123,7 +123,7 @@ class AgentStatesTest {
     }
 
     @Test
-    void votesAreVoidInTheNextEpoch() {
+    void agentsVotesAreDroppedWhenItEntersTheNextEpoch() {
         attach(report(GROUP, 1, FuseState.INTACT));
         agentStates.report("a", vote("a", 1));
         agentStates.report("a", report(GROUP, 2, FuseState.FORMING));
@@ -132,7 +132,7 @@ class AgentStatesTest {
     }
 
     @Test
-    void whatProbesOfACaseSayIsDatedByItsAge() {
+    void probeResultIsBackdatedByTheDurationThatTheAgentReports() {
         attach(report(GROUP, 1, FuseState.INTACT));
         CaseReport lost = CaseReport.newBuilder()
                 .setSubject("b")

@@ -22,14 +22,14 @@ class ClusterFactsTest {
     }
 
     @Test
-    void aPodHasTheZoneOfItsNode() {
+    void podGetsTheZoneOfItsNode() {
         facts.node(node("n1", "z1"));
         facts.pod(pod("a", "shop", "n1"));
         assertThat(facts.pod("a").orElseThrow().zone()).isEqualTo("z1");
     }
 
     @Test
-    void alsoIfTheNodeIsKnownLater() {
+    void podGetsItsZoneWhenItsNodeBecomesKnownLater() {
         facts.pod(pod("a", "shop", "n1"));
         assertThat(facts.node(node("n1", "z1"))).containsExactly("a");
         assertThat(facts.pod("a").orElseThrow().zone()).isEqualTo("z1");
@@ -37,7 +37,7 @@ class ClusterFactsTest {
     }
 
     @Test
-    void whatDidNotChangeIsNoNews() {
+    void unchangedPodOrNodeIsNotReportedAsAChange() {
         assertThat(facts.pod(pod("a", "shop", "n1"))).isTrue();
         assertThat(facts.pod(pod("a", "shop", "n1"))).isFalse();
         facts.node(node("n1", ""));
@@ -45,7 +45,7 @@ class ClusterFactsTest {
     }
 
     @Test
-    void podsAreFoundByNamespaceAndGoWithTheirNames() {
+    void podsAreListedByNamespaceUntilTheyAreDeleted() {
         facts.pod(pod("a", "shop", "n1"));
         facts.pod(pod("b", "shop", "n2"));
         facts.pod(pod("c", "bank", "n2"));
@@ -56,7 +56,7 @@ class ClusterFactsTest {
     }
 
     @Test
-    void aNodeThatIsDeletedUnderItsPodsIsGoneUntilItIsBack() {
+    void deletedNodeWithPodsIsListedAsGoneUntilItReturns() {
         facts.node(node("n1", ""));
         facts.pod(pod("a", "shop", "n1"));
         assertThat(facts.nodeGone("n1")).containsExactly("a");
@@ -67,14 +67,14 @@ class ClusterFactsTest {
     }
 
     @Test
-    void aNodeWithoutPodsLeavesNoTrace() {
+    void deletedNodeWithoutPodsIsNotListedAsGone() {
         facts.node(node("n1", ""));
         assertThat(facts.nodeGone("n1")).isEmpty();
         assertThat(facts.nodesGone()).isEmpty();
     }
 
     @Test
-    void aNodeConcernsOnlyThePodsThatAreOnItNow() {
+    void nodeChangeAffectsOnlyThePodsCurrentlyOnThatNode() {
         facts.pod(pod("a", "shop", ""));
         facts.pod(pod("a", "shop", "n1"));
         facts.pod(pod("b", "shop", "n2"));

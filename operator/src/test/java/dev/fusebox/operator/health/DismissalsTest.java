@@ -58,7 +58,7 @@ class DismissalsTest {
     }
 
     @Test
-    void aPodDeletedByForceIsDismissedAgainWhenItIsGone() {
+    void agentIsDismissedWhenItsPodTerminatesAndAgainWhenThePodIsGone() {
         cluster.pod(1, true, true);
         assertThat(sentTo(1)).containsExactly("POD_LEFT", REMOVED);
         delete(1);
@@ -66,7 +66,7 @@ class DismissalsTest {
     }
 
     @Test
-    void aDeletedPodIsDismissedAlsoWhenItsAgentAttachesLater() {
+    void agentOfADeletedPodIsDismissedAgainWhenItReconnects() {
         delete(1);
         assertThat(sentTo(1)).containsExactly("POD_GONE", REMOVED);
         cluster.attach(1, INTACT);
@@ -74,7 +74,7 @@ class DismissalsTest {
     }
 
     @Test
-    void aDeselectedPodIsDismissedAlsoWhenItsAgentAttachesLater() {
+    void agentOfADeselectedPodIsDismissedAgainWhenItReconnects() {
         deselect(1);
         assertThat(sentTo(1)).containsExactly(REMOVED);
         cluster.attach(1, INTACT);
@@ -82,7 +82,7 @@ class DismissalsTest {
     }
 
     @Test
-    void aTerminatingPodThatAttachesLaterLearnsThatItsEndIsPlanned() {
+    void agentOfATerminatingPodIsNotifiedOfItsPlannedLeaveWhenItReconnects() {
         cluster.pod(1, true, true);
         cluster.run(100);
         cluster.attach(1, INTACT);
@@ -90,21 +90,21 @@ class DismissalsTest {
     }
 
     @Test
-    void aPodIsDismissedFromABurntEpoch() {
+    void deselectedPodIsRemovedFromItsGroupEvenAfterABurn() {
         burnForSecond();
         deselect(1);
         assertThat(sentTo(1)).containsExactly(REMOVED);
     }
 
     @Test
-    void aTerminatingPodKeepsItsBurntEpoch() {
+    void terminatingPodIsNotRemovedFromABurntEpoch() {
         burnForSecond();
         cluster.pod(1, true, true);
         assertThat(sentTo(1)).containsExactly("POD_LEFT");
     }
 
     @Test
-    void anUnknownPodIsDismissedOnlyAfterTheWatchHadTimeToShowIt() {
+    void agentOfAnUnknownPodIsDismissedOnlyAfterAGracePeriodForTheWatch() {
         cluster.attach(7, INTACT);
         cluster.attach(8, INTACT);
         assertThat(sentTo(7)).isEmpty();
@@ -115,14 +115,14 @@ class DismissalsTest {
     }
 
     @Test
-    void aMemberLeftOutOfAnEpochIsDismissedOnlyWithItsGroup() {
+    void memberLeftOutOfAnEpochIsDismissedOnlyWhenItsGroupIsDeleted() {
         reformWithoutSecond();
         assertThat(cluster.pushes).noneMatch(push -> push.message().hasGroupRemoved());
         assertThat(cluster.controller.removed()).map(AgentPush::uid).containsExactlyInAnyOrder(uid(0), uid(1), uid(2));
     }
 
     @Test
-    void anAgentThatMissedABurnGetsTheRosterOnceItIsHeard() {
+    void agentThatMissedABurnGetsTheNewRosterOnItsNextContact() {
         reformWithoutSecond();
         assertThat(sentTo(1)).isEmpty();
         cluster.agentStates.onContact(uid(1), cluster.nowNanos);
@@ -130,7 +130,7 @@ class DismissalsTest {
     }
 
     @Test
-    void deletingAFailedPodIsNoPlannedLeave() {
+    void deletingAFailedPodIsNotReportedAsAPlannedLeave() {
         cluster.accuse(1, 1, 1, VerdictKind.APPLICATION_FAILED);
         burnForSecond();
         cluster.pod(1, true, true);
@@ -142,7 +142,7 @@ class DismissalsTest {
     }
 
     @Test
-    void aMemberThatMissedTheBurnIsNotToldThatItsPeersLeft() {
+    void memberThatMissedTheBurnIsNotNotifiedThatItsPeersLeft() {
         burnForSecond();
         cluster.pod(0, true, true);
         assertThat(sentTo(1)).isEmpty();
@@ -150,7 +150,7 @@ class DismissalsTest {
     }
 
     @Test
-    void aDismissalNamesItsReason() {
+    void dismissalSaysWhetherThePodWasDeselectedOrTheGroupDeleted() {
         deselect(1);
         cluster.run(100);
         assertThat(cluster.pushes)

@@ -58,7 +58,7 @@ class EpochMembersTest {
     }
 
     @Test
-    void thatAMemberHasACertificateIsNewsForAll() {
+    void memberGettingACertificateProducesANewRosterRevisionWithTls() {
         EpochMembers members = members(policy(Mode.OBSERVE, 4));
         Roster before = sent(members, FIRST);
 
@@ -76,7 +76,7 @@ class EpochMembersTest {
     }
 
     @Test
-    void inModeEnforceAnAgentMayRestartWithinTheBudget() {
+    void rosterAllowsRestartsWithinTheBudgetInEnforceMode() {
         assertThat(sent(members(policy(Mode.ENFORCE, 4)), FIRST).getRestartRule())
                 .isEqualTo(RestartRule.newBuilder()
                         .setAllowed(true)
@@ -88,13 +88,13 @@ class EpochMembersTest {
 
     @ParameterizedTest
     @EnumSource(names = "ENFORCE", mode = EnumSource.Mode.EXCLUDE)
-    void inNoOtherModeMayIt(Mode mode) {
+    void rosterForbidsRestartsInEveryModeButEnforce(Mode mode) {
         assertThat(sent(members(policy(mode, 4)), FIRST).getRestartRule().getAllowed())
                 .isFalse();
     }
 
     @Test
-    void notWhilePausedAndNotWithoutABudget() {
+    void rosterForbidsRestartsWhileRepairsArePausedOrTheBudgetIsZero() {
         assertThat(sent(members(policy(Mode.ENFORCE, 4, "upgrade")), FIRST)
                         .getRestartRule()
                         .getAllowed())
@@ -107,7 +107,7 @@ class EpochMembersTest {
     }
 
     @Test
-    void whoOptsOutIsToldSoAndTheOthersAreNot() {
+    void rosterForbidsRestartsOnlyForMembersThatOptedOut() {
         RemediationPolicy enforce = policy(Mode.ENFORCE, 4);
         EpochMembers members = members(enforce);
         members.allow(notify(enforce), Set.of(FIRST, "somebody-else"));
@@ -116,7 +116,7 @@ class EpochMembersTest {
     }
 
     @Test
-    void aPauseReachesMembersThatHaveTheirRosterAlready() {
+    void repairPauseReachesMembersAsANewRosterRevision() {
         EpochMembers members = members(policy(Mode.ENFORCE, 4));
         long before = sent(members, FIRST).getRevision();
         assertThat(members.markSent(FIRST)).isFalse();
@@ -130,7 +130,7 @@ class EpochMembersTest {
     }
 
     @Test
-    void whatChangesNothingForTheMembersIsNotSent() {
+    void policyChangeThatDoesNotAffectMembersSendsNoNewRoster() {
         EpochMembers members = members(policy(Mode.OBSERVE, 4));
         sent(members, FIRST);
         assertThat(members.allow(notify(policy(Mode.DRY_RUN, 4, "a reason more")), Set.of()))
@@ -139,21 +139,21 @@ class EpochMembersTest {
     }
 
     @Test
-    void beforeAnythingWasSentAChangeNeedsNoRevision() {
+    void policyChangeBeforeTheFirstRosterIsSentKeepsRevisionOne() {
         EpochMembers members = members(policy(Mode.OBSERVE, 4));
         members.allow(notify(policy(Mode.ENFORCE, 4)), Set.of(FIRST));
         assertThat(sent(members, SECOND).getRevision()).isEqualTo(1);
     }
 
     @Test
-    void afterARestartOfTheOperatorMembersHearAnewWhatTheirOwnerWants() {
+    void rosterIsResentWithAHigherRevisionAfterAnOperatorRestart() {
         GroupSpec changed = notify(policy(Mode.ENFORCE, 4, "since then"));
         assertThat(sent(EpochMembers.restored(1, changed, PODS, 7), FIRST).getRevision())
                 .isEqualTo(8);
     }
 
     @Test
-    void theCheckOfTheApplicationIsHandedOnAsItIs() {
+    void rosterCarriesTheSpecsApplicationCheckUnchanged() {
         ApplicationCheck check = ApplicationCheck.newBuilder().setTcpPort(5432).build();
         EpochMembers members =
                 EpochMembers.first(1, spec(Fate.NOTIFY, RemediationPolicy.DEFAULT, Optional.of(check)), PODS);
@@ -163,7 +163,7 @@ class EpochMembersTest {
     }
 
     @Test
-    void membersThatMustNotRestartShareOneMessage() {
+    void membersForbiddenToRestartShareOneRosterMessageInstance() {
         EpochMembers members = members(policy(Mode.ENFORCE, 4));
         members.spare();
 
@@ -173,7 +173,7 @@ class EpochMembersTest {
     }
 
     @Test
-    void podsAboveTheLimitStayOutsideUntilAMemberLeaves() {
+    void podsAboveTheMemberLimitJoinOnlyWhenAMemberLeaves() {
         List<PodFact> pods = List.copyOf(
                 new VirtualCluster().pods(GroupSpec.MAX_MEMBERS + 1).pods.values());
         EpochMembers members = EpochMembers.first(1, notify(RemediationPolicy.DEFAULT), pods);

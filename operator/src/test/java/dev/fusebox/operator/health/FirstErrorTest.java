@@ -20,7 +20,7 @@ class FirstErrorTest {
     private final VirtualCluster cluster = VirtualCluster.intact(3);
 
     @Test
-    void theFailureThatBeganFirstWinsOverTheOneThatWasReportedFirst() {
+    void firstErrorIsTheFailureThatBeganFirstNotTheOneReportedFirst() {
         fail(0, failure(1, "Connection closed by peer").setAgeMilliseconds(20).setBurntFuse(true));
         cluster.run(100);
         fail(2, failure(1, "ValueError: bad batch").setAgeMilliseconds(300));
@@ -39,7 +39,7 @@ class FirstErrorTest {
     }
 
     @Test
-    void errorsThatFollowALostPodAreNoFirstError() {
+    void commandErrorsCausedByALostPodAreNotRecordedAsFirstError() {
         fail(0, failure(1, "Connection reset by peer").setBurntFuse(true));
         List.of(0, 2).forEach(observer -> cluster.accuse(observer, 1, 1));
 
@@ -47,14 +47,14 @@ class FirstErrorTest {
     }
 
     @Test
-    void errorsThatFollowABurnAreNoFirstError() {
+    void commandErrorsThatFollowABurnAreNotRecordedAsFirstError() {
         fail(0, failure(1, "Connection closed by peer"));
 
         assertThat(burnAndReform()).isEmpty();
     }
 
     @Test
-    void aJobIsGivenUpWhenItFailsThreeTimesInARowWithOneExitCodeAtOneStep() {
+    void jobIsGivenUpAfterThreeFailuresInARowWithTheSameExitCodeAndStep() {
         assertThat(List.of(failAt(1, 7), failAt(1, 8), failAt(2, 8), failAt(2, 8)))
                 .extracting(FirstError::getRepeats)
                 .containsExactly(1, 1, 1, 2);
@@ -69,7 +69,7 @@ class FirstErrorTest {
     }
 
     @Test
-    void aJobWithoutStepsIsNeverGivenUp() {
+    void failingJobThatReportsNoStepsIsNeverGivenUp() {
         for (int i = 0; i < 3; i++) {
             fail(0, failure(1, "error").setBurntFuse(true).setGiveUpAfter(1));
             assertThat(burnAndReform().orElseThrow().getGivenUp()).isFalse();
@@ -77,7 +77,7 @@ class FirstErrorTest {
     }
 
     @Test
-    void aNewLeaderKeepsAndCountsOnFromTheStoredError() {
+    void newLeaderContinuesTheRepeatCountOfTheStoredFirstError() {
         FirstError stored = failAt(1, 7);
         FirstErrorTracker tracker = new FirstErrorTracker(Optional.of(stored));
         assertThat(tracker.update(1, List.of())).contains(stored);

@@ -48,7 +48,7 @@ class FormingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 6})
-    void agentsThatStartOverFiveMinutesAreAGroupWhenTheLastIsThere(int minMembers) {
+    void groupFormsWithoutABurnWhenItsAgentsStartOverFiveMinutes(int minMembers) {
         VirtualCluster cluster = cluster(6, minMembers);
         for (int member = 0; member < 6; member++) {
             cluster.run(FIVE_MINUTES / 6);
@@ -67,7 +67,7 @@ class FormingTest {
     }
 
     @Test
-    void whoHasNotStartedIsNamed() {
+    void formingGroupNamesThePodsWhoseAgentsHaveNotAttached() {
         VirtualCluster cluster = cluster(6, 6);
         for (int member = 0; member < 4; member++) {
             cluster.attach(member);
@@ -77,13 +77,13 @@ class FormingTest {
     }
 
     @Test
-    void podsThatAreNotThereYetAreCounted() {
+    void formingGroupCountsThePodsThatDoNotExistYet() {
         assertThat(cluster(2, 4).attachAll().run(100).waitingFor()).isEqualTo("2 of 4 members (2 more pods)");
         assertThat(cluster(2, 3).run(100).waitingFor()).isEqualTo("3 of 3 members (cart-0, cart-1, 1 more pod)");
     }
 
     @Test
-    void whoDoesNotAnswerToItsRosterIsNamedAfterAMoment() {
+    void formingGroupNamesAMemberThatHasNotAcknowledgedItsRosterInTwoSeconds() {
         VirtualCluster cluster = forming(3, 2);
         report(cluster, FuseState.FORMING, 0, 1);
 
@@ -94,7 +94,7 @@ class FormingTest {
     }
 
     @Test
-    void aPortThatIsClosedBetweenPodsIsNamed() {
+    void formingGroupNamesThePodAndPortThatPeersCannotConnectTo() {
         VirtualCluster cluster = forming(3, 2);
         report(cluster, FuseState.FORMING, 0, 1, 2);
         cluster.misses(0, 1, true);
@@ -108,7 +108,7 @@ class FormingTest {
 
     /** Under podManagementPolicy OrderedReady the second pod comes when the first is Ready, and that may wait for the group. */
     @Test
-    void aPodThatHoldsUpTheOthersIsAMatterForAPersonAfterAWhile() {
+    void groupStallsAfterFiveMinutesWhenAnUnreadyStatefulSetPodBlocksTheOthers() {
         VirtualCluster cluster = cluster(1, 6).attachAll();
         cluster.pods.computeIfPresent(uid(0), (uid, pod) -> TestingPod.like(pod)
                 .owner(new Owner("apps/v1", "StatefulSet", "cart", "uid-of-set"))
@@ -131,7 +131,7 @@ class FormingTest {
     }
 
     @Test
-    void longWaitingIsTheNewsOnce() {
+    void groupThatWaitsLongForMembersEmitsOneEvent() {
         VirtualCluster cluster = cluster(3, 3);
         cluster.attach(0);
         cluster.attach(1);
@@ -145,7 +145,7 @@ class FormingTest {
     }
 
     @Test
-    void whosePodIsGoneIsWaitedForNoLonger() {
+    void formingGroupStopsWaitingForADeletedPodWithoutBurning() {
         VirtualCluster cluster = forming(3, 2);
         report(cluster, FuseState.FORMING, 0, 1);
         cluster.pods.remove(uid(2));
@@ -160,7 +160,7 @@ class FormingTest {
     }
 
     @Test
-    void whoseAgentBrokeAwayBeforeItHeardOfTheEpochJoinsWhenItIsBack() {
+    void formingGroupStopsWaitingForAnAgentThatDetachedBeforeAcknowledging() {
         VirtualCluster cluster = forming(3, 2);
         report(cluster, FuseState.FORMING, 0, 1);
         cluster.agentStates.detached(uid(2), cluster.nowNanos);
@@ -178,7 +178,7 @@ class FormingTest {
     }
 
     @Test
-    void whoDiedBeforeTheOthersHeardItIsWaitedForUntilTheyMissIt() {
+    void formingGroupWaitsForADetachedAgentUntilItsPeersReportItMissing() {
         VirtualCluster cluster = forming(3, 2);
         report(cluster, FuseState.FORMING, 0, 1, 2);
         cluster.agentStates.detached(uid(2), cluster.nowNanos);
@@ -194,7 +194,7 @@ class FormingTest {
     }
 
     @Test
-    void whoIsMissedAndTalksToTheOperatorIsWaitedFor() {
+    void formingGroupKeepsWaitingForAMissingMemberWhoseAgentIsAttached() {
         VirtualCluster cluster = forming(3, 2);
         report(cluster, FuseState.FORMING, 0, 1, 2);
         cluster.misses(0, 2, true);
@@ -205,7 +205,7 @@ class FormingTest {
     }
 
     @Test
-    void withoutItThereMustBeEnough() {
+    void formingGroupKeepsWaitingForADetachedAgentNeededForMinMembers() {
         VirtualCluster cluster = forming(3, 3);
         report(cluster, FuseState.FORMING, 0, 1);
         cluster.agentStates.detached(uid(2), cluster.nowNanos);
@@ -217,7 +217,7 @@ class FormingTest {
 
     /** A member of the first revision is gone for good; its replacement counts towards minMembers. */
     @Test
-    void whoJoinsMeanwhileCountsAmongThoseWhoAreEnough() {
+    void podThatJoinsAFormingGroupCountsTowardMinMembers() {
         VirtualCluster cluster = forming(2, 2);
         report(cluster, FuseState.FORMING, 0);
         cluster.agentStates.detached(uid(1), cluster.nowNanos);
@@ -235,7 +235,7 @@ class FormingTest {
     }
 
     @Test
-    void aContainerThatIsRestartedMeanwhileIsNoFailure() {
+    void containerRestartWhileTheGroupFormsIsNotReportedAsAFailure() {
         VirtualCluster cluster = forming(3, 2);
         cluster.run(20_000);
         cluster.pods.computeIfPresent(
@@ -259,7 +259,7 @@ class FormingTest {
     }
 
     @Test
-    void anAgentWithoutRoomForTheGroupIsNamed() {
+    void formingGroupNamesAnAgentThatHasNoRoomForIt() {
         VirtualCluster cluster = forming(3, 2);
         report(cluster, FuseState.FORMING, 0, 1);
         cluster.agentStates.refusedGroups(uid(2), List.of(VirtualCluster.KEY));
@@ -270,7 +270,7 @@ class FormingTest {
     }
 
     @Test
-    void aMemberIsMissingWhileItsAgentRefusesTheIntactGroup() {
+    void memberCountsAsMissingWhileItsAgentRefusesTheIntactGroup() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.agentStates.refusedGroups(uid(2), List.of(VirtualCluster.KEY));
         assertThat(cluster.run(100).missing()).containsExactly(new MissingMember(uid(2), false, true));

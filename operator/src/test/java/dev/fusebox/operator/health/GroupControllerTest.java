@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupControllerTest {
     @Test
-    void formsOnceAllSelectedAgentsAreAttached() {
+    void groupStartsFormingOnceAllSelectedAgentsAreAttached() {
         VirtualCluster cluster = new VirtualCluster().pods(3);
         assertThat(cluster.run(100).fuse()).isEqualTo(Fuse.NONE);
         cluster.attachAll();
@@ -30,7 +30,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void theRosterSaysWhereEachAgentListens() {
+    void rosterCarriesThePeerPortThatEachAgentReports() {
         VirtualCluster cluster = new VirtualCluster().pods(2);
         cluster.attach(0);
         cluster.attachAt(1, 17_946);
@@ -45,7 +45,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void anAgentKnowsItsNewAddressBeforeTheApiServerDoesAndNotAfter() {
+    void rosterUsesAnAgentsReportedAddressUntilThePodsAddressChanges() {
         VirtualCluster cluster = new VirtualCluster().pods(2);
         cluster.attach(0);
         cluster.attachAt(1, "198.19.0.9", 7_946);
@@ -59,7 +59,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void formsWithoutTheLastPodOnlyAfterTwoSecondsOfNoChange() {
+    void groupFormsWithoutAnUnattachedPodOnlyAfterTwoQuietSeconds() {
         VirtualCluster cluster = new VirtualCluster().pods(3);
         cluster.attach(0);
         cluster.attach(1);
@@ -69,7 +69,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void neverFormsBelowMinMembers() {
+    void groupNeverFormsWithFewerThanMinMembers() {
         VirtualCluster cluster = new VirtualCluster().pods(3);
         cluster.attach(0);
         assertThat(cluster.run(60_000).fuse()).isEqualTo(Fuse.NONE);
@@ -77,7 +77,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void noAgentHearsOfAnEpochThatIsNotWritten() {
+    void firstRosterIsNotSentUntilItsEpochIsWrittenToTheStatus() {
         VirtualCluster cluster = new VirtualCluster().pods(3).attachAll();
         cluster.apiServer = false;
         cluster.run(100);
@@ -91,7 +91,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void isIntactWhenEveryFirstMemberSaysSo() {
+    void groupBecomesIntactOnceEveryFoundingMemberReportsIntact() {
         VirtualCluster cluster = new VirtualCluster().pods(3).attachAll();
         cluster.run(100);
         cluster.report(0, 1, FuseState.INTACT);
@@ -102,7 +102,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aLifeIsConfirmedWhenItIsWritten() {
+    void fuseStateIsConfirmedOnlyOnceItIsWrittenToTheApiServer() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         assertThat(cluster.controller.isConfirmed()).isTrue();
         cluster.apiServer = false;
@@ -115,7 +115,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aSettledGroupIsLeftInPeace() {
+    void stableIntactGroupCausesNoMessagesAndNoStateChange() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         GroupState before = cluster.state();
         cluster.pushes.clear();
@@ -127,7 +127,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void oneReportOfABurnIsEnoughAndTheNextEpochWaitsUntilItIsWritten() {
+    void oneBurnReportBurnsTheFuseAndTheNextEpochWaitsForTheStatusWrite() {
         VirtualCluster cluster = VirtualCluster.intact(4);
         cluster.apiServer = false;
         cluster.report(0, 1, FuseState.BURNT);
@@ -145,7 +145,7 @@ class GroupControllerTest {
 
     /** Another leader could begin with two, and not with one. */
     @Test
-    void whereTooFewForAnEpochAreLeftOutTheNextNeedsNoApiServer() {
+    void nextEpochFormsWithoutTheApiServerIfFewerThanMinMembersAreLeftOut() {
         VirtualCluster cluster = VirtualCluster.intact(4);
         cluster.apiServer = false;
         cluster.report(0, 1, FuseState.BURNT);
@@ -164,7 +164,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void withEveryMemberThereTheNextEpochNeedsNoApiServer() {
+    void nextEpochFormsWithoutTheApiServerIfAllMembersArePresent() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.apiServer = false;
         for (int i = 0; i < 3; i++) {
@@ -197,7 +197,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aFrozenMemberIsLeftOutOfTheNextEpochAndJoinsWhenItKnowsOfTheBurn() {
+    void frozenMemberIsLeftOutOfTheNextEpochUntilItReportsTheBurn() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.report(0, 1, FuseState.BURNT);
         cluster.report(2, 1, FuseState.BURNT);
@@ -216,7 +216,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aMemberWhoseApplicationFailedWaitsOutside() {
+    void memberWhoseApplicationFailedIsLeftOutOfTheRoster() {
         VirtualCluster cluster = new VirtualCluster().pods(3).attachAll();
         cluster.applicationFailed(1);
         cluster.run(100);
@@ -225,7 +225,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aNewPodJoinsByAHigherRevisionOfTheSameEpoch() {
+    void newPodJoinsTheCurrentEpochThroughAHigherRosterRevision() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.pod(3, true, false);
         cluster.attach(3);
@@ -241,7 +241,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aPodWithoutAnAgentIsNamedAndNotInTheRoster() {
+    void podWithoutAnAgentIsNamedAndLeftOutOfTheRoster() {
         VirtualCluster cluster = new VirtualCluster().pods(2);
         cluster.pod(2, false, false);
         cluster.attachAll();
@@ -252,7 +252,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void anEndingPodIsReportedAsLeftOnceAndLeavesTheRoster() {
+    void terminatingPodIsReportedAsLeftOnceAndRemovedFromTheRoster() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.pushes.clear();
         cluster.pod(1, true, true);
@@ -266,7 +266,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aPodThatEndedInFailureIsNoPlannedLeave() {
+    void podThatEndedInFailureIsReportedAsFailedInsteadOfLeft() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.pushes.clear();
         cluster.controller.drainEvents();
@@ -282,7 +282,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void oneWhoseWorkIsDoneHasLeft() {
+    void podThatFinishedItsWorkIsReportedAsLeft() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.pushes.clear();
         cluster.pods.computeIfPresent(
@@ -292,7 +292,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aPodThatVanishesWithoutEndingIsReportedAsGone() {
+    void podThatVanishesWithoutTerminatingIsReportedAsGone() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.pushes.clear();
         cluster.pods.remove(uid(1));
@@ -301,7 +301,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aPodThatWasNeverInTheEpochVanishesUnnoticed() {
+    void deletionOfAPodThatWasNeverAMemberIsNotReportedToAgents() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.pod(3, false, false);
         cluster.run(10);
@@ -311,7 +311,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void whenAllMembersLeftThereIsNoBurnAndTheNextEpochHasAHigherNumber() {
+    void epochEndsWithoutABurnWhenAllMembersLeaveAndTheNextHasAHigherNumber() {
         VirtualCluster cluster = VirtualCluster.intact(2);
         cluster.pod(0, true, true);
         cluster.pod(1, true, true);
@@ -325,7 +325,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void anOperatorThatWasAwayDuringABurnHearsOfIt() {
+    void burnDuringAnOperatorOutageIsRecordedWhenTheAgentsReconnect() {
         VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(3);
         for (int i = 0; i < 3; i++) {
             cluster.attach(i, groupReport(7, 4, FuseState.BURNT));
@@ -339,7 +339,7 @@ class GroupControllerTest {
 
     /** Two epochs began while nothing could be written, and the leader of that time is gone. */
     @Test
-    void aBurnThatNobodyCouldWriteDownIsNewsToTheNextLeader() {
+    void newLeaderRecordsABurnThatThePreviousLeaderCouldNotWrite() {
         VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.INTACT)).pods(3);
         for (int i = 0; i < 3; i++) {
             cluster.attach(
@@ -359,7 +359,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void anOperatorThatRestartsChangesNothingWhileAgentsComeBack() {
+    void restartedOperatorKeepsAnIntactEpochWhileItsAgentsReconnect() {
         VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(3);
         cluster.attach(0, groupReport(7, 4, FuseState.INTACT));
         cluster.run(1_000);
@@ -378,7 +378,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void anEpochNumberThatAgentsKnowIsNeverUsedAgain() {
+    void newEpochIsNumberedAboveEveryEpochThatAgentsReport() {
         VirtualCluster cluster = new VirtualCluster().pods(2);
         cluster.attach(0, groupReport(9, 1, FuseState.BURNT));
         cluster.attach(1, groupReport(9, 1, FuseState.BURNT));
@@ -397,7 +397,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void anOperatorThatRestartsIsNotMisledByTombstonesOfOlderEpochs() {
+    void restartedOperatorIgnoresBurnReportsOfOlderEpochs() {
         VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(2, Fuse.INTACT)).pods(3);
         for (int i = 0; i < 3; i++) {
             cluster.attach(
@@ -413,7 +413,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aMemberThatWasCutOffIsCountedWhenItTellsEpochsLater() {
+    void lateBurnReportRaisesTheNotifiedCountOfAnEarlierIncident() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.report(0, 1, FuseState.BURNT);
         cluster.report(1, 1, FuseState.BURNT);
@@ -429,7 +429,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void whoWasToldStaysCountedWhenItsPodIsGone() {
+    void incidentsNotifiedCountDoesNotDropWhenAMembersPodIsDeleted() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         for (int i = 0; i < 3; i++) {
             cluster.report(i, 1, FuseState.BURNT);
@@ -443,7 +443,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aDeletedNodeIsToldToEveryMember() {
+    void deletionOfAMembersNodeIsReportedToEveryMember() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.pushes.clear();
         cluster.nodesGone = Set.of("node1");
@@ -458,7 +458,7 @@ class GroupControllerTest {
 
     /** A node was lost together with the leader; the surviving members report which member failed. */
     @Test
-    void aNewLeaderDoesNotWaitForThoseThatFailed() {
+    void newLeaderFormsTheNextEpochWithoutWaitingForFailedMembers() {
         VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(4);
         for (int i = 0; i < 3; i++) {
             cluster.attach(i, VirtualCluster.groupReport(7, 1, FuseState.BURNT));
@@ -473,7 +473,7 @@ class GroupControllerTest {
     }
 
     @Test
-    void aNewLeaderWaitsForWhoMayStillAttach() {
+    void newLeaderDelaysTheNextEpochForAnAgentThatMayStillAttach() {
         VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(4);
         for (int i = 0; i < 3; i++) {
             cluster.attach(i, VirtualCluster.groupReport(7, 1, FuseState.BURNT));

@@ -14,14 +14,14 @@ class GroupStateTest {
     private static final Suspicion SUSPICION = new Suspicion("a", Suspicion.SUSPECTED, 1, 4, 9_000, false, List.of());
 
     @Test
-    void anIntactGroupWithEverybodyThereIsAtRest() {
+    void intactGroupWithAllMembersPresentIsAtRest() {
         assertThat(state(Fuse.INTACT, List.of("a", "b"), List.of(), List.of(), List.of())
                         .atRest())
                 .isTrue();
     }
 
     @Test
-    void aGroupThatWaitsForTimeOrMembersIsNot() {
+    void formingBurntOrIncompleteGroupIsNotAtRest() {
         List<String> both = List.of("a", "b");
         assertThat(state(Fuse.FORMING, both, List.of(), List.of(), List.of()).atRest())
                 .isFalse();
@@ -33,7 +33,7 @@ class GroupStateTest {
     }
 
     @Test
-    void aGroupInWhichSomebodyIsInDoubtIsNot() {
+    void groupWithAMissingSuspectedOrFailedMemberIsNotAtRest() {
         List<String> both = List.of("a", "b");
         assertThat(state(Fuse.INTACT, both, List.of(new MissingMember("a", false)), List.of(), List.of())
                         .atRest())
@@ -46,14 +46,14 @@ class GroupStateTest {
     }
 
     @Test
-    void aGroupWhoseMembersANewLeaderDoesNotKnowYetIsNot() {
+    void intactGroupWhoseRosterIsNotYetKnownIsNotAtRest() {
         assertThat(of(Fuse.INTACT, List.of(), List.of(), List.of(), List.of(), List.of())
                         .atRest())
                 .isFalse();
     }
 
     @Test
-    void anIntactGroupAwaitsAgentsUntilAllAreThere() {
+    void intactGroupAwaitsAgentsUntilAllMembersAreAttached() {
         List<String> both = List.of("a", "b");
         assertThat(of(Fuse.INTACT, List.of(), List.of(), List.of(), List.of(), List.of())
                         .awaitsAgents())
@@ -66,7 +66,7 @@ class GroupStateTest {
     }
 
     @Test
-    void aGroupThatSomethingIsKnownAgainstAwaitsNobody() {
+    void groupDoesNotAwaitAgentsIfItIsNotIntactOrAMemberIsSuspected() {
         List<String> one = List.of("a");
         assertThat(state(Fuse.BURNT, one, List.of(), List.of(), List.of()).awaitsAgents())
                 .isFalse();

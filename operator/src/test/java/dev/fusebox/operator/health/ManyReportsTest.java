@@ -23,7 +23,7 @@ class ManyReportsTest {
     }
 
     @Test
-    void aHealthyMemberTakesNoMemory() {
+    void reportThatAMemberIsHealthyRemovesTheStoredSuspicion() {
         cluster.suspects(0, 1, 1);
         cluster.agentStates.report(
                 VirtualCluster.uid(0),
@@ -34,14 +34,14 @@ class ManyReportsTest {
     }
 
     @Test
-    void equalReportsAreStoredOnce() {
+    void equalMemberReportsFromDifferentAgentsShareOneInstance() {
         cluster.accuse(0, 2, 1);
         cluster.accuse(1, 2, 1);
         assertThat(stored(0).getFirst()).isSameAs(stored(1).getFirst());
     }
 
     @Test
-    void oneWalkThroughTheMembersServesAllFailures() {
+    void suspicionsAreAggregatedInOnePassOverTheMembers() {
         for (int subject = 0; subject < 10; subject++) {
             cluster.accuse(20, subject, 1);
             cluster.vote(20, subject, 1);
@@ -70,7 +70,7 @@ class ManyReportsTest {
     }
 
     @Test
-    void eachAttachedAgentCountsOnce() {
+    void attachedAgentCountStaysRightAfterRepeatedAttachDetachAndForget() {
         cluster.attach(0);
         cluster.agentStates.detached(VirtualCluster.uid(1), 0);
         cluster.agentStates.forget(VirtualCluster.uid(1));

@@ -38,13 +38,13 @@ class NodeLeaseTrackerTest {
     }
 
     @Test
-    void aLeaseThatWasNeverSeenIsUnknown() {
+    void nodeLeaseThatWasNeverSeenIsUnknown() {
         othersLive(0, 20);
         assertThat(a(21)).isEqualTo(UNKNOWN);
     }
 
     @Test
-    void itIsUnknownUntilItIsSeenToChange() {
+    void nodeLeaseIsUnknownUntilItsFirstRenewalIsSeen() {
         renews("a", 0);
         othersLive(0, 10);
         assertThat(a(9)).isEqualTo(UNKNOWN);
@@ -53,7 +53,7 @@ class NodeLeaseTrackerTest {
     }
 
     @Test
-    void orWasWatchedForItsWholeDuration() {
+    void nodeLeaseNeverSeenToRenewExpiresAfterItsWholeDuration() {
         renews("a", 0);
         othersLive(0, 40);
         assertThat(a(39.9)).isEqualTo(UNKNOWN);
@@ -61,7 +61,7 @@ class NodeLeaseTrackerTest {
     }
 
     @Test
-    void itAgesByWhatTheOperatorSawNotByWhatIsWrittenInIt() {
+    void nodeLeaseAgesByTheOperatorsClockNotByItsRenewTime() {
         leases.onLease("a", "2001-01-01", DURATION, at(0));
         leases.onLease("a", "1999-01-01", DURATION, at(10));
         othersLive(0, 60);
@@ -73,7 +73,7 @@ class NodeLeaseTrackerTest {
     }
 
     @Test
-    void halfItsDurationIsTheFirstStep() {
+    void nodeLeaseIsHalfExpiredAfterHalfItsDuration() {
         renews("a", 0);
         renews("a", 10);
         othersLive(0, 30);
@@ -82,7 +82,7 @@ class NodeLeaseTrackerTest {
     }
 
     @Test
-    void aChangeThatRenewsNothingIsNone() {
+    void nodeLeaseUpdateWithTheSameRenewTimeIsNotARenewal() {
         renews("a", 0);
         renews("a", 10);
         othersLive(0, 30);
@@ -91,7 +91,7 @@ class NodeLeaseTrackerTest {
     }
 
     @Test
-    void whileNobodyRenewsItIsTheWatchThatIsInDoubt() {
+    void nodeLeaseIsUnknownInsteadOfExpiredWhileNoNodeRenews() {
         renews("a", 0);
         othersLive(0, 10);
         renews("a", 10);
@@ -101,7 +101,7 @@ class NodeLeaseTrackerTest {
     }
 
     @Test
-    void aBrokenWatchMakesEverythingUnknown() {
+    void nodeLeaseBecomesUnknownFiveSecondsAfterTheWatchBreaks() {
         renews("a", 0);
         renews("a", 10);
         othersLive(0, 30);
@@ -111,7 +111,7 @@ class NodeLeaseTrackerTest {
     }
 
     @Test
-    void andAfterItEachLeaseBeginsAnew() {
+    void nodeLeaseExpiryStartsOverWhenABrokenWatchRecovers() {
         renews("a", 0);
         renews("a", 10);
         othersLive(0, 20);
@@ -124,7 +124,7 @@ class NodeLeaseTrackerTest {
     }
 
     @Test
-    void aReconnectThatMissedNothingChangesNothing() {
+    void briefWatchReconnectDoesNotResetTheAgeOfANodeLease() {
         renews("a", 0);
         renews("a", 10);
         othersLive(0, 30);
@@ -134,7 +134,7 @@ class NodeLeaseTrackerTest {
     }
 
     @Test
-    void aLeaseThatIsGoneIsForgotten() {
+    void deletedNodeLeaseBecomesUnknown() {
         renews("a", 0);
         renews("a", 10);
         othersLive(0, 10);

@@ -33,7 +33,7 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void aSuspicionIsToldOnceAndOpensNoCase() {
+    void suspicionEmitsOneEventAndOpensNoFailureCase() {
         assertThat(in(1, List.of(DOUBT))).containsExactly(new HealthEvent.Suspected("cart-a"));
         assertThat(in(1, List.of(DOUBT))).isEmpty();
         assertThat(cases.open()).isEmpty();
@@ -42,7 +42,7 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void aVerdictOpensOneCaseWithWhatStoodWhenItFell() {
+    void verdictOpensOneFailureCaseWithTheVotesAtThatMoment() {
         assertThat(in(1, List.of(VERDICT))).hasSize(1).first().isInstanceOf(HealthEvent.Failed.class);
         assertThat(in(1, List.of(new Suspicion("a", "Unreachable", 4, 4, 20_000, false, List.of()))))
                 .isEmpty();
@@ -55,7 +55,7 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void aCaseOutlivesItsEpochAndClosesWhenTheMemberIsBack() {
+    void failureCaseOutlivesItsEpochAndClosesWhenTheMemberIsBack() {
         in(1, List.of(VERDICT));
         assertThat(in(2, NOTHING)).isEmpty();
         assertThat(cases.open()).hasSize(1);
@@ -64,14 +64,14 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void whoIsStillAccusedIsNotBack() {
+    void failureCaseStaysOpenWhileAReturnedMemberIsStillAccused() {
         in(1, List.of(VERDICT));
         assertThat(in(1, List.of(VERDICT), "a")).isEmpty();
         assertThat(cases.open()).hasSize(1);
     }
 
     @Test
-    void aPodThatIsGoneClosesItsCaseWithoutARecovery() {
+    void terminatingPodClosesItsFailureCaseWithoutARecoveryEvent() {
         in(1, List.of(VERDICT));
         pods.put("a", pod(true));
         assertThat(in(1, NOTHING)).isEmpty();
@@ -79,7 +79,7 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void aCaseStaysOpenHoweverOldItIs() {
+    void failureCaseDoesNotExpireWithAge() {
         in(1, List.of(VERDICT));
         nowNanos += TimeUnit.DAYS.toNanos(30);
         assertThat(in(2, List.of())).isEmpty();
@@ -87,7 +87,7 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void aRelapseInALaterEpochOpensAnotherCase() {
+    void recoveredMemberThatFailsInALaterEpochOpensANewFailureCase() {
         in(1, List.of(VERDICT));
         in(2, NOTHING, "a");
         assertThat(in(3, List.of(VERDICT))).hasSize(1);
@@ -96,7 +96,7 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void aCaseOfTheStatusIsNotToldAgain() {
+    void failureCaseRestoredFromTheStatusEmitsNoSecondEvent() {
         Case stored = new Case("a", "cart-a", "n1", "Unreachable", 3, 4, 9_000, 1, 0, Instant.EPOCH, false, List.of());
         OpenFailureCases restored = new OpenFailureCases(List.of(stored));
         assertThat(restored.update(1, List.of(VERDICT), Set.of(), pods, 1, Instant.EPOCH))
@@ -120,7 +120,7 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void votesOfLateReportersCompleteACaseUntilItsEpochEnds() {
+    void lateVotesAreAddedToAFailureCaseUntilItsEpochEnds() {
         observer("b", "n2");
         observer("c", "n3");
         in(1, List.of(voted("b")));
@@ -132,7 +132,7 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void aVoterThatIsItselfAccusedIsMarked() {
+    void voteOfAnObserverThatIsItselfSuspectedDoesNotCount() {
         observer("b", "n2");
         in(1, List.of(voted("b"), new Suspicion("b", Suspicion.SUSPECTED, 1, 4, 8_100, false, List.of())));
         assertThat(cases.open().get(0).voters()).singleElement().satisfies(v -> assertThat(v.counts())
@@ -140,13 +140,13 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void whoIsNoPodOfTheGroupIsNoVoter() {
+    void voteFromAPodOutsideTheGroupIsNotRecordedInAFailureCase() {
         in(1, List.of(voted("stranger")));
         assertThat(cases.open().get(0).voters()).isEmpty();
     }
 
     @Test
-    void whatOnlyThoseSaidThatWereCutOffThemselvesIsTakenBack() {
+    void failureCaseIsWithdrawnWhenItsAccusersAreDiscredited() {
         in(1, List.of(VERDICT));
         cases.discredit(1, Set.of("a"));
         assertThat(cases.open()).isEmpty();
@@ -154,7 +154,7 @@ class OpenFailureCasesTest {
     }
 
     @Test
-    void aCaseOfAnEarlierEpochIsNotTakenBack() {
+    void discreditingAccusersKeepsAFailureCaseOfAnEarlierEpoch() {
         in(1, List.of(VERDICT));
         in(2, NOTHING);
         cases.discredit(2, Set.of("a"));

@@ -46,7 +46,7 @@ class PodFactReporterTest {
     }
 
     @Test
-    void aContainerThatIsRestartedIsToldOnce() {
+    void eachContainerRestartIsReportedOnce() {
         settled();
         pod("a", 4, false);
         assertThat(after(1)).containsExactly("a " + ReportedFact.Kind.CONTAINER_RESTARTED);
@@ -56,7 +56,7 @@ class PodFactReporterTest {
     }
 
     @Test
-    void theRestartThatFollowedABurnShowsLateAndDoesNotBurnTheNextEpoch() {
+    void containerRestartSeenShortlyAfterAnEpochBeginsIsNotReported() {
         settled();
         facts.epochBegins();
         assertThat(after(0)).isEmpty();
@@ -68,7 +68,7 @@ class PodFactReporterTest {
     }
 
     @Test
-    void whatIsNotShownForLongAfterTheEpochBeganIsNew() {
+    void containerRestartSeenTenSecondsAfterAnEpochBeginsIsReported() {
         pod("a", 0, false);
         assertThat(after(0)).isEmpty();
         pod("a", 1, false);
@@ -76,7 +76,7 @@ class PodFactReporterTest {
     }
 
     @Test
-    void aRestartOfTheWholePodBreaksTheAgentsStreamAndIsNotTold() {
+    void containerRestartIsNotReportedIfTheAgentRestartedWithIt() {
         settled();
         away.add("a");
         pod("a", 4, false);
@@ -90,7 +90,7 @@ class PodFactReporterTest {
     }
 
     @Test
-    void aNodeThatIsDeletedIsToldOnceForEachOfItsMembers() {
+    void deletedNodeIsReportedOnceForEachMemberOnIt() {
         settled();
         nodesGone = Set.of("node-b", "node-x");
         assertThat(after(1)).containsExactly("b " + ReportedFact.Kind.NODE_GONE);
@@ -98,7 +98,7 @@ class PodFactReporterTest {
     }
 
     @Test
-    void aPodThatEndsIsNoNewsOfThisKind() {
+    void terminatingPodIsNotReportedForContainerRestartsOrADeletedNode() {
         settled();
         nodesGone = Set.of("node-a");
         pod("a", 4, true);
@@ -106,7 +106,7 @@ class PodFactReporterTest {
     }
 
     @Test
-    void aCountThatFallsIsANewCount() {
+    void containerRestartCountThatDropsBecomesTheNewBaseline() {
         settled();
         pod("a", 0, false);
         assertThat(after(1)).isEmpty();

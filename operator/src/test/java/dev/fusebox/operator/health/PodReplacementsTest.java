@@ -70,7 +70,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void theNextEpochWaitsUntilEverySurvivorIsReplaced() {
+    void restartPodsFateDelaysTheNextEpochUntilEverySurvivorIsReplaced() {
         burn(restartsPods());
         assertThat(toReplace()).containsExactly("uid-0", "uid-1", "uid-2", "uid-3");
         assertThat(cluster.state().cases()).as("nobody is accused").isEmpty();
@@ -88,7 +88,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void aWorkerThatHasFinishedDoesNotMakeTheOthersBeginAnew() {
+    void survivorsAreNotReplacedIfTheBurnCameFromAPodThatFinishedItsWork() {
         burn(restartsPods());
         assertThat(toReplace()).hasSize(MEMBERS);
         // Its group burnt because it closed its lifeline; how it ended is known a moment later.
@@ -102,7 +102,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void oneThatEndedInFailureDoes() {
+    void survivorsAreReplacedIfTheBurnCameFromAPodThatEndedInFailure() {
         burn(restartsPods());
         cluster.pods.computeIfPresent(
                 VirtualCluster.uid(1),
@@ -112,7 +112,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void anyOtherFateAndAnyOtherModeOnlyTell() {
+    void survivorsAreNotReplacedUnderOtherFatesInObserveModeOrWhilePaused() {
         for (GroupSpec spec : List.of(
                 fate(Fate.NOTIFY, policy(Mode.ENFORCE)),
                 fate(Fate.RESTART_CONTAINERS, policy(Mode.ENFORCE)),
@@ -127,7 +127,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void whoOptedOutWhoseOwnerRestartsItsGroupAndWhoDoesNotSayThatItBurntStay() {
+    void restartPodsFateSkipsOptedOutOwnerRestartedAndSilentMembers() {
         cluster.pods.computeIfPresent(
                 "uid-0", (uid, pod) -> TestingPod.like(pod).excluded(true).fact());
         cluster.pods.computeIfPresent("uid-1", (uid, pod) -> TestingPod.like(pod)
@@ -146,7 +146,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void whoFailedIsLeftToPodAction() {
+    void restartPodsFateReplacesTheSurvivorsButNotTheFailedMember() {
         cluster.controller.spec(restartsPods());
         cluster.run(100);
         cluster.accuse(0, 1, 1, VerdictKind.APPLICATION_FAILED);
@@ -157,7 +157,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void aGroupThatNeverFormedReplacesNobody() {
+    void restartPodsFateReplacesNoPodOfAGroupThatNeverFormed() {
         cluster.controller.spec(restartsPods());
         cluster.run(100);
         for (int i = 0; i < MEMBERS; i++) {
@@ -172,7 +172,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void whereNothingMovesTheFateIsTheNoticeAfterAWhile() {
+    void podReplacementIsAbandonedAfterNinetySecondsWithoutProgress() {
         burn(restartsPods());
         pass(PATIENCE_MILLIS - 1_000);
         assertThat(toReplace()).hasSize(MEMBERS);
@@ -186,7 +186,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void aStreamThatComesAndGoesMovesNothing() {
+    void reconnectingAgentDoesNotExtendTheWaitForPodReplacements() {
         burn(restartsPods());
         for (int i = 0; i < 10; i++) {
             pass(PATIENCE_MILLIS / 10);
@@ -200,7 +200,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void aNewLeaderGoesOnOnlyIfTheIncidentSaysSo() {
+    void newLeaderContinuesPodReplacementsOnlyIfTheStoredIncidentCallsForThem() {
         burn(restartsPods());
         RestoredStatus stored = new RestoredStatus(
                 cluster.state().life(), cluster.state().incidents(), List.of(), TimeLost.NONE, false);
@@ -215,7 +215,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void ofALargeGroupSomeAreReplacedAtATime() {
+    void largeGroupReplacesAtMostThirtyTwoSurvivorsAtATime() {
         VirtualCluster large = VirtualCluster.intact(40);
         large.controller.spec(restartsPods());
         large.run(100);
@@ -235,7 +235,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void nobodyWaitsForABudgetThatAPersonMustFillUp() {
+    void nextEpochStopsWaitingOnceAllPodReplacementsAreAbandoned() {
         burn(restartsPods());
         abandon(MEMBERS - 1);
         pass(5_000);
@@ -248,7 +248,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void whoFailedIsNotWaitedForEither() {
+    void failedMemberDoesNotProlongTheWaitForAbandonedPodReplacements() {
         cluster.controller.spec(restartsPods());
         cluster.run(100);
         cluster.accuse(0, MEMBERS - 1, 1, VerdictKind.APPLICATION_FAILED);
@@ -261,7 +261,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void whatStandsInTheWayForAMomentIsWaitedFor() {
+    void nextEpochKeepsWaitingForPodReplacementsThatAreNotAbandoned() {
         burn(restartsPods());
         abandon(0);
         pass(5_000);
@@ -269,7 +269,7 @@ class PodReplacementsTest {
     }
 
     @Test
-    void aDryRunSaysWhoWouldBeReplacedAndWaitsForNobody() {
+    void dryRunListsThePodsToReplaceAndThenFormsTheNextEpochWithoutReplacingThem() {
         burn(fate(Fate.RESTART_PODS, policy(Mode.DRY_RUN)));
         assertThat(toReplace()).hasSize(MEMBERS);
         abandon(0);

@@ -81,27 +81,27 @@ class ProbeAssignmentsTest {
     }
 
     @Test
-    void whoVotedGoesOnProbingAndIsToldOnce() {
+    void eachVoterIsAskedOnceToKeepProbingTheFailedMember() {
         GroupState group = group(about("a", "b", "c"));
         assertThat(due(ALL, group)).containsExactly("b probes [a]", "c probes [a]");
         assertThat(due(ALL, group)).isEmpty();
     }
 
     @Test
-    void aClosedCaseIsTakenBack() {
+    void votersAreAskedToStopProbingWhenTheFailureCaseCloses() {
         due(ALL, group(about("a", "b")));
         assertThat(due(ALL, group())).containsExactly("b probes []");
         assertThat(due(ALL, group())).isEmpty();
     }
 
     @Test
-    void oneListPerAgentOverAllItsGroups() {
+    void agentGetsOneProbeListMergedOverAllItsGroups() {
         assertThat(due(ALL, group(about("a", "b")), group(about("a", "b"), about("x", "b"))))
                 .containsExactly("b probes [a, x]");
     }
 
     @Test
-    void aNewStreamIsToldAgainAndADetachedAgentLater() {
+    void probeListIsSentEachTimeAnAgentReattaches() {
         GroupState group = group(about("a", "b"));
         assertThat(due(Set.of(), group)).isEmpty();
         watches.reattached("b");
@@ -111,7 +111,7 @@ class ProbeAssignmentsTest {
     }
 
     @Test
-    void theAddressIsThatOfTheSubjectsAgent() {
+    void probeListCarriesThePeerAddressOfTheFailedMembersAgent() {
         watches.update("shop/cart", List.of(about("a", "b")), Map.of(), uid -> Optional.ofNullable(PODS.get(uid)));
         assertThat(watches.due(ALL::contains)
                         .get(0)
@@ -123,7 +123,7 @@ class ProbeAssignmentsTest {
     }
 
     @Test
-    void onlyTheVotersOfAChangedGroupAreVisited() {
+    void probeListsAreRecomputedOnlyForTheVotersOfAChangedGroup() {
         due(ALL, group(about("a", "b")), group(about("x", "c")));
         watches.update("shop/g0", List.of(about("a", "b")), Map.of(), uid -> Optional.ofNullable(PODS.get(uid)));
         watches.remove("shop/g1");

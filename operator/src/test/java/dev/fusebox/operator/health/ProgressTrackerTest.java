@@ -21,7 +21,7 @@ class ProgressTrackerTest {
     }
 
     @Test
-    void aHangEndsWithItsEpochOrItsReports() {
+    void reportedHangIsClearedWhenItsEpochEndsOrItsReportsStop() {
         ProgressReport hang = report(ProgressReport.State.MEMBER_HANGS).build();
         tracker.record("a", hang, 0);
 
@@ -34,7 +34,7 @@ class ProgressTrackerTest {
     }
 
     @Test
-    void stepsAloneChangeTheStatusEveryThirtySeconds() {
+    void stepProgressAloneUpdatesTheStatusOnlyEveryThirtySeconds() {
         List<Integer> written = IntStream.of(0, 10, 20, 30, 40, 50, 60)
                 .filter(at -> tracker.record(
                         "a",
@@ -47,7 +47,7 @@ class ProgressTrackerTest {
     }
 
     @Test
-    void agentsWithDifferentObstaclesDoNotMakeTheStatusFlap() {
+    void agentsReportingDifferentSensorProblemsDoNotMakeTheStatusFlap() {
         assertThat(tracker.record("a", report(ProgressReport.State.SERVICE_MESH).build(), 0))
                 .isTrue();
         assertThat(tracker.record(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Tests when, and with which members, a group forms again after a burn. */
 class ReformTest {
     @Test
-    void whoIsProbedInVainIsNotWaitedForInTheNextEpochAndIsInTheOneAfterItIsReached() {
+    void memberThatFailsItsProbesIsLeftOutOfTheNextEpochUntilReached() {
         VirtualCluster cluster = VirtualCluster.intact(4);
         List.of(0, 1, 2).forEach(observer -> {
             cluster.vote(observer, 3, 1);
@@ -41,18 +41,18 @@ class ReformTest {
     }
 
     @Test
-    void aMemberThatIsUnreachableDoesNotDelayTheNextEpoch() {
+    void memberDeclaredUnreachableDoesNotDelayTheNextEpoch() {
         assertThat(epochAfterTheBurn(Fate.NOTIFY, true, 100)).isEqualTo(2);
     }
 
     @Test
-    void membersThatTheFateRestartsGetASecondToGoDown() {
+    void restartContainersFateDelaysTheNextEpochByOneSecond() {
         assertThat(epochAfterTheBurn(Fate.RESTART_CONTAINERS, true, 900)).isEqualTo(1);
         assertThat(epochAfterTheBurn(Fate.RESTART_CONTAINERS, true, 1_000)).isEqualTo(2);
     }
 
     @Test
-    void aFinishedMemberIsNeitherWaitedForNorInTheNextEpochUntilItStartsAgain() {
+    void finishedMemberIsLeftOutOfTheNextEpochUntilItStartsAgain() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.agentStates.application(VirtualCluster.uid(2), ApplicationState.APPLICATION_FINISHED);
         assertThat(cluster.run(100).roster()).as("its own epoch keeps it").hasSize(3);
@@ -67,7 +67,7 @@ class ReformTest {
     }
 
     @Test
-    void aSilentMemberWithoutAVerdictIsWaitedFor() {
+    void nextEpochWaitsForASilentMemberThatHasNoVerdict() {
         assertThat(epochAfterTheBurn(Fate.NOTIFY, false, 1_000)).isEqualTo(1);
     }
 
@@ -85,7 +85,7 @@ class ReformTest {
     }
 
     @Test
-    void theSecondBurnStaysTheNewestIncident() {
+    void incidentOfASecondBurnIsNotOverwrittenByTheFirst() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         List.of(0, 1, 2).forEach(member -> cluster.report(member, 1, FuseState.BURNT));
         List.of(0, 1_000, 0).forEach(cluster::run);
@@ -96,7 +96,7 @@ class ReformTest {
     }
 
     @Test
-    void whoseProcessesWereKilledIsWaitedForAMoment() {
+    void killedMemberThatReattachesWithinSecondsIsInTheNextEpoch() {
         VirtualCluster cluster = returned();
 
         assertThat(cluster.state().epoch()).isEqualTo(2);
@@ -105,7 +105,7 @@ class ReformTest {
 
     /** As behind a NetworkPolicy that is newer than the pod's connections were. */
     @Test
-    void whoIsBackWhereItsPeersCannotReachItIsWaitedForNoLonger() {
+    void formingEpochStopsWaitingForAReturnedMemberThatPeersCannotReach() {
         VirtualCluster cluster = returned();
         List.of(0, 2).forEach(observer -> cluster.report(observer, 2, FuseState.INTACT));
         List.of(0, 2).forEach(observer -> cluster.probes(observer, 1, false));
@@ -137,7 +137,7 @@ class ReformTest {
     }
 
     @Test
-    void whoseKubeletLetsItWaitIsNot() {
+    void killedMemberThatIsNotBackInFiveSecondsIsLeftOutOfTheNextEpoch() {
         VirtualCluster cluster = killed();
         cluster.run(4_900);
         assertThat(cluster.state().epoch()).isEqualTo(1);
@@ -158,7 +158,7 @@ class ReformTest {
 
     /** Its workers closed their lifelines as they ended. */
     @Test
-    void aJobThatIsOverLeavesNoBurntGroupUnlessSomebodyWantsToLook() {
+    void burntFuseIsClearedWhenAllPodsAreGoneUnlessReformIsManual() {
         VirtualCluster cluster = burntAndGone(TestingSpec::new);
         assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(1, Fuse.NONE));
         assertThat(cluster.state().incidents()).hasSize(1);
@@ -187,7 +187,7 @@ class ReformTest {
     }
 
     @Test
-    void underReformManualTheNextEpochWaitsForAPersonsNewWord() {
+    void manualReformWaitsForANewValueOfTheResumeAnnotation() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.controller.spec(manual("seen-1"));
         cluster.run(100);
@@ -207,7 +207,7 @@ class ReformTest {
     }
 
     @Test
-    void anEpochThatIsSafeWithoutItsWriteWaitsBrieflyForIt() {
+    void rosterOfAllPreviousMembersWaitsOnlyBrieflyForTheStatusWrite() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         for (int i = 0; i < 3; i++) {
             cluster.report(i, 1, FuseState.BURNT);
@@ -224,7 +224,7 @@ class ReformTest {
     }
 
     @Test
-    void aBurnThatWaitsBehindOtherWritesIsStoredWithTheNextEpoch() {
+    void burnQueuedBehindOtherStatusWritesIsStoredTogetherWithTheNextEpoch() {
         VirtualCluster cluster = VirtualCluster.intact(4);
         cluster.apiServer = false;
         cluster.report(0, 1, FuseState.BURNT);

@@ -39,7 +39,7 @@ class RestartRulesTest {
     }
 
     @Test
-    void whatMembersMayDoReachesThemWithinTheEpoch() {
+    void changedRestartPermissionReachesMembersWithoutANewEpoch() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         assertThat(mayRestart(cluster, 0)).isFalse();
         cluster.controller.spec(enforcing());
@@ -52,7 +52,7 @@ class RestartRulesTest {
     }
 
     @Test
-    void aChangeOfFateCountsForTheEpochInForce() {
+    void changedFateReachesMembersWithoutANewEpoch() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         cluster.controller.spec(enforcing());
         cluster.run(100);
@@ -64,7 +64,7 @@ class RestartRulesTest {
     }
 
     @Test
-    void aPodThatOptedOutOrWhoseOwnerRestartsItsGroupIsToldNotToRestart() {
+    void rosterForbidsRestartsForPodsThatOptedOutOrWhoseOwnerRestartsTheGroup() {
         VirtualCluster cluster = VirtualCluster.intact(4);
         cluster.controller.spec(enforcing());
         cluster.pods.computeIfPresent(
@@ -105,7 +105,7 @@ class RestartRulesTest {
     }
 
     @Test
-    void whereWorkMayBeDoneSurvivorsWaitUntilItIsKnownHowAMemberEnded() {
+    void survivorsRestartIsDelayedFiveSecondsWhenAMemberMayHaveFinished() {
         VirtualCluster endless = VirtualCluster.intact(3);
         endless.controller.spec(enforcing());
         endless.run(100);
@@ -116,7 +116,7 @@ class RestartRulesTest {
     }
 
     @Test
-    void aWorkerThatHasFinishedRestartsNobody() {
+    void survivorsDoNotRestartAfterABurnByAPodThatFinishedItsWork() {
         VirtualCluster cluster = burntByOneThatMayHaveFinished();
         cluster.pods.computeIfPresent(
                 VirtualCluster.uid(1),
@@ -135,7 +135,7 @@ class RestartRulesTest {
     }
 
     @Test
-    void oneThatEndedInFailureDoes() {
+    void survivorsMayRestartAfterABurnByAPodThatEndedInFailure() {
         VirtualCluster cluster = burntByOneThatMayHaveFinished();
         cluster.pods.computeIfPresent(
                 VirtualCluster.uid(1),
@@ -145,7 +145,7 @@ class RestartRulesTest {
     }
 
     @Test
-    void theStateCarriesThePolicyInForce() {
+    void groupStateCarriesTheCurrentRepairPolicyAndItsBlockingReasons() {
         VirtualCluster cluster = VirtualCluster.intact(3);
         assertThat(cluster.state().remediation()).isEqualTo(RemediationView.EMPTY);
         cluster.controller.spec(enforcing("upgrade"));

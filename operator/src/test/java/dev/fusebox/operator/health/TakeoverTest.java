@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a new leader tells the members of an epoch that an earlier one formed. */
 class TakeoverTest {
     @Test
-    void aNewLeaderAsksNoMemberForTlsThatHasNotAttached() {
+    void newLeaderDoesNotRequireTlsOfAnExistingMemberUntilItAttaches() {
         VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(3);
         cluster.pods.replaceAll((uid, pod) ->
                 TestingPod.like(pod).certifiable(true).running(true).fact());
@@ -44,7 +44,7 @@ class TakeoverTest {
 
     @ParameterizedTest
     @CsvSource({"1, false", "2, true"})
-    void anEpochKeepsTheSettingsThatMostOfItsAgentsReport(int reporters, boolean kept) {
+    void newLeaderKeepsTheDetectionSettingsThatMostAgentsReport(int reporters, boolean kept) {
         Detection earlier = VirtualCluster.SPEC.detection().toBuilder()
                 .setPhiThresholdMilli(12_345)
                 .build();
@@ -61,7 +61,7 @@ class TakeoverTest {
     }
 
     @Test
-    void aMemberThatWasLostWithTheLastLeaderIsNotWaitedFor() {
+    void newLeaderDoesNotWaitForAMemberThatWasLostWithTheOldLeader() {
         VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, Fuse.INTACT)).pods(4);
         for (int survivor : new int[] {0, 2, 3}) {
             assertThat(cluster.run(1_000).epoch())
@@ -75,7 +75,7 @@ class TakeoverTest {
     }
 
     @Test
-    void anEpochNearTheBoundOfTheStatusIsNotAdopted() {
+    void reportedEpochNearTheLargestStorableNumberIsNotAdopted() {
         VirtualCluster group = VirtualCluster.intact(3);
         group.attach(0, VirtualCluster.groupReport((1L << 53) - 1, 1, FuseState.BURNT));
         assertThat(group.run(100).epoch()).isEqualTo(1);

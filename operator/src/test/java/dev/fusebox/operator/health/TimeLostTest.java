@@ -16,7 +16,7 @@ class TimeLostTest {
     private final VirtualCluster cluster = VirtualCluster.intact(4);
 
     @Test
-    void withoutStepsItLastsFromTheBurnToTheNextIntactEpoch() {
+    void interruptionOfAJobWithoutStepsLastsFromTheBurnToTheNextIntactEpoch() {
         assertThat(cluster.run(60_000).timeLost()).isEqualTo(TimeLost.NONE);
         burn();
         assertThat(cluster.state().timeLost().ongoing()).isPresent();
@@ -29,7 +29,7 @@ class TimeLostTest {
     }
 
     @Test
-    void withoutStepsItChangesOnlyWithTheFuseAndSoCausesNoStatusWrite() {
+    void timeLostOfAJobWithoutStepsChangesOnlyWithTheFuseState() {
         burn();
         TimeLost atBurn = cluster.state().timeLost();
         assertThat(cluster.run(500).timeLost()).isEqualTo(atBurn);
@@ -42,7 +42,7 @@ class TimeLostTest {
     }
 
     @Test
-    void withStepsItLastsUntilTheFirstStepOfALaterEpoch() {
+    void interruptionOfAJobWithStepsLastsUntilTheFirstStepOfALaterEpoch() {
         stepAfter(0, 100);
         stepAfter(10_000, 200);
         cluster.run(7_000);
@@ -54,7 +54,7 @@ class TimeLostTest {
     }
 
     @Test
-    void aStepThatStandsStillBeginsItBeforeTheBurn() {
+    void interruptionBeginsBeforeTheBurnIfTheStepHadStoppedAdvancing() {
         stepAfter(0, 100);
         stepAfter(10_000, 100);
         stepAfter(10_000, 100);
@@ -65,7 +65,7 @@ class TimeLostTest {
     }
 
     @Test
-    void twoReportsInQuickSuccessionDoNotShowAPause() {
+    void sameStepReportedTwiceWithinASecondDoesNotBackdateTheInterruption() {
         stepAfter(0, 100);
         stepAfter(1_000, 100);
         cluster.run(8_000);
@@ -76,7 +76,7 @@ class TimeLostTest {
     }
 
     @Test
-    void aHangCountsFromItsStart() {
+    void interruptionIncludesTheHangThatPrecededTheBurn() {
         report(hang(295_000));
         cluster.run(5_000);
         burn();
@@ -87,7 +87,7 @@ class TimeLostTest {
     }
 
     @Test
-    void aHangThatHasEndedDoesNotCount() {
+    void interruptionExcludesAHangThatEndedBeforeTheBurn() {
         report(hang(30_000));
         report(progress());
         burn();
@@ -96,7 +96,7 @@ class TimeLostTest {
     }
 
     @Test
-    void anAbsurdHangCountsAsThirtyDays() {
+    void timeLostCapsAReportedHangAtThirtyDays() {
         report(hang(Long.MAX_VALUE));
         burn();
 
@@ -104,7 +104,7 @@ class TimeLostTest {
     }
 
     @Test
-    void aSecondBurnBeforeTheFirstStepIsTheSameInterruption() {
+    void secondBurnBeforeTheFirstStepExtendsTheSameInterruption() {
         stepAfter(0, 100);
         burn();
         reformAfter(2_000);
@@ -115,7 +115,7 @@ class TimeLostTest {
     }
 
     @Test
-    void aPodThatWasDeletedBeforeTheBurnCountsIfItIsReplaced() {
+    void timeLostCountsAPodDeletedBeforeTheBurnIfItIsReplaced() {
         cluster.pods.remove(VirtualCluster.uid(3));
         assertThat(cluster.run(100).roster()).hasSize(3);
         burn();
@@ -128,7 +128,7 @@ class TimeLostTest {
     }
 
     @Test
-    void itEndsWhenNoPodIsLeft() {
+    void interruptionEndsWhenTheGroupHasNoPodsLeft() {
         burn();
         cluster.pods.clear();
         assertThat(cluster.run(5_000).timeLost()).isEqualTo(once(5, 20));
@@ -136,7 +136,7 @@ class TimeLostTest {
     }
 
     @Test
-    void aBurnByAMemberThatCompletedItsWorkCostsNothing() {
+    void burnByAMemberThatFinishedItsWorkAddsNoTimeLost() {
         burn();
         cluster.pods.computeIfPresent(
                 VirtualCluster.uid(1),
@@ -148,7 +148,7 @@ class TimeLostTest {
     }
 
     @Test
-    void aNewLeaderEndsTheInterruptionAndKeepsTheSum() {
+    void newLeaderCompletesAnOngoingInterruptionAndKeepsTheTimeLostTotal() {
         burn();
         reformAfter(2_000);
         stepAfter(0, 100);
@@ -161,7 +161,7 @@ class TimeLostTest {
     }
 
     @Test
-    void aNewLeaderKnowsFromTheStatusThatTheJobReportsSteps() {
+    void newLeaderEndsAnInterruptionAtTheFirstStepIfTheStatusHasAStep() {
         changeLeader(TimeLost.NONE, true);
         burn();
         reformAfter(2_000);
@@ -170,7 +170,7 @@ class TimeLostTest {
     }
 
     @Test
-    void aBurnThatAnEarlierReleaseStoredIsNotCounted() {
+    void burnStoredByAnEarlierReleaseAddsNoTimeLost() {
         burn();
         changeLeader(TimeLost.NONE, false);
         cluster.run(0);

@@ -12,7 +12,7 @@ class AgentPodsTest {
     private final AgentPods pods = new AgentPods();
 
     @Test
-    void onlyAgentsOfKnownPodsThatCannotHaveACertificateAreLeftWithPlainText() {
+    void plainTextIsAllowedOnlyForAgentsOfKnownPodsThatCannotGetACertificate() {
         pods.put(new TestingPod("old").fact());
         pods.put(new TestingPod("new").certifiable(true).fact());
         pods.put(new TestingPod("bare").injected(false).fact());
@@ -25,7 +25,7 @@ class AgentPodsTest {
     }
 
     @Test
-    void aNamespaceCountsWhileItHasAnAgentThatAsksForACertificate() {
+    void namespaceIsTrackedWhileItHasAnAgentThatNeedsACertificate() {
         pods.put(new TestingPod("c").in("bank").fact());
         long first = put("a");
         long second = put("b");
@@ -38,7 +38,7 @@ class AgentPodsTest {
     }
 
     @Test
-    void namespacesCanBeReadWhileTheLastPodIsRemoved() {
+    void trackedNamespacesCanBeReadWhileAnotherThreadRemovesTheLastPod() {
         var pod = new TestingPod("a").in("shop").certifiable(true).fact();
         CompletableFuture<Void> hub = CompletableFuture.runAsync(() -> {
             for (int i = 0; i < 500_000; i++) {

@@ -22,13 +22,13 @@ class HubTest {
     }
 
     @Test
-    void anAgentWithoutAPodIsForgottenWithItsStream() {
+    void hubForgetsAnAgentWithoutAKnownPodWhenItDetaches() {
         attachAndDetach("stranger");
         assertThat(hub.remembers("stranger")).isFalse();
     }
 
     @Test
-    void anAgentWithAPodIsForgottenWithThePod() {
+    void hubRemembersADetachedAgentUntilItsPodIsDeleted() {
         hub.receive(new HubInput.PodChanged(new TestingPod("member").fact()), NOW);
         attachAndDetach("member");
         assertThat(hub.remembers("member")).isTrue();

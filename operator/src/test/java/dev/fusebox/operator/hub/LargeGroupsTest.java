@@ -53,14 +53,14 @@ class LargeGroupsTest {
     }
 
     @Test
-    void aSmallGroupIsEvaluatedAfterEachReport() {
+    void smallGroupIsEvaluatedAfterEachAgentReport() {
         ManagedGroup group = group(ManagedGroups.SMALL_GROUP);
         groups.agentChanged("p0");
         assertThat(groups.drainDirty()).containsExactly(group);
     }
 
     @Test
-    void aLargeGroupGathersReportsUntilTheNextTickButNotChangesOfPods() {
+    void largeGroupIsEvaluatedOnTheNextTickAfterAReportButAtOnceAfterAPodChange() {
         ManagedGroup group = group(ManagedGroups.SMALL_GROUP + 1);
         groups.agentChanged("p0");
         assertThat(groups.drainDirty()).isEmpty();
@@ -71,7 +71,7 @@ class LargeGroupsTest {
     }
 
     @Test
-    void aPodLeadsToItsGroupWhileBothExist() {
+    void lookupOfAPodsGroupIsEmptyOnceThePodOrTheGroupIsRemoved() {
         ManagedGroup group = group(1);
         groups.podChanged(pod(1));
         groups.podGone("p0");
@@ -84,7 +84,7 @@ class LargeGroupsTest {
     }
 
     @Test
-    void aGroupWithTooManyPodsIsStalled() {
+    void groupWithMorePodsThanTheMemberLimitIsStalled() {
         ManagedGroup group = group(GroupSpec.MAX_MEMBERS);
         assertThat(stall(group)).isEmpty();
         groups.podChanged(pod(GroupSpec.MAX_MEMBERS));
@@ -92,7 +92,7 @@ class LargeGroupsTest {
     }
 
     @Test
-    void aGroupIsStalledWhileTheOperatorHasNoRoomForItsAgent() {
+    void groupIsStalledWhileTheOperatorsAgentLimitKeepsOutOneOfItsAgents() {
         ManagedGroup group = group(3);
         limits.refused("p1", 77);
         assertThat(stall(group).map(Stall::kind)).contains(Stall.Kind.AGENT_LIMIT_REACHED);
@@ -104,7 +104,7 @@ class LargeGroupsTest {
     }
 
     @Test
-    void aRepeatedProbeResultCausesNoEvaluation() {
+    void repeatedProbeResultDoesNotTriggerAGroupEvaluation() {
         ManagedGroup group = group(3);
         agents.attached(AgentHello.newBuilder().setMember("p0").build(), 0);
         AgentReports reports = new AgentReports(agents, facts, groups, effect -> {});

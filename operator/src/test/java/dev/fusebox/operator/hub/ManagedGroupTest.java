@@ -53,14 +53,14 @@ class ManagedGroupTest {
     }
 
     @Test
-    void itFindsThePodsThatAreThere() {
+    void newGroupTracksTheExistingPodsThatMatchItsSelector() {
         there(pod("a"));
         there(other("b"));
         assertThat(group().pods(facts)).extracting(PodFact::uid).containsExactly("a");
     }
 
     @Test
-    void aPodThatComesLaterFindsIt() {
+    void groupTracksALaterPodOnlyIfLabelsAndNamespaceMatch() {
         ManagedGroup group = group();
         assertThat(group.concerns(there(pod("a")))).isTrue();
         assertThat(group.concerns(there(other("b")))).isFalse();
@@ -69,7 +69,7 @@ class ManagedGroupTest {
     }
 
     @Test
-    void aPodIsSeenAsItIsNow() {
+    void groupSeesThatATrackedPodHasBegunToTerminate() {
         there(pod("a"));
         ManagedGroup group = group();
         there(pod("a").ending(true));
@@ -77,7 +77,7 @@ class ManagedGroupTest {
     }
 
     @Test
-    void aPodThatIsSelectedNoMoreStaysItsConcernUntilItIsGone() {
+    void groupKeepsTrackingADeselectedPodUntilItIsDeleted() {
         there(pod("a"));
         ManagedGroup group = group();
         assertThat(group.concerns(there(other("a")))).isTrue();
@@ -86,14 +86,14 @@ class ManagedGroupTest {
     }
 
     @Test
-    void theSubjectOfAnOpenCaseIsItsConcern() {
+    void groupTracksAnUnselectedPodThatHasAnOpenFailureCase() {
         there(other("a"));
         Case open = new Case("a", "cart-a", "n1", "Unreachable", 2, 4, 9_000, 1, 0, Instant.EPOCH, false, List.of());
         assertThat(group(open).pods(facts)).extracting(PodFact::uid).containsExactly("a");
     }
 
     @Test
-    void aMembersStepEndsAnInterruptionAndAStrangersDoesNot() {
+    void stepReportEndsAnInterruptionOnlyIfItComesFromAMember() {
         there(pod("a"));
         TimeLost.Interruption ongoing = new TimeLost.Interruption(Instant.EPOCH, 1, 4, true);
         TimeLost lost = new TimeLost(0, 0, 0, 0, Optional.of(ongoing));
@@ -114,7 +114,7 @@ class ManagedGroupTest {
     }
 
     @Test
-    void aGroupThatWaitsForLongIsEvaluatedOncePerSecond() {
+    void groupThatHasWaitedTwentySecondsIsEvaluatedOnlyOncePerSecond() {
         ManagedGroup group = group();
         group.controller().evaluate(List.of(), Set.of(), 0, Instant.EPOCH);
         GroupState waiting = group.state().orElseThrow();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class ManagedGroupsTest {
     @Test
-    void anAgentThatAttachesLaterIsDismissedOnlyFromAGroupKnownToBeDeleted() {
+    void attachingAgentIsDismissedOnlyFromAGroupKnownToBeDeleted() {
         ManagedGroups groups = new ManagedGroups(new AgentStates(), new ClusterFacts());
         GroupSpec spec = new TestingSpec().spec();
         RestoredStatus stored = RestoredStatus.of(new GroupState.EpochState(1, Fuse.INTACT));

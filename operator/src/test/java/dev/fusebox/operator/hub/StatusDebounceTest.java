@@ -90,7 +90,7 @@ class StatusDebounceTest {
     }
 
     @Test
-    void theLifeOfTheFuseIsToldAtOnce() {
+    void fuseStateChangeIsPublishedToTheStatusAtOnce() {
         assertThat(debounce.published()).isEmpty();
         assertThat(debounce.update(state(1, Fuse.INTACT, 3), 0)).isEqualTo(StatusDebounce.Outcome.PUBLISHED);
         assertThat(debounce.update(state(1, Fuse.BURNT, 3), 1)).isEqualTo(StatusDebounce.Outcome.PUBLISHED);
@@ -98,7 +98,7 @@ class StatusDebounceTest {
     }
 
     @Test
-    void whatElseChangesWaitsForASecondAndAfterABurnForFive() {
+    void memberCountChangeIsPublishedAfterOneSecondOrAfterFiveIfBurnt() {
         debounce.update(state(1, Fuse.INTACT, 3), 0);
         assertThat(debounce.update(state(1, Fuse.INTACT, 2), SECOND)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
         assertThat(debounce.update(state(1, Fuse.INTACT, 2), 2 * SECOND - 1))
@@ -112,7 +112,7 @@ class StatusDebounceTest {
 
     /** In a watch the line of the connection alone says what the one before it says. */
     @Test
-    void anAgentThatConnectsIsShownTogetherWithItsMember() {
+    void statusUpdateForAConnectingAgentIsDeferredUntilItsMemberJoins() {
         debounce.update(state(1, Fuse.INTACT, 2, 2), 0);
         assertThat(debounce.update(state(1, Fuse.INTACT, 2, 3), SECOND)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
         assertThat(debounce.update(state(1, Fuse.INTACT, 2, 3), 3 * SECOND)).isEqualTo(StatusDebounce.Outcome.DEFERRED);
@@ -122,7 +122,7 @@ class StatusDebounceTest {
 
     /** What was known of a closed case is forgotten a moment after it: no news, and no reason to tell of a connection before its time. */
     @Test
-    void whatIsForgottenWithACaseMakesNoLineOfItsOwn() {
+    void cleanupOfAClosedFailureCaseCausesNoSeparateStatusUpdate() {
         RemediationView stale = view(Set.of("gone"), Optional.empty());
         debounce.update(replaced(2, 2, 2, stale), 0);
         assertThat(debounce.update(replaced(2, 3, 2, RemediationView.EMPTY), SECOND))
@@ -135,7 +135,7 @@ class StatusDebounceTest {
 
     /** A failed member is back, and not yet in the new epoch: the columns say what they said, only the reason is another. */
     @Test
-    void whyAMemberIsMissingIsADetail() {
+    void changedReasonForAMissingMemberIsPublishedAfterFiveSeconds() {
         PodFact well = new TestingPod("pod-0").fact();
         PodFact away = new TestingPod("pod-1").fact();
         Case open = new Case("pod-1", "pod-1", "n1", "Unreachable", 2, 2, 9_000, 1, 0, Instant.EPOCH, false, List.of());
@@ -148,7 +148,7 @@ class StatusDebounceTest {
     }
 
     @Test
-    void aBurnThatOneMoreTellsOfIsADetail() {
+    void higherNotifiedCountOfAnIncidentIsPublishedAfterFiveSeconds() {
         debounce.update(replaced(3, 3, 2, RemediationView.EMPTY), 0);
         debounce.update(replaced(3, 3, 3, RemediationView.EMPTY), SECOND);
         assertThat(debounce.update(replaced(3, 3, 3, RemediationView.EMPTY), 6 * SECOND - 1))
@@ -158,7 +158,7 @@ class StatusDebounceTest {
     }
 
     @Test
-    void aConditionIsNoDetail() {
+    void newStalledConditionIsPublishedAfterOneSecond() {
         RemediationView stalled = view(
                 Set.of(),
                 Optional.of(new RemediationView.Stall(RemediationView.Stall.Kind.RIGHTS_MISSING, "list pods")));
@@ -168,7 +168,7 @@ class StatusDebounceTest {
     }
 
     @Test
-    void anAgentThatConnectsAndDoesNotJoinIsShownAfterFiveSeconds() {
+    void agentThatConnectsButDoesNotJoinIsPublishedAfterFiveSeconds() {
         debounce.update(state(1, Fuse.INTACT, 2, 2), 0);
         debounce.update(state(1, Fuse.INTACT, 2, 3), SECOND);
         assertThat(debounce.update(state(1, Fuse.INTACT, 2, 3), 6 * SECOND - 1))
@@ -178,7 +178,7 @@ class StatusDebounceTest {
     }
 
     @Test
-    void aPodMoreIsShownAfterASecondAndWhatChangesAboutTheSamePodsAfterFive() {
+    void addedPodIsPublishedAfterOneSecondAndAChangedPodAfterFive() {
         PodFact pod = new TestingPod("a").fact();
         debounce.update(selecting(pod), 0);
         assertThat(debounce.update(selecting(pod, new TestingPod("b").fact()), SECOND))
@@ -193,7 +193,7 @@ class StatusDebounceTest {
 
     /** A status that was written makes its group be looked at: what waits is not written then. */
     @Test
-    void whatWaitsIsNotYetWhatIsToBeWritten() {
+    void publishedStatusStaysUnchangedWhileAnUpdateIsDeferred() {
         debounce.update(state(1, Fuse.BURNT, 3), 0);
         debounce.update(state(1, Fuse.BURNT, 2), SECOND);
         assertThat(debounce.published()).contains(state(1, Fuse.BURNT, 3));
@@ -202,7 +202,7 @@ class StatusDebounceTest {
     }
 
     @Test
-    void whatComesAndGoesWithinItsTimeIsNotTold() {
+    void statusChangeThatRevertsBeforePublicationIsNotPublished() {
         debounce.update(state(1, Fuse.INTACT, 3), 0);
         debounce.update(state(1, Fuse.INTACT, 2), SECOND);
         assertThat(debounce.update(state(1, Fuse.INTACT, 3), 3 * SECOND)).isEqualTo(StatusDebounce.Outcome.UNCHANGED);

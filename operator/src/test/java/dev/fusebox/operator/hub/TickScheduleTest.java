@@ -9,7 +9,7 @@ class TickScheduleTest {
     private final TickSchedule schedule = new TickSchedule();
 
     @Test
-    void eachGroupHasItsTurnOnceInARound() {
+    void tickScheduleGivesEachGroupOneTurnPerRound() {
         int turns = 0;
         for (int tick = 0; tick < TickSchedule.TICKS; tick++) {
             schedule.next();
@@ -21,7 +21,7 @@ class TickScheduleTest {
     }
 
     @Test
-    void casesAreJudgedWithEveryTickAndTheirAbsenceOncePerSecond() {
+    void repairsAreReviewedEveryTickWithOpenCasesAndOncePerSecondWithout() {
         int withCase = 0;
         int without = 0;
         for (int tick = 0; tick < TickSchedule.TICKS; tick++) {
@@ -35,7 +35,7 @@ class TickScheduleTest {
     }
 
     @Test
-    void amongManyPodsCasesAreJudgedOncePerSecond() {
+    void repairsAreReviewedOnlyOncePerSecondWhenThereAreManyPods() {
         int reviews = 0;
         for (int tick = 0; tick < TickSchedule.TICKS_PER_SECOND; tick++) {
             schedule.next();
@@ -45,7 +45,7 @@ class TickScheduleTest {
     }
 
     @Test
-    void aSlowTickLeavesTimeForInput() {
+    void tickIntervalGrowsAfterASlowTickToLeaveTimeForInput() {
         assertThat(TickSchedule.intervalNanos(1_000_000)).isEqualTo(TickSchedule.TICK_NANOS);
         assertThat(TickSchedule.intervalNanos(300_000_000)).isEqualTo(600_000_000);
         assertThat(TickSchedule.intervalNanos(60_000_000_000L)).isEqualTo(61_000_000_000L);

@@ -58,7 +58,7 @@ class AuthorityStoreTest {
     }
 
     @Test
-    void anotherAuthorityJoinsWhereTheClocksAgree() throws GeneralSecurityException {
+    void newCertificateAuthorityIsAddedWhenDueIfTheClockMatchesTheApiServers() throws GeneralSecurityException {
         CertificateAuthorities renewed = store.at("cluster.local", NOW.plusSeconds(60));
 
         assertThat(renewed.all()).hasSize(2).startsWith(old.all().get(0));
@@ -67,14 +67,14 @@ class AuthorityStoreTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"P365D", "PT10M", "-PT10M"})
-    void aReplicaWithAWrongClockChangesNothing(Duration ahead) throws GeneralSecurityException {
+    void replicaWithAWrongClockDoesNotRotateTheCertificateAuthority(Duration ahead) throws GeneralSecurityException {
         assertThat(store.at("cluster.local", NOW.plus(ahead))).isEqualTo(old);
 
         assertThat(api.requests).noneMatch(request -> request.startsWith("update"));
     }
 
     @Test
-    void aReplicaWithAWrongClockMakesNoFirstAuthority() throws IOException {
+    void replicaWithAWrongClockDoesNotCreateTheFirstCertificateAuthority() throws IOException {
         List<String> methods = new CopyOnWriteArrayList<>();
         HttpServer empty = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         empty.createContext("/", exchange -> {

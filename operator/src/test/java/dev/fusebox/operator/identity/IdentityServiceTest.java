@@ -128,7 +128,7 @@ class IdentityServiceTest {
     }
 
     @Test
-    void whoAsksTenThousandTimesTakesNobodysTurn() throws IOException, InterruptedException {
+    void floodOfCertificateRequestsFromOneAddressDoesNotBlockAnother() throws IOException, InterruptedException {
         server.start();
         ManagedChannel greedy = from("127.0.0.2");
         ManagedChannel modest = from("127.0.0.3");
@@ -153,7 +153,7 @@ class IdentityServiceTest {
     }
 
     @Test
-    void rubbishTokensCostTheApiServerLittle() throws IOException, InterruptedException {
+    void certificateRequestsWithInvalidTokensAreRateLimitedPerAddress() throws IOException, InterruptedException {
         server.start();
         ManagedChannel rubbish = from("127.0.0.2");
         ManagedChannel modest = from("127.0.0.3");

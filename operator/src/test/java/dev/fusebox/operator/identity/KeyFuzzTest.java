@@ -17,7 +17,7 @@ class KeyFuzzTest {
 
     @MethodSource("keys")
     @FuzzTest(maxDuration = "2m")
-    void isAKeyOrRefused(byte[] bytes) {
+    void arbitraryBytesParseAsAnEcPublicKeyOrAreRefusedInOneLine(byte[] bytes) {
         try {
             assertThat(IdentityService.key(ByteString.copyFrom(bytes)).getAlgorithm())
                     .isEqualTo("EC");

@@ -26,7 +26,7 @@ class NamespaceWriterTest {
     }
 
     @Test
-    void eachNamespaceGetsItOnceAndAgainWhenItMayHaveChanged() {
+    void certificateConfigMapIsWrittenOncePerNamespaceUntilTheCacheIsCleared() {
         notices.run();
         notices.run();
         assertThat(written).containsExactly("a", "b", "c");
@@ -37,7 +37,7 @@ class NamespaceWriterTest {
     }
 
     @Test
-    void aNamespaceThatWasDeletedAndMadeAgainBetweenTwoLooksGetsItAgain() {
+    void certificateConfigMapIsWrittenAgainToARecreatedNamespace() {
         notices.run();
         namespaces.put("b", 4L);
         notices.run();
@@ -45,7 +45,7 @@ class NamespaceWriterTest {
     }
 
     @Test
-    void aNamespaceThatRefusesDelaysNoOther() {
+    void failedWriteToOneNamespaceDoesNotBlockOthersAndIsRetried() {
         refusing.add("a");
         assertThatThrownBy(notices::run).hasMessageContaining("a is being terminated");
         assertThat(written).containsExactly("b", "c");

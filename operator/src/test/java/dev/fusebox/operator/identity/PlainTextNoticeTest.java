@@ -15,7 +15,7 @@ class PlainTextNoticeTest {
 
     /** Agents look for a file of that name, which the kubelet makes of the key. */
     @Test
-    void agentsFindTheFileThatEndsTheirWaitForCertificates() throws IOException {
+    void plainTextInstallationPublishesItsMarkerInTheAuthoritiesConfigMap() throws IOException {
         try (TestingApi api = new TestingApi();
                 KubernetesClient client = api.client()) {
             api.put(PATH, """

@@ -57,13 +57,13 @@ class TokenCheckTest {
     }
 
     @Test
-    void aTokenOfAPodSaysWhichPod() throws TokenCheck.InvalidTokenException {
+    void validPodBoundTokenIdentifiesItsPodAndNode() throws TokenCheck.InvalidTokenException {
         assertThat(TokenCheck.bearer(good().build())).isEqualTo(BEARER);
         TokenCheck.check(BEARER, pod("uid-1", "n1"));
     }
 
     @Test
-    void aTokenThatProvesNothingGetsNothing() {
+    void tokenThatIsInvalidForAnotherAudienceOrNotPodBoundIsRefused() {
         refuses(good().withAuthenticated(false).build(), "not valid");
         refuses(good().withError("the webhook is away").build(), "could not check");
         refuses(good().withAudiences("https://kubernetes.default.svc").build(), "audience is not");
@@ -73,7 +73,7 @@ class TokenCheckTest {
     }
 
     @Test
-    void thePodMustBeThereAndStay() {
+    void tokenIsRefusedIfItsPodIsGoneTerminatingOrOnAnotherNode() {
         refuses((Pod) null, "gone");
         refuses(pod("uid-2", "n1"), "gone");
         refuses(pod("uid-1", "n2"), "another node");

@@ -56,7 +56,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void whatAnAgentSaysIsPassedOnInOrder() throws InterruptedException {
+    void gatewayForwardsAnAgentsAttachReportAndDetachInOrder() throws InterruptedException {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a")).send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
             assertThat(listener.next()).isEqualTo("attached a");
@@ -66,7 +66,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void aHealthyMemberIsPassedOnOnlyAfterAProblem() throws InterruptedException {
+    void gatewayForwardsAHealthyMemberReportOnlyAfterAFailureReport() throws InterruptedException {
         AgentMessage group = FakeAgent.report(GROUP, 1, FuseState.INTACT);
         MemberReport.Builder member = MemberReport.newBuilder()
                 .setGroupEpoch(group.getGroup().getGroupEpoch())
@@ -91,7 +91,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void onlyAnAgentThatAsksForThemGetsDifferencesOfRosters() throws InterruptedException {
+    void gatewaySendsRosterDiffsOnlyToAgentsThatRequestThem() throws InterruptedException {
         for (boolean asks : List.of(true, false)) {
             try (FakeAgent agent = agent()) {
                 AgentMessage.Builder hello = FakeAgent.hello("a").toBuilder();
@@ -108,7 +108,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void onlyAnAgentThatAsksForThemGetsAcksOfItsHelloAndBurn() throws InterruptedException {
+    void gatewayAcknowledgesHelloAndBurnOnlyToAgentsThatRequestAcks() throws InterruptedException {
         for (boolean asks : List.of(true, false)) {
             try (FakeAgent agent = agent()) {
                 AgentMessage.Builder hello = FakeAgent.hello("a").toBuilder();
@@ -133,7 +133,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void whereAnAgentListensIsBelievedIfItComesFromThere() throws InterruptedException {
+    void agentsPeerAddressIsAcceptedOnlyIfItMatchesTheConnectionsSource() throws InterruptedException {
         for (String address : List.of("127.0.0.1", "127.0.0.9")) {
             try (FakeAgent agent = agent()) {
                 AgentHello hello = FakeAgent.hello("a").getHello();
@@ -147,7 +147,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void whoDoesNotSayWhoItIsIsSentAway() throws Exception {
+    void gatewayClosesAStreamThatDoesNotBeginWithAHello() throws Exception {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
             assertThat(listener.next()).isEqualTo("dropped STRANGER");
@@ -157,7 +157,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void aHelloWithoutAMemberIsSentAway() throws Exception {
+    void gatewayClosesAStreamWhoseHelloHasNoMemberId() throws Exception {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello(""));
             assertThat(listener.next()).isEqualTo("dropped MALFORMED");
@@ -166,7 +166,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void bytesThatAreNoMessageAreCountedAndTheStreamGoesOn() throws InterruptedException {
+    void gatewayDropsUnparsableBytesAndKeepsTheStreamOpen() throws InterruptedException {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a"))
                     .send(new byte[] {1, 2, 3})
@@ -179,7 +179,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void aMessageOver64KibibytesIsCountedAndTheStreamGoesOn() throws InterruptedException {
+    void gatewayDropsAMessageOver64KibAndKeepsTheStreamOpen() throws InterruptedException {
         AgentMessage oversized = AgentMessage.newBuilder()
                 .setHello(FakeAgent.hello("a").getHello().toBuilder()
                         .setPodNameBytes(ByteString.copyFrom(new byte[AgentGrpcMethods.MAX_BYTES])))
@@ -193,7 +193,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void fieldsOutOfTheirRangeAreCountedAndNothingIsPassedOn() throws InterruptedException {
+    void gatewayDropsReportsWithOutOfRangeFieldsAsMalformed() throws InterruptedException {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a"))
                     .send(FakeAgent.report("", 1, FuseState.INTACT))
@@ -212,7 +212,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void aSecondHelloIsCountedAndChangesNothing() throws InterruptedException {
+    void gatewayDropsASecondHelloAndKeepsTheStreamOpen() throws InterruptedException {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a")).send(FakeAgent.hello("b"));
             assertThat(listener.next()).isEqualTo("attached a");
@@ -222,7 +222,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void aNewStreamOfTheSameAgentTakesOverWithoutADetachment() throws Exception {
+    void newStreamOfTheSameAgentReplacesTheOldOneWithoutADetach() throws Exception {
         try (FakeAgent first = agent();
                 FakeAgent second = agent()) {
             first.send(FakeAgent.hello("a"));
@@ -238,7 +238,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void whoTalksTooMuchIsThrottledAndTheOthersAreNot() throws InterruptedException {
+    void gatewayThrottlesOnlyTheAgentThatExceedsTheMessageRate() throws InterruptedException {
         int burst = MessageRateLimit.BURST - 1;
         try (FakeAgent loud = agent()) {
             loud.send(FakeAgent.hello("loud"));
@@ -262,7 +262,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void anAgentThatDoesNotReadGetsTheLatestRosterOnceItReads() throws InterruptedException {
+    void slowlyReadingAgentSkipsOutdatedRostersAndGetsTheLatest() throws InterruptedException {
         int revisions = 20_000;
         try (FakeAgent agent = new FakeAgent(gateway.port(), false)) {
             agent.send(FakeAgent.hello("a"));
@@ -285,7 +285,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void aFactArrivesBeforeTheRosterThatCameAfterIt() throws InterruptedException {
+    void gatewayDeliversAPodFactBeforeARosterPushedAfterIt() throws InterruptedException {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a"));
             assertThat(listener.next()).isEqualTo("attached a");
@@ -297,7 +297,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void whatIsPushedToAnAgentThatIsNotThereIsNoFault() throws InterruptedException {
+    void gatewayIgnoresAMessagePushedToAnAgentThatIsNotAttached() throws InterruptedException {
         gateway.push("nobody", roster(1, 1));
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a"));
@@ -306,7 +306,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void anAgentThatBreaksOffIsDetached() throws InterruptedException {
+    void gatewayDetachesAnAgentWhoseStreamBreaks() throws InterruptedException {
         FakeAgent agent = agent();
         agent.send(FakeAgent.hello("a"));
         assertThat(listener.next()).isEqualTo("attached a");
@@ -315,7 +315,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void whoComesToAReplicaThatDoesNotLeadIsToldWhereToGo() throws Exception {
+    void replicaThatIsNotLeaderRefusesAgentsWithTheLeadersAddress() throws Exception {
         admission = Optional.of(Refusal.newBuilder()
                 .setReason("another replica leads")
                 .setLeaderAddress("198.19.1.9:7443")
@@ -330,7 +330,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void whenAnotherReplicaLeadsEveryAgentIsSentThere() throws Exception {
+    void attachedAgentsAreRedirectedWhenAnotherReplicaBecomesLeader() throws Exception {
         Refusal elsewhere =
                 Refusal.newBuilder().setLeaderAddress("198.19.1.9:7443").build();
         try (FakeAgent first = agent();
@@ -348,7 +348,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void whenThereIsNoRoomTheAgentIsSentAwayAndSaysAllAgainLater() throws Exception {
+    void gatewayDisconnectsAnAgentWhenThereIsNoRoomForItsReport() throws Exception {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a"));
             assertThat(listener.next()).isEqualTo("attached a");
@@ -362,7 +362,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void whoSendsNonsenseAgainAndAgainIsSentAwayForAMinuteAndTheOthersDoNotNotice() throws Exception {
+    void agentThatKeepsSendingMalformedMessagesIsQuarantinedForAMinute() throws Exception {
         try (FakeAgent liar = agent();
                 FakeAgent calm = agent()) {
             liar.send(FakeAgent.hello("liar"));
@@ -400,7 +400,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void whatTheHubRefusesCountsToo() throws Exception {
+    void messagesThatTheHubRefusesCountTowardAnAgentsQuarantine() throws Exception {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a"));
             assertThat(listener.next()).isEqualTo("attached a");
@@ -413,7 +413,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void whatCanHappenToAnHonestAgentCostsItNothing() throws InterruptedException {
+    void staleReportsDoNotCountTowardAnAgentsQuarantine() throws InterruptedException {
         try (FakeAgent agent = agent()) {
             agent.send(FakeAgent.hello("a"));
             assertThat(listener.next()).isEqualTo("attached a");
@@ -445,7 +445,7 @@ class AgentGatewayTest {
     }
 
     @Test
-    void theLimitOfAgentsFollowsTheHeap() {
+    void maximumNumberOfAgentsScalesWithTheOperatorsHeap() {
         // The JVM reports its heap without one survivor space.
         assertThat(AgentGateway.maxAgents(158L << 20)).isEqualTo(5_000);
         assertThat(AgentGateway.maxAgents(318L << 20)).isEqualTo(10_000);

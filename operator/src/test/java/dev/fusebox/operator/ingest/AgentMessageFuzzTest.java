@@ -66,7 +66,7 @@ class AgentMessageFuzzTest {
 
     @MethodSource("messages")
     @FuzzTest(maxDuration = "2m")
-    void isCheckedWhateverItIs(byte[] bytes) {
+    void arbitraryAgentMessageIsRefusedInOneLineOrMadePrintable(byte[] bytes) {
         AgentMessage message;
         try {
             message = AgentMessage.parseFrom(bytes);
@@ -100,7 +100,7 @@ class AgentMessageFuzzTest {
     }
 
     @Test
-    void aTextStaysReadable() {
+    void sanitizingAgentTextKeepsUmlautsAndReplacesControlCharacters() {
         AgentMessage result = AgentMessage.newBuilder()
                 .setOrderResult(OrderResult.newBuilder().setId("i-1").setDetail("kein Platz für 2\tGiB\n"))
                 .build();
@@ -109,7 +109,7 @@ class AgentMessageFuzzTest {
     }
 
     @Test
-    void anIdWithAControlCharacterIsRefused() {
+    void memberIdWithAControlCharacterIsRefused() {
         AgentMessage forged = AgentMessage.newBuilder()
                 .setHello(AgentHello.newBuilder().setMember("a\nlevel=INFO"))
                 .build();

@@ -25,7 +25,7 @@ class AgentQuarantineTest {
     }
 
     @Test
-    void oneHundredStrikesAtOnceAreTooMany() {
+    void agentIsQuarantinedForAMinuteAtItsHundredthBadMessage() {
         assertThat(strikes("a", 99)).isFalse();
         assertThat(strikes("a", 1)).isTrue();
         assertThat(remaining("a")).isEqualTo(MINUTE);
@@ -33,7 +33,7 @@ class AgentQuarantineTest {
     }
 
     @Test
-    void whatComesSlowlyLeaksAway() {
+    void badMessagesTwoSecondsApartNeverQuarantineAnAgent() {
         for (int i = 0; i < 1_000; i++) {
             nowNanos += 2 * SECOND;
             assertThat(strikes("a", 1)).isFalse();
@@ -41,7 +41,7 @@ class AgentQuarantineTest {
     }
 
     @Test
-    void tenThousandMessagesTooManyAreTooMany() {
+    void agentIsQuarantinedAfterTenThousandMessagesOverTheRateLimit() {
         int taken = 0;
         while (!quarantine.strike("a", DropReason.TOO_FAST.weight(), nowNanos)) {
             taken++;
@@ -50,7 +50,7 @@ class AgentQuarantineTest {
     }
 
     @Test
-    void eachTimeItLastsTwiceAsLongUpToAQuarterOfAnHourOrSo() {
+    void eachRepeatedQuarantineLastsTwiceAsLongUpToSixteenMinutes() {
         long[] minutes = {1, 2, 4, 8, 16, 16};
         for (long expected : minutes) {
             strikes("a", 100);
@@ -61,7 +61,7 @@ class AgentQuarantineTest {
     }
 
     @Test
-    void afterAnHourItBeginsAnew() {
+    void quarantineDurationResetsToOneMinuteAfterAnHour() {
         strikes("a", 100);
         nowNanos += 60 * MINUTE;
         strikes("a", 100);
@@ -69,7 +69,7 @@ class AgentQuarantineTest {
     }
 
     @Test
-    void whatComesDuringItChangesNothing() {
+    void furtherBadMessagesDuringAnAgentsQuarantineDoNotExtendIt() {
         strikes("a", 100);
         nowNanos += 30 * SECOND;
         assertThat(strikes("a", 1_000)).isFalse();
@@ -77,12 +77,12 @@ class AgentQuarantineTest {
     }
 
     @Test
-    void whoIsNotKnownIsNotCounted() {
+    void callerWithoutAMemberIdIsNeverQuarantined() {
         assertThat(strikes("", 1_000)).isFalse();
     }
 
     @Test
-    void itRemembersABoundedNumber() {
+    void quarantineForgetsTheOldestAgentsBadMessagesWhenItsTableIsFull() {
         strikes("a", 99);
         for (int i = 0; i < 20_000; i++) {
             quarantine.strike("other-" + i, 1, nowNanos);

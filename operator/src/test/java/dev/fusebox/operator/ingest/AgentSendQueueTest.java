@@ -41,7 +41,7 @@ class AgentSendQueueTest {
     }
 
     @Test
-    void aDifferenceHasTheChangedMembersAndAllSettings() {
+    void rosterDiffContainsChangedAndRemovedMembersAndAllSettings() {
         OperatorMessage.Builder next = lettered(2, "acdef").toBuilder();
         next.getRosterBuilder().setRestartRule(RestartRule.newBuilder().setMaxActions(3));
         next.getRosterBuilder().getMembersBuilder(1).setTls(true);
@@ -55,7 +55,7 @@ class AgentSendQueueTest {
     }
 
     @Test
-    void aSlowAgentGetsTheDifferenceFromWhatWasWrittenLast() {
+    void slowAgentGetsARosterDiffAgainstTheLastRosterSentToIt() {
         queue.offer(lettered(2, "bcdf"));
         stream.ready = false;
         queue.offer(lettered(3, "cdf"));
@@ -69,7 +69,7 @@ class AgentSendQueueTest {
     }
 
     @Test
-    void aRosterIsSentWholeAfterARemovalOrIfThatIsSmaller() {
+    void fullRosterIsSentAfterADismissalOrWhenSmallerThanTheDiff() {
         queue.offer(AgentPush.dismissal("b", GROUP, GroupRemoved.Reason.NOT_SELECTED)
                 .message());
         queue.offer(lettered(2, "bcdfg"));
@@ -79,7 +79,7 @@ class AgentSendQueueTest {
     }
 
     @Test
-    void theFactsAboutALostZoneDoNotDisplaceARoster() {
+    void floodOfPodFactsDoesNotPushARosterOutOfTheSendQueue() {
         stream.ready = false;
         queue.offer(lettered(2, "xy"));
         for (int i = 0; i < 333; i++) {

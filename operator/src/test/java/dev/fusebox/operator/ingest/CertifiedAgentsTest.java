@@ -86,7 +86,7 @@ class CertifiedAgentsTest {
     }
 
     @Test
-    void anAgentIsWhoItsCertificateSays() throws Exception {
+    void agentWhoseCertificateMatchesItsMemberIdAttachesWithTls() throws Exception {
         try (AgentGateway gateway = gateway(true);
                 FakeAgent agent = new FakeAgent(gateway.port(), true, pod(authority, "a"))) {
             agent.send(helloWithTls("a"));
@@ -96,7 +96,7 @@ class CertifiedAgentsTest {
     }
 
     @Test
-    void nobodyAttachesAsAnother() throws Exception {
+    void agentWhoseCertificateNamesAnotherPodIsRefused() throws Exception {
         try (AgentGateway gateway = gateway(true);
                 FakeAgent agent = new FakeAgent(gateway.port(), true, pod(authority, "mallory"))) {
             agent.send(FakeAgent.hello("a"));
@@ -107,7 +107,7 @@ class CertifiedAgentsTest {
     }
 
     @Test
-    void inPlainTextNobodyHasACertificate() throws Exception {
+    void plainTextAgentThatClaimsTlsIsAttachedWithoutTls() throws Exception {
         try (AgentGateway gateway = gateway(true);
                 FakeAgent agent = new FakeAgent(gateway.port(), true)) {
             agent.send(helloWithTls("old"));
@@ -117,7 +117,7 @@ class CertifiedAgentsTest {
     }
 
     @Test
-    void plainTextNeverTakesThePlaceOfAnAgentWithACertificate() throws Exception {
+    void plainTextCallerCannotImpersonateOrQuarantineACertifiedAgent() throws Exception {
         try (AgentGateway gateway = gateway(true)) {
             try (FakeAgent agent = new FakeAgent(gateway.port(), true, pod(authority, "a"))) {
                 agent.send(helloWithTls("a"));
@@ -156,7 +156,7 @@ class CertifiedAgentsTest {
     }
 
     @Test
-    void withoutPlainTextItIsNotHeardAtAll() throws Exception {
+    void tlsOnlyGatewayRefusesPlainTextAgents() throws Exception {
         try (AgentGateway gateway = gateway(false);
                 FakeAgent agent = new FakeAgent(gateway.port(), true)) {
             agent.send(FakeAgent.hello("a"));
@@ -166,7 +166,7 @@ class CertifiedAgentsTest {
     }
 
     @Test
-    void aForeignAuthorityIsRefusedAndCounted() throws Exception {
+    void gatewayRefusesAndCountsACertificateFromAForeignAuthority() throws Exception {
         try (AgentGateway gateway = gateway(true);
                 FakeAgent agent = new FakeAgent(
                         gateway.port(), true, pod(CertificateAuthority.create(DOMAIN, CLOCK.instant(), DAY), "a"))) {

@@ -54,7 +54,7 @@ class ConnectionLimitsTest {
     }
 
     @Test
-    void aConnectionWithoutAnAcceptedCallIsClosedAfterAWhile() {
+    void connectionWithoutAnAcceptedCallIsClosedAfterATimeout() {
         Opened silent = open(NODE);
         silent.waits(ConnectionLimits.MAX_SECONDS - 1);
         assertThat(silent.isOpen()).isTrue();
@@ -63,7 +63,7 @@ class ConnectionLimitsTest {
     }
 
     @Test
-    void anAcceptedCallKeepsItOpenUntilItEnds() {
+    void connectionStaysOpenUntilItsAcceptedCallEnds() {
         Opened agent = open(NODE);
         agent.connection().accepted("call");
         agent.waits(100);
@@ -76,7 +76,7 @@ class ConnectionLimitsTest {
     }
 
     @Test
-    void oneAddressHasSoManyWithoutAnAcceptedCall() {
+    void connectionsWithoutAnAcceptedCallAreLimitedPerAddress() {
         List<Opened> first = openAll(NODE);
         assertThat(first).allMatch(Opened::isOpen);
         assertThat(open(NODE).isOpen()).isFalse();
@@ -91,13 +91,13 @@ class ConnectionLimitsTest {
     }
 
     @Test
-    void agentsThatAreAttachedDoNotCount() {
+    void attachedAgentsDoNotCountTowardThePerAddressConnectionLimit() {
         openAll(NODE).forEach(agent -> agent.connection().accepted("call"));
         assertThat(openAll(NODE)).allMatch(Opened::isOpen);
     }
 
     @Test
-    void theOneThatSentMostIsClosedWhenAllTogetherSendTooMuch() {
+    void unacceptedConnectionThatSentMostIsClosedWhenTheSharedByteLimitIsExceeded() {
         Opened attached = open(NODE);
         attached.connection().accepted("call");
         attached.sends(4 * HALF);

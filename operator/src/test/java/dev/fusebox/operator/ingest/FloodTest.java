@@ -112,23 +112,23 @@ class FloodTest {
     }
 
     @Test
-    void messagesThatNeverEnd() throws Exception {
+    void gatewayServesAgentsInBoundedMemoryDuringAFloodOfUnfinishedMessages() throws Exception {
         flood(ATTACH, call -> call.sendsAllButTheEnd(MESSAGE));
     }
 
     @Test
-    void certificateRequestsThatNeverEnd() throws Exception {
+    void gatewayServesAgentsInBoundedMemoryDuringAFloodOfUnfinishedCertificateRequests() throws Exception {
         flood(CERTIFY, call -> call.sendsAllButTheEnd(MESSAGE));
         assertThat(requests.availablePermits()).isZero();
     }
 
     @Test
-    void callsThatSayNothing() throws Exception {
+    void gatewayServesAgentsInBoundedMemoryDuringAFloodOfSilentCalls() throws Exception {
         flood(ATTACH, call -> {});
     }
 
     @Test
-    void requestsThatWaitForTheirAnswerDoNotCount() throws Exception {
+    void pendingCertificateRequestsDoNotCountTowardThePerAddressConnectionLimit() throws Exception {
         int waiting = ConnectionLimits.MAX_PER_ADDRESS + 1;
         for (int i = 0; i < waiting; i++) {
             RawCall call = new RawCall("127.0.0.1", gateway.port(), CERTIFY);

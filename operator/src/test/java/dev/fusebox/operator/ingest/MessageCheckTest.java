@@ -17,7 +17,7 @@ class MessageCheckTest {
 
     @ParameterizedTest
     @CsvSource({"votes, 1000", "observers, 1000", "level_milli, 300000"})
-    void theFiguresOfASuspectAreBounded(String field, int max) throws TextFormat.ParseException {
+    void memberReportIsRefusedIfVotesObserversOrLevelAreOutOfRange(String field, int max) throws TextFormat.ParseException {
         String start = "member { group_epoch { group: 'g' epoch: 1 } subject: 'b' state: FAILED " + field + ": ";
         assertThat(fault(start, 0, "}")).isEmpty();
         assertThat(fault(start, max, "}")).isEmpty();
@@ -26,14 +26,14 @@ class MessageCheckTest {
     }
 
     @Test
-    void anEpochIsBounded() throws TextFormat.ParseException {
+    void helloWithAnEpochOfTwoToThe53IsRefused() throws TextFormat.ParseException {
         String start = "hello { member: 'a' groups { fuse: INTACT group_epoch { group: 'g' epoch: ";
         assertThat(fault(start, (1L << 53) - 1, "}}}")).isEmpty();
         assertThat(fault(start, 1L << 53, "}}}")).isPresent();
     }
 
     @Test
-    void theSubjectsOfABurnAreIds() throws TextFormat.ParseException {
+    void burnReportWithASubjectIdOver63CharactersIsRefused() throws TextFormat.ParseException {
         String start = "group { group_epoch { group: 'g' epoch: 1 } fuse: BURNT cause { subjects: 'a' subjects: '";
         assertThat(fault(start, "b".repeat(63), "'}}")).isEmpty();
         assertThat(fault(start, "b".repeat(64), "'}}")).isPresent();

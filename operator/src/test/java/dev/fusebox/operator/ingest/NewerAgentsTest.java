@@ -74,7 +74,7 @@ class NewerAgentsTest {
 
     @ParameterizedTest
     @MethodSource("unknown")
-    void unknownMessagesLeadToNoQuarantine(AgentMessage unknown) throws InterruptedException {
+    void unknownMessagesFromANewerAgentAreDroppedWithoutQuarantine(AgentMessage unknown) throws InterruptedException {
         try (FakeAgent agent = new FakeAgent(gateway.port(), true)) {
             agent.send(FakeAgent.hello("a"));
             assertThat(listener.next()).isEqualTo("attached a");
@@ -91,7 +91,7 @@ class NewerAgentsTest {
     }
 
     @Test
-    void unknownMessagesCountTowardsTheRateLimit() throws InterruptedException {
+    void unknownMessagesCountTowardAnAgentsRateLimit() throws InterruptedException {
         try (FakeAgent agent = new FakeAgent(gateway.port(), true)) {
             agent.send(FakeAgent.hello("a"));
             assertThat(listener.next()).isEqualTo("attached a");
@@ -106,7 +106,7 @@ class NewerAgentsTest {
     }
 
     @Test
-    void anUnknownStateOfOneGroupDoesNotKeepTheAgentOut() throws InterruptedException {
+    void agentAttachesEvenIfItsHelloHasAnUnknownFuseState() throws InterruptedException {
         AgentMessage.Builder hello = FakeAgent.hello("a").toBuilder();
         hello.getHelloBuilder().addGroups(NEW_FUSE).addGroups(KNOWN.getGroup());
         try (FakeAgent agent = new FakeAgent(gateway.port(), true)) {

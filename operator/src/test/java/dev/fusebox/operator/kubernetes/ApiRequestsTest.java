@@ -10,7 +10,7 @@ class ApiRequestsTest {
     }
 
     @Test
-    void a429IsADisruptionBudgetOnlyIfItNamesThatCause() {
+    void http429CountsAsADisruptionBudgetRefusalOnlyIfItNamesThatCause() {
         assertThat(tooManyRequests("{\"details\": {\"causes\": [{\"reason\": \"DisruptionBudget\"}]}}"))
                 .isEqualTo(Answer.REFUSED);
         assertThat(tooManyRequests("{\"details\": {\"retryAfterSeconds\": 1}}")).isEqualTo(Answer.THROTTLED);

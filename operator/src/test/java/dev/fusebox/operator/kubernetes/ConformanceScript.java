@@ -28,7 +28,7 @@ abstract class ConformanceScript {
     abstract void protect(String name);
 
     @Test
-    void aWriteWithAnOldVersionIsAConflict() {
+    void apiServerRejectsAnUpdateWithAStaleResourceVersion() {
         String name = name();
         String first = version(requests().post(MAPS, map(name, "1", "")).body());
         assertThat(requests().put(MAPS + "/" + name, map(name, "2", first)).answer())
@@ -41,7 +41,7 @@ abstract class ConformanceScript {
     }
 
     @Test
-    void aPatchWithAnOldVersionIsAConflictAndOneThatChangesNothingKeepsTheVersion() {
+    void apiServerRejectsAStalePatchAndKeepsTheVersionOnANoOpPatch() {
         String name = name();
         String first = version(requests().post(MAPS, map(name, "1", "")).body());
         Object patch = Map.of("metadata", Map.of("resourceVersion", first), "data", Map.of("value", "2"));
@@ -60,7 +60,7 @@ abstract class ConformanceScript {
     }
 
     @Test
-    void aJsonPatchWhoseTestFailsChangesNothing() {
+    void apiServerRejectsAJsonPatchWhoseTestOperationFails() {
         String name = name();
         requests().post(MAPS, map(name, "1", ""));
         List<Map<String, String>> steps = List.of(
@@ -75,7 +75,7 @@ abstract class ConformanceScript {
     }
 
     @Test
-    void aDeletionOfAnotherUidOrVersionIsAConflict() {
+    void apiServerRejectsAPodDeletionWithAWrongUidOrVersion() {
         String name = name();
         JsonNode pod = requests().post(PODS, pod(name)).body();
         assertThat(api().delete("default", name, SOMEBODY, version(pod))).isEqualTo(Answer.CONFLICT);
@@ -88,7 +88,7 @@ abstract class ConformanceScript {
     }
 
     @Test
-    void anEvictionOfAnotherUidIsAConflictOneThatIsOnlyTriedRemovesNothing() {
+    void apiServerRejectsAnEvictionWithAWrongUidAndKeepsThePodOnADryRun() {
         String name = name();
         JsonNode pod = requests().post(PODS, pod(name)).body();
         assertThat(api().evict("default", name, SOMEBODY, version(pod))).isEqualTo(Answer.CONFLICT);
@@ -102,7 +102,7 @@ abstract class ConformanceScript {
 
     /** That is how the drain of a dead node shows. */
     @Test
-    void anEvictionMarksAPodThatIsAlreadyTerminating() {
+    void apiServerMarksAnAlreadyTerminatingPodAsEvicted() {
         String name = name();
         String path = PODS + "/" + name;
         String uid = uid(requests().post(PODS, pod(name)).body());
@@ -121,7 +121,7 @@ abstract class ConformanceScript {
     }
 
     @Test
-    void anEvictionThatABudgetForbidsIsRefused() {
+    void apiServerRefusesAnEvictionThatADisruptionBudgetForbids() {
         String name = name();
         requests().post(PODS, pod(name));
         requests()
@@ -137,14 +137,14 @@ abstract class ConformanceScript {
     }
 
     @Test
-    void aWatchFromAForgottenVersionHasExpired() {
+    void apiServerAnswers410ToAWatchFromAnExpiredVersion() {
         ApiRequests.Reply reply = requests().get(MAPS + "?watch=true&resourceVersion=1&timeoutSeconds=1");
         assertThat(List.of(reply.code(), reply.body().at("/object/code").asInt()))
                 .contains(410);
     }
 
     @Test
-    void whatOneManagerAppliedAnotherNeitherTakesNorLoses() {
+    void serverSideApplyNeitherOverwritesNorRemovesAnotherManagersFields() {
         String name = name();
         requests().post(MAPS, map(name, "1", ""));
         assertThat(apply(name, "fusebox-test-a", Map.of("a", "1"))).isEqualTo(Answer.DONE);
@@ -157,7 +157,7 @@ abstract class ConformanceScript {
     }
 
     @Test
-    void aStatusIsAppliedOnlyOverTheVersionThatWasRead() {
+    void apiServerRejectsAStatusApplyWithAStaleResourceVersion() {
         String name = name();
         String first = version(requests().post(GROUPS, group(name)).body());
         // Where an operator runs it writes its own status meanwhile, which is another version.

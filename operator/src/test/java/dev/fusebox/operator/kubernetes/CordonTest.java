@@ -73,7 +73,7 @@ class CordonTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aNodeIsChangedOnlyAsItWasSeen(boolean taints) {
+    void cordonOrTaintConflictsIfTheNodesUidOrVersionChanged(boolean taints) {
         String uid = node().found().orElseThrow().uid();
         String version = node().version();
         assertThat(close(taints, uid, "1")).isEqualTo(Answer.CONFLICT);
@@ -86,7 +86,7 @@ class CordonTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void whatIsOursIsTakenBackByAnyLaterLeaderAndNobodyElse(boolean taints) {
+    void onlyTheCurrentLeaderRemovesAnEarlierLeadersCordonOrTaint(boolean taints) {
         close(taints, node().found().orElseThrow().uid(), node().version());
         leader = "b";
         assertThat(undo("a")).isEqualTo(Result.blocked(Reason.NOT_LEADING));
@@ -96,7 +96,7 @@ class CordonTest {
     }
 
     @Test
-    void whatSomebodyElseTookOverStays() {
+    void nodeStaysCordonedIfItsMarkerChangedAfterTheReleaseWasPlanned() {
         close(false, node().found().orElseThrow().uid(), node().version());
         NodeFact planned = node().found().orElseThrow();
         server.patch(
@@ -108,7 +108,7 @@ class CordonTest {
     }
 
     @Test
-    void whoeverTakesANodeOverKeepsItsCordon() {
+    void handingANodeOverRemovesFuseboxsMarkerButKeepsTheCordon() {
         close(false, node().found().orElseThrow().uid(), node().version());
         assertThat(api("a").release("n1", node().found().orElseThrow().uid(), node().version(), true))
                 .isEqualTo(Answer.DONE);
@@ -130,7 +130,7 @@ class CordonTest {
     }
 
     @Test
-    void aRemediationEndsWhenItsNodeIsWellAndLeavesACordonAlone() {
+    void releasingANodeDeletesItsRemediationObjectButKeepsAForeignCordon() {
         assertThat(remediate("i-1")).isEqualTo(Answer.DONE);
         assertThat(api("a").remediation(TEMPLATE, "n1").found()).contains("i-1");
         assertThat(remediate("i-2")).as("there is one").isEqualTo(Answer.CONFLICT);
@@ -142,7 +142,7 @@ class CordonTest {
     }
 
     @Test
-    void aRemediationBySomebodyElseStays() {
+    void releasingANodeKeepsARemediationObjectThatFuseboxDidNotCreate() {
         server.post(FENCES, Map.of("metadata", Map.of("name", "n1")));
         assertThat(remediate("i-1")).isEqualTo(Answer.CONFLICT);
         assertThat(release()).isEqualTo(Answer.DONE);
@@ -150,7 +150,7 @@ class CordonTest {
     }
 
     @Test
-    void aHistoryThatAnOldDefinitionDropsIsNotSaved() {
+    void savingTheRepairHistoryFailsIfAnOldCrdPrunesTheField() {
         ApiRequests pruning = (method, path, type, body) -> new ApiRequests.Reply(200, ApiServerModel.parse("{}"));
         assertThat(StoredHistory.save(pruning, "shop/cart", new RepairHistory("0", List.of(), false), "1"))
                 .isEqualTo(Answer.ABSENT);

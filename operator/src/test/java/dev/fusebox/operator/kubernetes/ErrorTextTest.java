@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ErrorTextTest {
     @Test
-    void theApiServerSpeaksForItself() {
+    void errorTextOfAnApiFailureIsTheServersCodeAndMessage() {
         Status status = new StatusBuilder()
                 .withCode(409)
                 .withMessage("the object has been modified")
@@ -22,7 +22,7 @@ class ErrorTextTest {
     }
 
     @Test
-    void theInnermostCauseSpeaks() {
+    void errorTextOfANestedExceptionIsItsInnermostCause() {
         Throwable refused = new ConnectException("Connection refused");
         assertThat(ErrorText.line(
                         new KubernetesClientException("An error has occurred.", new IOException("x", refused))))
@@ -30,14 +30,14 @@ class ErrorTextTest {
     }
 
     @Test
-    void whoeverHasNoMessageIsNamedAndNeverNull() {
+    void errorTextOfAnExceptionWithoutAMessageNamesItsClass() {
         assertThat(ErrorText.line(new TimeoutException())).isEqualTo("TimeoutException");
         assertThat(ErrorText.line(new KubernetesClientException("get of n1 failed", new TimeoutException())))
                 .isEqualTo("TimeoutException: get of n1 failed");
     }
 
     @Test
-    void manyLinesAreOne() {
+    void errorTextKeepsOnlyTheFirstNonEmptyLineOfAMessage() {
         assertThat(ErrorText.line(new IOException("\nno\nthis is why"))).isEqualTo("IOException: no");
     }
 }

@@ -25,7 +25,7 @@ class EventBacklogTest {
     }
 
     @Test
-    void burnsAndNewEpochsPassAFullBacklog() throws InterruptedException {
+    void burnAndReformEventsAreAcceptedAndSentFirstWhenTheBacklogIsFull() throws InterruptedException {
         for (int i = 0; i < EventBacklog.CAPACITY; i++) {
             offer(i, "MemberSuspected");
         }
@@ -39,7 +39,7 @@ class EventBacklogTest {
     }
 
     @Test
-    void theSuspectsOfALargeGroupDoNotUseUpItsLimit() {
+    void manySuspicionEventsOfAGroupDoNotBlockItsBurnEvent() {
         for (int member = 0; member < 333; member++) {
             offer(0, "MemberSuspected");
         }
@@ -47,7 +47,7 @@ class EventBacklogTest {
     }
 
     @Test
-    void aPausedNamespaceLeavesRoomForOthers() throws InterruptedException {
+    void eventsOfAFailingNamespaceLeaveRoomInTheBacklogForOthers() throws InterruptedException {
         offer(0, "FuseBurnt");
         backlog.putBack(backlog.take(1), "shop");
         for (int group = 1; group < EventBacklog.CAPACITY; group++) {
@@ -58,7 +58,7 @@ class EventBacklogTest {
     }
 
     @Test
-    void pausedNamespacesAreRetriedInTurn() throws InterruptedException {
+    void eventsOfFailingNamespacesAreRetriedInTurn() throws InterruptedException {
         offer("shop", 0, "FuseBurnt");
         offer("bank", 1, "MemberSuspected");
         for (int attempt = 0; attempt < 6; attempt++) {
@@ -69,7 +69,7 @@ class EventBacklogTest {
     }
 
     @Test
-    void aFailedEventAboutANodeDoesNotHoldUpItsGroup() throws InterruptedException {
+    void failedNodeEventDoesNotDelayTheOtherEventsOfItsGroup() throws InterruptedException {
         offer(0, "NodeCordoned");
         offer(0, "GroupReformed");
         backlog.putBack(backlog.take(1), "default");

@@ -28,7 +28,7 @@ class EventDocumentsTest {
     }
 
     @Test
-    void anEventOfAGroupStandsBesideIt() {
+    void groupEventIsCreatedInTheGroupsNamespaceAndRefersToTheGroup() {
         assertThat(of(BURNT, NOW)).singleElement().satisfies(event -> {
             assertThat(event.getMetadata().getNamespace()).isEqualTo("shop");
             assertThat(event.getRegarding().getKind()).isEqualTo("FailureGroup");
@@ -40,21 +40,21 @@ class EventDocumentsTest {
 
     /** {@code kubectl describe node} finds events by the node's name and UID, and the API server keeps them in no other namespace. */
     @Test
-    void anEventAboutANodeStandsAtTheNodeToo() {
+    void eventAboutANodeIsAlsoRecordedOnTheNodeInTheDefaultNamespace() {
         Event atNode = touching("Node", "n1");
         assertThat(atNode.getMetadata().getNamespace()).isEqualTo("default");
         assertThat(atNode.getRegarding().getNamespace()).isNull();
     }
 
     @Test
-    void anEventAboutAPodStandsAtThePodToo() {
+    void eventAboutAPodIsAlsoRecordedOnThePod() {
         Event atPod = touching("Pod", "cart-1");
         assertThat(atPod.getMetadata().getNamespace()).isEqualTo("shop");
         assertThat(atPod.getRegarding().getNamespace()).isEqualTo("shop");
     }
 
     @Test
-    void whatIsToldAgainHasTheSameNameAndNothingElseHas() {
+    void repeatedEventKeepsItsObjectNameAndADifferentEventGetsAnother() {
         String name = of(BURNT, NOW).get(0).getMetadata().getName();
         assertThat(of(BURNT, NOW.plusSeconds(60)).get(0).getMetadata().getName())
                 .isEqualTo(name);
@@ -67,13 +67,13 @@ class EventDocumentsTest {
 
     /** The API server refuses a time with fewer digits. */
     @Test
-    void aTimeHasSixDigitsWhateverTheyAre() {
+    void eventTimeAlwaysHasSixFractionalDigits() {
         assertThat(EventDocuments.time(NOW).getTime()).isEqualTo("2026-01-01T00:00:00.123456Z");
         assertThat(EventDocuments.time(Instant.EPOCH).getTime()).isEqualTo("1970-01-01T00:00:00.000000Z");
     }
 
     @Test
-    void aLongNoteIsCutToWhatTheApiServerTakes() {
+    void longEventNoteIsTruncatedToAThousandBytes() {
         assertThat(of(new GroupEvent(false, "R", "x".repeat(5_000)), NOW).get(0).getNote())
                 .hasSize(1_000);
         assertThat(of(new GroupEvent(false, "R", "木".repeat(900)), NOW).get(0).getNote())

@@ -85,7 +85,7 @@ class EventQueueTest {
     }
 
     @Test
-    void whatIsToldAgainIsCounted() {
+    void repeatedEventRaisesTheSeriesCountOfTheExistingEvent() {
         for (int second = 0; second < 3; second++) {
             clock.now = START.plusSeconds(second);
             tell("cart-1 is suspected");
@@ -104,7 +104,7 @@ class EventQueueTest {
 
     /** The same request twice: the answer to the first was lost. */
     @Test
-    void whatIsSentAgainIsNotCounted() {
+    void eventResentWithTheSameTimestampDoesNotRaiseItsCount() {
         tell("cart-1 is suspected");
         tell("cart-1 is suspected");
         tell("cart-2 is suspected");
@@ -113,7 +113,7 @@ class EventQueueTest {
     }
 
     @Test
-    void oneGroupHasNoMoreThanSoManyInAWhile() {
+    void eventsAreRateLimitedPerGroupAndTimeWindow() {
         for (int member = 0; member < EventBacklog.MAX_PER_GROUP + 5; member++) {
             tell("cart-" + member + " is suspected");
         }

@@ -73,7 +73,7 @@ class EventRetryTest {
     }
 
     @Test
-    void aFailingNamespaceHoldsUpNoOtherAndCatchesUpInOrder() throws InterruptedException {
+    void eventsOfAFailingNamespaceBlockNoOthersAndAreLaterWrittenInOrder() throws InterruptedException {
         fails = note -> note.startsWith("shop");
         offer("shop", 1);
         offer("shop", 2);
@@ -86,7 +86,7 @@ class EventRetryTest {
     }
 
     @Test
-    void anEventThatStillFailsAfterAnHourIsGivenUp() throws InterruptedException {
+    void eventThatStillFailsAfterAnHourIsDropped() throws InterruptedException {
         fails = "shop 1"::equals;
         offer("shop", 1);
         offer("shop", 2);

@@ -56,7 +56,7 @@ class ForeignPodsTest {
     }
 
     @Test
-    void twentyThousandFit() {
+    void operatorCachesTwentyThousandUnrelatedPodsInUnder100Mib() {
         pod(0);
         long before = usedMegabytes();
         for (int i = 0; i < PODS; i++) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupStoreTest {
     @Test
-    void managedFieldsAreNotKept() {
+    void groupCacheStripsManagedFields() {
         FailureGroup group = new FailureGroup();
         group.getMetadata().getManagedFields().add(new ManagedFieldsEntry());
         GroupStore store = new GroupStore();

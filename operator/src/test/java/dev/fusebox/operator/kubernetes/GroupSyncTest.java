@@ -31,7 +31,7 @@ class GroupSyncTest {
 
     /** A field that server-side apply sees, be it null, changes hands; and one that its owner no longer sends is removed. */
     @Test
-    void whatAnotherManagerAppliesIsNotInTheDocument() {
+    void statusApplyOmitsTheFieldsThatAnotherManagerOwns() {
         FailureGroupStatus status = new FailureGroupStatus();
         status.epoch = 3L;
         status.leaderEpoch = 4L;
@@ -41,7 +41,7 @@ class GroupSyncTest {
     }
 
     @Test
-    void whatIsUnknownIsAbsentAndNotNull() {
+    void statusApplyOmitsUnsetFieldsInsteadOfSendingNull() {
         FailureGroupStatus status = new FailureGroupStatus();
         SuspectStatus suspect = new SuspectStatus();
         suspect.podUID = "u";
@@ -53,7 +53,7 @@ class GroupSyncTest {
     }
 
     @Test
-    void itIsAboutTheVersionThatWasSeenAndConflictsWithALaterOne() {
+    void statusApplyCarriesTheResourceVersionThatWasRead() {
         assertThat(GroupSync.document(group(), new FailureGroupStatus())
                         .getMetadata()
                         .getResourceVersion())
@@ -61,7 +61,7 @@ class GroupSyncTest {
     }
 
     @Test
-    void aCachedCopyIsUsedUnlessItMayLackAWrite() {
+    void cachedGroupIsReadAgainOnlyIfItMayLackAWrite() {
         Moment now = new Moment(0, Instant.EPOCH, true, 0);
         Hub hub = new Hub(Set.of(), now, effect -> {});
         GroupSync sync = new GroupSync(hub, input -> hub.receive(input, now));

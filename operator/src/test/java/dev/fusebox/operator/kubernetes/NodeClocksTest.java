@@ -21,7 +21,7 @@ class NodeClocksTest {
     }
 
     @Test
-    void aWrongClockIsNamedWithBothTimesUntilItIsSet() {
+    void nodeWithAWrongClockIsDiagnosedWithBothTimesUntilItIsCorrected() {
         assertThat(lease(0, 600)).isEmpty();
         String diagnosis = lease(10, 610).orElseThrow();
         assertThat(diagnosis).contains("n1", "12:00:10", "12:10:10");
@@ -30,13 +30,13 @@ class NodeClocksTest {
     }
 
     @Test
-    void aDeadNodeOrALateWatchIsNoWrongClock() {
+    void staleOrLateNodeLeaseIsNotDiagnosedAsAWrongClock() {
         assertThat(List.of(lease(0, 600), lease(0, 601), lease(10, 601), lease(20, 601)))
                 .allMatch(Optional::isEmpty);
     }
 
     @Test
-    void aWrongClockTakesThePlaceOfThePort() {
+    void missingMemberMessageBlamesAWrongNodeClockInsteadOfThePort() {
         PodFact pod = new TestingPod("a").fact().listening("10.0.0.1", 7946, true);
         List<MissingMember> missing = List.of(new MissingMember("a", true));
         ClusterFacts facts = new ClusterFacts();

@@ -23,7 +23,7 @@ class NodeReaderTest {
     }
 
     @Test
-    void aNodeThatIsWellIsReadyAndNothingElse() {
+    void healthyNodeIsReadAsReadyWithItsZoneAndNoOtherFlag() {
         assertThat(node(", labels: {topology.kubernetes.io/zone: z1}", "", "{type: Ready, status: 'True'}"))
                 .isEqualTo(new NodeFact(
                         "n1",
@@ -40,14 +40,14 @@ class NodeReaderTest {
     }
 
     @Test
-    void aNodeThatSaysNothingIsUnknown() {
+    void nodeWithAMissingOrUnknownReadyConditionIsReadAsUnknown() {
         assertThat(node("", "", "").ready()).isEqualTo(ConditionStatus.UNKNOWN);
         assertThat(node("", "", "{type: Ready, status: Unknown}").ready()).isEqualTo(ConditionStatus.UNKNOWN);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"})
-    void aControlPlaneHasItsRole(String label) {
+    void nodeWithAControlPlaneOrMasterLabelIsReadAsControlPlane(String label) {
         assertThat(node(", labels: {" + label + ": ''}", "", "").controlPlane()).isTrue();
     }
 
@@ -61,14 +61,14 @@ class NodeReaderTest {
                 "karpenter.sh/disrupted",
                 "ToBeDeletedByClusterAutoscaler"
             })
-    void aTaintSaysThatSomebodyWorksOnIt(String key) {
+    void nodeWithADrainOrRemediationTaintIsUnderMaintenance(String key) {
         assertThat(node("", "taints: [{key: " + key + ", effect: NoSchedule}]", "")
                         .maintenance())
                 .isTrue();
     }
 
     @Test
-    void aCordonIsNoMaintenanceButTold() {
+    void cordonedNodeIsUnschedulableButNotUnderMaintenance() {
         NodeFact node = node(
                 "", "unschedulable: true, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]", "");
         assertThat(node.unschedulable()).isTrue();
@@ -76,7 +76,7 @@ class NodeReaderTest {
     }
 
     @Test
-    void soDoesAConditionWhileItIsTrue() {
+    void nodeIsUnderMaintenanceWhileVmEventScheduledIsTrue() {
         assertThat(node("", "", "{type: VMEventScheduled, status: 'True'}").maintenance())
                 .isTrue();
         assertThat(node("", "", "{type: VMEventScheduled, status: 'False'}").maintenance())
@@ -84,20 +84,20 @@ class NodeReaderTest {
     }
 
     @Test
-    void soDoesAReboot() {
+    void nodeThatKuredIsRebootingIsUnderMaintenance() {
         assertThat(node(", annotations: {weave.works/kured-reboot-in-progress: '2026-01-01T00:00:00Z'}", "", "")
                         .maintenance())
                 .isTrue();
     }
 
     @Test
-    void soDoesItsDeletion() {
+    void nodeThatIsBeingDeletedIsUnderMaintenance() {
         assertThat(node(", deletionTimestamp: '2026-01-01T00:00:00Z'", "", "").maintenance())
                 .isTrue();
     }
 
     @Test
-    void itMayOptOutAndCarryOurMarker() {
+    void nodeReaderReadsTheOptOutLabelAndTheCordonMarker() {
         NodeFact node = node(
                 ", labels: {fusebox.dev/exclude-from-remediation: 'true'}, annotations: {fusebox.dev/cordoned-by: a-7}",
                 "",

@@ -26,12 +26,12 @@ class NodeRepairLockTest {
     }
 
     @Test
-    void whereNobodyKeepsLeasesNoneIsNeeded() {
+    void nodeLockIsNotUsedWhenTheSharedLeaseNamespaceDoesNotExist() {
         assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeRepairLock.State.NOT_USED);
     }
 
     @Test
-    void oneAtATimeUntilItIsGivenBackOrNotRenewedForTwiceItsDuration() {
+    void nodeLockHasOneHolderUntilReleasedOrUnrenewedForTwiceItsDuration() {
         others();
         assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeRepairLock.State.HELD);
         assertThat(of("a", NOW).acquire("n1")).isEqualTo(NodeRepairLock.State.HELD);
@@ -53,7 +53,7 @@ class NodeRepairLockTest {
         "0,0,UNKNOWN",
         "403,404,NOT_USED"
     })
-    void whatMayNotBeReadIsUnknown(int lease, int namespace, NodeRepairLock.State hold) {
+    void nodeLockIsUnknownWhenItsLeaseOrNamespaceCannotBeRead(int lease, int namespace, NodeRepairLock.State hold) {
         Map<String, Integer> codes = Map.of(NAMESPACE, namespace);
         ApiRequests requests =
                 (method, path, type, body) -> new Reply(codes.getOrDefault(path, lease), MissingNode.getInstance());
@@ -61,7 +61,7 @@ class NodeRepairLockTest {
     }
 
     @Test
-    void aLeaseThatMayNotBeWrittenIsNotHeld() {
+    void nodeLockIsUnknownWhenItsLeaseCannotBeWritten() {
         others();
         ApiRequests requests = (method, path, type, body) -> method.equals("GET")
                 ? server.send(method, path, type, body)

@@ -45,7 +45,7 @@ class PodReaderTest {
     }
 
     @Test
-    void whereItIsAndWhetherItRuns() {
+    void podReaderReadsNodeAddressAgentAndRunningState() {
         PodFact pod = of("");
         assertThat(pod.node()).isEqualTo("n1");
         assertThat(pod.address()).isEqualTo("198.19.1.2");
@@ -55,7 +55,7 @@ class PodReaderTest {
     }
 
     @Test
-    void anEvictionIsToldFromOtherEnds() {
+    void podCountsAsEvictedByTheEvictionApiButNotByTheTaintManager() {
         String by = "{type: DisruptionTarget, status: 'True', reason: %s}";
         assertThat(pod("", "", "", by.formatted("EvictionByEvictionAPI")).evicted())
                 .isTrue();
@@ -64,7 +64,7 @@ class PodReaderTest {
     }
 
     @Test
-    void itsAgentListensWhereItsContainerSays() {
+    void podsPeerPortComesFromTheAgentContainersNamedPort() {
         assertThat(of("").peerAddress()).isEqualTo("198.19.1.2:7946");
         Pod elsewhere = Serialization.unmarshal("""
                 apiVersion: v1
@@ -87,7 +87,7 @@ class PodReaderTest {
             a token that it does not see     | --operator=o:7443             | other | fusebox.dev | false
             a token for something else       | --operator=o:7443             | mine  | vault       | false
             """)
-    void anAgentWithATokenCanHaveACertificate(
+    void podUsesTlsOnlyIfItsAgentMountsAFuseboxTokenAndIsNotInsecure(
             String what, String arguments, String mounted, String audience, boolean can) {
         Pod pod = Serialization.unmarshal("""
                 apiVersion: v1
@@ -109,7 +109,7 @@ class PodReaderTest {
     }
 
     @Test
-    void aPodThatTheKubeletHasNotSeenYetIsNothingYet() {
+    void podWithoutAStatusHasNoAddressAndIsNotRunning() {
         Pod bare = Serialization.unmarshal("""
                 apiVersion: v1
                 kind: Pod
@@ -124,7 +124,7 @@ class PodReaderTest {
     }
 
     @Test
-    void readyIsTheConditionAndUnknownWithoutIt() {
+    void podReadinessFollowsTheReadyConditionAndIsUnknownWithoutIt() {
         assertThat(pod("", "", "", "{type: Ready, status: 'True'}").ready()).isEqualTo(ConditionStatus.TRUE);
         assertThat(pod("", "", "", "{type: Ready, status: 'False'}").ready()).isEqualTo(ConditionStatus.FALSE);
         assertThat(pod("", "", "", "{type: Initialized, status: 'True'}").ready())
@@ -132,7 +132,7 @@ class PodReaderTest {
     }
 
     @Test
-    void aContainerThatEndedIsTerminatedAlsoWhileItWaitsForItsBackOff() {
+    void exitedContainerCountsAsTerminatedAlsoDuringItsBackOff() {
         assertThat(containers("{name: app, restartCount: 0, state: {terminated: {exitCode: 3}}}", ""))
                 .isEqualTo(new PodFact.Containers(true, true, 0, "", false));
         assertThat(containers(
@@ -153,7 +153,7 @@ class PodReaderTest {
             restartPolicy: Never     | 'restartPolicyRules: [{action: Restart, exitCodes: {operator: In, values: [42]}}]' | 1 | false
             restartPolicy: Never     | 'restartPolicyRules: [{action: Restart, exitCodes: {operator: NotIn, values: [1]}}]' | 42 | true
             """)
-    void whetherItsKubeletStartsItAgainIsInThePodsOwnSpec(
+    void restartPolicyAndRulesDecideWhetherAnExitedContainerComesBack(
             String ofPod, String ofContainer, int exitCode, boolean comesBack) {
         Pod pod = Serialization.unmarshal("""
                 apiVersion: v1
@@ -169,7 +169,7 @@ class PodReaderTest {
 
     @ParameterizedTest
     @CsvSource({"Always, false", "OnFailure, true", "Never, true"})
-    void itsWorkMayBeDoneWhereExitCode0StartsNothingAgain(String restartPolicy, boolean mayFinish) {
+    void podMayFinishOnlyIfItsRestartPolicyIsNotAlways(String restartPolicy, boolean mayFinish) {
         Pod pod = Serialization.unmarshal("""
                 apiVersion: v1
                 kind: Pod
@@ -183,7 +183,7 @@ class PodReaderTest {
     }
 
     @Test
-    void aContainerThatRunsAgainHasOnlyItsCount() {
+    void restartedContainerThatRunsAgainIsNotTerminatedButKeepsItsRestartCount() {
         assertThat(containers(
                         "{name: app, restartCount: 1, %s, lastState: {terminated: {exitCode: 3}}}".formatted(RUNNING),
                         ""))
@@ -191,7 +191,7 @@ class PodReaderTest {
     }
 
     @Test
-    void aHelperThatRestartsIsNoNewsOfTheApplication() {
+    void sidecarRestartsDoNotCountAsApplicationRestarts() {
         String helper = "{name: side, restartCount: 7, state: {terminated: {exitCode: 1}}}";
         String proxy = "{name: proxy, restartCount: 2, %s}".formatted(RUNNING);
         String application = "{name: app, restartCount: 1, %s}".formatted(RUNNING);
@@ -208,7 +208,7 @@ class PodReaderTest {
     }
 
     @Test
-    void ofTheAgentCountsOnlyThatItComesBack() {
+    void exitedAgentContainerCountsAsComingBackButNotAsAnApplicationRestart() {
         assertThat(containers(
                         "{name: app, restartCount: 1, %s}".formatted(RUNNING),
                         "{name: fusebox-agent, restartCount: 7, state: {terminated: {exitCode: 88}}}"))
@@ -223,7 +223,7 @@ class PodReaderTest {
             phase: Failed                    | 'exitCode: 3'                      | 'app Error, exit code 3'
             'phase: Failed, reason: Evicted' | 'exitCode: 137'                    | 'Evicted'
             """)
-    void aWorkerHasFinishedWhenItsWorkHasAndHowItEndedIsTold(String status, String end, String failure) {
+    void podIsFinishedOnceItsApplicationExitsAndAFailedExitIsDescribed(String status, String end, String failure) {
         PodFact pod =
                 PodReader.fact(Serialization.unmarshal("""
                 apiVersion: v1
@@ -243,7 +243,7 @@ class PodReaderTest {
     }
 
     @Test
-    void theOwnerIsTheControllerAndNobodyElse() {
+    void podsOwnerIsTakenOnlyFromItsControllerReference() {
         assertThat(of("").owner()).isEqualTo(Owner.NONE);
         assertThat(of(", ownerReferences: [{apiVersion: v1, kind: Node, name: x, uid: o}]")
                         .owner())
@@ -255,7 +255,7 @@ class PodReaderTest {
     }
 
     @Test
-    void theReplicaSetOfADeploymentIsTheDeploymentByItsName() {
+    void podsOwnerIsTheDeploymentIfItsReplicaSetNameEndsInTheTemplateHash() {
         String reference =
                 "ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: %s, uid: o, controller: true}]";
         assertThat(of(", labels: {pod-template-hash: 5f7}, " + reference.formatted("web-5f7"))
@@ -270,7 +270,7 @@ class PodReaderTest {
     }
 
     @Test
-    void whatRestartsItsOwnGroupIsKnownByTheLabelsOfItsPods() {
+    void leaderWorkerSetAndJobSetOwnersAreRecognizedByPodLabels() {
         String set = "ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: s, uid: o, controller: true}]";
         assertThat(of(", labels: {leaderworkerset.sigs.k8s.io/name: llm}, " + set)
                         .owner())
@@ -281,7 +281,7 @@ class PodReaderTest {
     }
 
     @Test
-    void optingOutWorksByLabelAndByAnnotationAndOnlyWithTrue() {
+    void podOptsOutOfRepairsByALabelOrAnnotationSetToTrue() {
         assertThat(of("").excluded()).isFalse();
         assertThat(of(", labels: {fusebox.dev/exclude-from-remediation: 'true'}")
                         .excluded())

@@ -23,7 +23,7 @@ class PodSetUpTest {
     }
 
     @Test
-    void aRestartInPlaceDoesNotEndAPodWithRestartPolicyNever() {
+    void restartInPlaceDoesNotEndAPodWithRestartPolicyNever() {
         String spec = "restartPolicy: Never, " + APP + RESTARTING_AGENT;
         String killed = "phase: Running, containerStatuses: [{name: app, state: {waiting: {}},"
                 + " lastState: {terminated: {exitCode: 137, reason: REASON}}}]";
@@ -37,7 +37,7 @@ class PodSetUpTest {
     }
 
     @Test
-    void aGracefulNodeShutdownIsPlannedAndAnEvictionUnderPressureIsNot() {
+    void gracefulNodeShutdownIsAPlannedPodEndButPressureEvictionIsNot() {
         String failed = "phase: Failed, conditions: [{type: DisruptionTarget, status: 'True',"
                 + " reason: TerminationByKubelet}], reason: ";
         assertThat(pod("", APP + AGENT, failed + "Terminated").ending()).isTrue();
@@ -45,7 +45,7 @@ class PodSetUpTest {
     }
 
     @Test
-    void aPodWithoutAgentHasAReason() {
+    void podWithoutAnAgentGetsADiagnosisOfWhyItWasNotInjected() {
         assertThat(pod("", APP, "").diagnosis(Kind.NO_AGENT).orElseThrow()).contains("fusebox.dev/inject=true");
         assertThat(pod(", labels: {fusebox.dev/inject: 'false'}", APP, "").diagnosis(Kind.NO_AGENT))
                 .hasValue(
@@ -56,7 +56,7 @@ class PodSetUpTest {
     }
 
     @Test
-    void fuseboxRunNeedsTheAgent() {
+    void podThatUsesFuseboxRunWithoutAnAgentGetsADiagnosis() {
         String run = "containers: [{name: app, command: [/var/run/fusebox/bin/fusebox-run, train]}]";
         assertThat(pod("", run, "").diagnosis(Kind.NEEDS_AGENT)).isPresent();
         assertThat(pod("", APP, "").diagnosis(Kind.NEEDS_AGENT)).isEmpty();
@@ -64,14 +64,14 @@ class PodSetUpTest {
     }
 
     @Test
-    void anAgentImageThatCannotBePulledIsNamed() {
+    void podWhoseAgentImageCannotBePulledGetsAHintAboutPullSecrets() {
         String status = "initContainerStatuses: [{name: fusebox-agent, state: {waiting: {reason: ImagePullBackOff}}}]";
         assertThat(pod("", APP + AGENT, status).diagnosis(Kind.NO_AGENT).orElseThrow())
                 .contains("imagePullSecrets");
     }
 
     @Test
-    void theRestartRuleIsNamedOnlyWhileItsPodIsUnschedulable() {
+    void podWithTheRestartRuleGetsADiagnosisOnlyWhileUnschedulable() {
         String pending = "conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable}]";
         assertThat(pod("", APP + RESTARTING_AGENT, pending).diagnosis(Kind.UNSCHEDULABLE))
                 .isPresent();
@@ -80,7 +80,7 @@ class PodSetUpTest {
     }
 
     @Test
-    void aJobCountsRestartsOnlyUnderOnFailure() {
+    void jobPodIsWarnedThatRestartsCountOnlyUnderRestartPolicyOnFailure() {
         String job = ", ownerReferences: [{apiVersion: batch/v1, kind: Job, name: j, uid: j}]";
         String spec = APP + RESTARTING_AGENT + ", restartPolicy: ";
         assertThat(pod(job, spec + "OnFailure", "").diagnosis(Kind.COUNTED_RESTARTS))
@@ -89,7 +89,7 @@ class PodSetUpTest {
     }
 
     @Test
-    void aSnippetThatLowersTheQosClassIsNamed() {
+    void podGetsADiagnosisWhenItsAgentLowersTheQosClass() {
         String sized = "containers: [{name: app, resources: {limits: {cpu: '8', memory: 1Gi},"
                 + " requests: {cpu: '8', memory: 1Gi}}}]";
         assertThat(pod("", sized + AGENT, "qosClass: Burstable").diagnosis(Kind.LOWER_QOS_CLASS))

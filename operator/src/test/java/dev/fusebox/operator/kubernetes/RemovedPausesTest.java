@@ -15,7 +15,7 @@ class RemovedPausesTest {
     }
 
     @Test
-    void aPauseThatAnApplyRemovesCausesAWarning() {
+    void repairPauseRemovedByAnApplyEmitsAWarning() {
         assertThat(RemovedPauses.between(group("incident", ""), group("", ""))).hasValueSatisfying(event -> {
             assertThat(event.warning()).isTrue();
             assertThat(event.message()).endsWith("incident");
@@ -23,7 +23,7 @@ class RemovedPausesTest {
     }
 
     @Test
-    void aResumeOrARemainingPauseCausesNone() {
+    void explicitResumeOrARemainingRepairPauseEmitsNoWarning() {
         assertThat(RemovedPauses.between(group("a", ""), group("", "fusebox.dev/unpaused: now")))
                 .isEmpty();
         assertThat(RemovedPauses.between(group("a", ""), group("", "fusebox.dev/resume: now")))

@@ -77,7 +77,7 @@ class ResilientEventSourceTest {
     }
 
     @Test
-    void whatIsThereChangesAndGoesIsToldWhole() throws Exception {
+    void watchDeliversListedAddedChangedAndDeletedObjects() throws Exception {
         node("n1", "z1");
         watch.start();
         assertThat(next()).isEqualTo("there n1 z1");
@@ -93,7 +93,7 @@ class ResilientEventSourceTest {
     }
 
     @Test
-    void whatIsReplacedUnderItsNameWhileNobodyWatchesGoesAndComes() throws Exception {
+    void watchReportsAnObjectReplacedUnderItsNameAsDeletedAndAdded() throws Exception {
         node("n1", "z1");
         watch.start();
         assertThat(next()).isEqualTo("there n1 z1");
@@ -103,7 +103,7 @@ class ResilientEventSourceTest {
     }
 
     @Test
-    void manyAreListedInPages() throws Exception {
+    void kubernetesWatchFetchesALargeInitialListInPages() throws Exception {
         Set<String> missing = new HashSet<>();
         for (int i = 0; i < 2 * ResilientEventSource.PAGE + 1; i++) {
             node("n" + i, "z");
@@ -117,7 +117,7 @@ class ResilientEventSourceTest {
     }
 
     @Test
-    void aMissingRightIsNamedOnceAndWhenItIsGivenTheWatchGoesOn() throws Exception {
+    void forbiddenListIsReportedAsAMissingPermissionAndResumesOnceGranted() throws Exception {
         node("n1", "z1");
         api.forbidden.add("list " + NODES);
         watch.start();
@@ -137,7 +137,7 @@ class ResilientEventSourceTest {
     }
 
     @Test
-    void alsoIfOnlyTheWatchIsForbidden() throws Exception {
+    void forbiddenWatchVerbIsReportedAsAMissingPermission() throws Exception {
         api.forbidden.add("watch " + NODES);
         watch.start();
         assertThat(next()).isEqualTo("rights changed");

@@ -20,7 +20,7 @@ class ResponseDeadlineTest {
 
     /** The client gives up on headers that do not come; on a body that does not come it never does. */
     @Test
-    void anAnswerWithoutItsBodyIsNotWaitedForForEver() throws Exception {
+    void apiResponseWhoseBodyNeverArrivesTimesOut() throws Exception {
         try (HalfAnswers server = new HalfAnswers();
                 KubernetesClient client = client(server.port())) {
             assertThatThrownBy(() -> client.nodes().withName("n1").get())

@@ -36,20 +36,20 @@ class SpecReaderTest {
 
     @ParameterizedTest
     @EnumSource
-    void aDetectorHasTheSameNameInTheSpecAndOnTheWire(DetectionSpec.Detector detector) {
+    void specDetectorMapsToTheWireValueOfTheSameName(DetectionSpec.Detector detector) {
         assertThat(read(spec -> spec.detection.detector = detector).detection().getDetector())
                 .isEqualTo(Detection.Detector.valueOf(onTheWire(detector)));
     }
 
     @ParameterizedTest
     @EnumSource
-    void aFateHasTheSameNameInTheSpecAndOnTheWire(GroupFate fate) {
+    void specFateMapsToTheWireValueOfTheSameName(GroupFate fate) {
         assertThat(read(spec -> spec.fate = fate).fate()).isEqualTo(Fate.valueOf(onTheWire(fate)));
     }
 
     @ParameterizedTest
     @EnumSource
-    void aModeIsWhatItSays(RemediationSpec.Mode mode) {
+    void specRemediationModeMapsToThePolicyModeOfTheSameName(RemediationSpec.Mode mode) {
         assertThat(read(spec -> spec.remediation.mode = mode)
                         .remediation()
                         .mode()
@@ -59,7 +59,7 @@ class SpecReaderTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPodActionIsWhatItSays(RemediationSpec.PodAction action) {
+    void specPodActionMapsToThePolicyActionOfTheSameName(RemediationSpec.PodAction action) {
         assertThat(read(spec -> spec.remediation.podAction = action)
                         .remediation()
                         .podAction()
@@ -69,7 +69,7 @@ class SpecReaderTest {
 
     @ParameterizedTest
     @CsvSource({"None,NONE", "Cordon,CORDON", "Taint,TAINT"})
-    void aNodeActionIsWhatItSays(RemediationSpec.NodeAction action, RemediationPolicy.NodeAction read) {
+    void specNodeActionMapsToThePolicyActionOfTheSameName(RemediationSpec.NodeAction action, RemediationPolicy.NodeAction read) {
         assertThat(read(spec -> spec.remediation.nodeAction = action)
                         .remediation()
                         .nodeAction())
@@ -77,7 +77,7 @@ class SpecReaderTest {
     }
 
     @Test
-    void aTemplateIsNamedWithItsVersionAndKind() {
+    void remediationTemplateIsReadAsApiVersionKindAndName() {
         RemediationPolicy policy = read(spec -> {
                     spec.remediation.nodeAction = RemediationSpec.NodeAction.RemediationTemplate;
                     spec.remediation.remediationTemplate = new TemplateReference();
@@ -91,7 +91,7 @@ class SpecReaderTest {
     }
 
     @Test
-    void whatIsLeftOutIsItsDefaultHereAndInTheDefinition() {
+    void omittedSpecFieldsAreReadAsTheirDefaults() {
         GroupSpec read = read(spec -> {});
         assertThat(read.remediation()).isEqualTo(RemediationPolicy.DEFAULT);
         assertThat(read.fate()).isEqualTo(Fate.NOTIFY);
@@ -101,7 +101,7 @@ class SpecReaderTest {
     }
 
     @Test
-    void aDefinitionThatIsOlderThanTheOperatorLeavesOutWhatItDoesNotKnow() {
+    void specFieldsMissingFromAnOlderCrdAreReadAsTheirDefaults() {
         GroupSpec read = read(spec -> {
             spec.remediation = new RemediationSpec();
             spec.remediation.podAction = null;
@@ -116,7 +116,7 @@ class SpecReaderTest {
     }
 
     @Test
-    void aPauseAndAnExplicitSettingAreKept() {
+    void pauseRequestsAndExplicitRemediationSettingsAreReadFromTheSpec() {
         RemediationPolicy policy = read(spec -> {
                     spec.remediation.pauseRequests = List.of("upgrade");
                     spec.remediation.restartDelayMilliseconds = 1;
@@ -141,7 +141,7 @@ class SpecReaderTest {
     }
 
     @Test
-    void maxUnhealthyIsANumberOrAPercentage() {
+    void maxUnhealthyIsReadAsANumberOrAPercentage() {
         assertThat(maxUnhealthy(new IntOrString(3))).isEqualTo(new CountOrPercent(3, false));
         assertThat(maxUnhealthy(new IntOrString("40%"))).isEqualTo(new CountOrPercent(40, true));
         assertThat(maxUnhealthy(new IntOrString("100%"))).isEqualTo(new CountOrPercent(100, true));
@@ -149,7 +149,7 @@ class SpecReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0%", "101%", "25", "a lot", "-1%", "2.5%", ""})
-    void anyOtherMaxUnhealthyIsRefused(String text) {
+    void malformedOrOutOfRangeMaxUnhealthyIsRefused(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> maxUnhealthy(new IntOrString(text)))
                 .withMessageContaining("maxUnhealthy must be");
@@ -164,7 +164,7 @@ class SpecReaderTest {
     }
 
     @Test
-    void theResumeTokenIsWhateverTheAnnotationSays() {
+    void resumeTokenIsTheAnnotationValueCutTo256Characters() {
         FailureGroup group = group(spec -> {});
         group.getMetadata().setAnnotations(Map.of("fusebox.dev/resume", "2026-11-25 by ops", "other", "x"));
         assertThat(SpecReader.spec(group).resume()).isEqualTo("2026-11-25 by ops");
@@ -173,13 +173,13 @@ class SpecReaderTest {
     }
 
     @Test
-    void manualReformWaitsForAPerson() {
+    void reformManualInTheSpecTurnsAutomaticReformOff() {
         assertThat(read(spec -> spec.reform = FailureGroupSpec.Reform.Manual).reformsAutomatically())
                 .isFalse();
     }
 
     @Test
-    void eachKindOfCheckIsHandedToTheAgents() {
+    void httpTcpAndGrpcChecksInTheSpecAreConvertedForTheAgents() {
         assertThat(check(a -> a.httpGet = http("/healthz", 8080)))
                 .isEqualTo(ApplicationCheck.newBuilder()
                         .setHttpGet(ApplicationCheck.HttpGet.newBuilder()
@@ -194,7 +194,7 @@ class SpecReaderTest {
     }
 
     @Test
-    void progressNeedsNoTimeout() {
+    void progressCheckUsesItsPeriodAsItsTimeout() {
         ApplicationCheck check = check(a -> {
             a.progress = new ApplicationSpec.Progress();
             a.periodMilliseconds = 200;
@@ -204,7 +204,7 @@ class SpecReaderTest {
     }
 
     @Test
-    void anApplicationIsCheckedInExactlyOneWay() {
+    void applicationCheckIsRefusedWithoutExactlyOneKindOrWithATimeoutOverItsPeriod() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(a -> {}))
                 .withMessageContaining("exactly one of httpGet, tcpSocket, grpc and progress");

@@ -35,18 +35,18 @@ class StatusReaderTest {
     }
 
     @Test
-    void aGroupWithoutStatusIsNew() {
+    void groupWithoutAStatusIsRestoredAtEpochZeroWithoutAFuse() {
         assertThat(StatusReader.stored(Optional.empty(), NOW))
                 .isEqualTo(RestoredStatus.of(new GroupState.EpochState(0, Fuse.NONE)));
     }
 
     @Test
-    void aStatusOfAnEarlierReleaseHasNoTimeLost() {
+    void statusOfAnEarlierReleaseIsRestoredWithNoTimeLost() {
         assertThat(StatusReader.stored(Optional.of(status()), NOW).timeLost()).isEqualTo(TimeLost.NONE);
     }
 
     @Test
-    void theNextLeaderReadsTheTimeLostAndWritesItUnchanged() {
+    void newLeaderRestoresTimeLostFromTheStatusAndWritesItUnchanged() {
         String json = """
                 {"interruptions":2,"seconds":17,"memberSeconds":68,"lastSeconds":15,\
                 "ongoing":{"since":"2026-01-01T00:00:00.250Z","epoch":7,"members":4,"awaitsStep":true}}""";
@@ -67,14 +67,14 @@ class StatusReaderTest {
     }
 
     @Test
-    void anInterruptionWithoutAStartIsDropped() {
+    void storedInterruptionWithAnInvalidStartTimeIsDropped() {
         FailureGroupStatus status = status();
         status.timeLost = Serialization.unmarshal("{\"ongoing\":{\"since\":\"noon\"}}", TimeLostStatus.class);
         assertThat(StatusReader.stored(Optional.of(status), NOW).timeLost()).isEqualTo(TimeLost.NONE);
     }
 
     @Test
-    void anIncidentKeepsWhomItIsAbout() {
+    void incidentRestoredFromTheStatusKeepsItsPodsAndTime() {
         FailureGroupStatus status = status();
         IncidentStatus incident = new IncidentStatus();
         incident.id = "7-1";
@@ -93,7 +93,7 @@ class StatusReaderTest {
 
     /** An operator that begins with it may not act before the agents say it again. */
     @Test
-    void aCaseWithoutVotersKeepsItsEpochAndIsNoGroundForAnAction() {
+    void suspectRestoredWithoutVotersKeepsItsEpochAndIsUncorroborated() {
         FailureGroupStatus status = status();
         SuspectStatus suspect = new SuspectStatus();
         suspect.podUID = "uid-a";
@@ -113,7 +113,7 @@ class StatusReaderTest {
     }
 
     @Test
-    void aCaseGoesOnOnTheGroundsOfItsVoters() {
+    void suspectRestoredWithVotersKeepsThemAndIsCorroborated() {
         FailureGroupStatus status = status();
         SuspectStatus suspect = new SuspectStatus();
         suspect.podUID = "uid-a";
@@ -133,7 +133,7 @@ class StatusReaderTest {
     }
 
     @Test
-    void whatIsDamagedIsLeftOut() {
+    void storedIncidentWithoutAnEpochIsDroppedAndAnInvalidTimeIsReset() {
         FailureGroupStatus status = status();
         IncidentStatus nameless = new IncidentStatus();
         IncidentStatus timeless = new IncidentStatus();

@@ -47,7 +47,7 @@ class KubernetesLeaseTest {
     }
 
     @Test
-    void itIsCreatedReadAndReplaced() throws Exception {
+    void leaderLeaseCanBeCreatedReadAndReplaced() throws Exception {
         assertThat(lease.read()).isEmpty();
         LeaseRecord first = lease.write(claim("a", 1), Optional.empty()).orElseThrow();
         assertThat(first).isEqualTo(new LeaseRecord("a", "a:7443", 1, 7, first.version()));
@@ -59,7 +59,7 @@ class KubernetesLeaseTest {
     }
 
     @Test
-    void whoComesSecondIsToldSo() throws Exception {
+    void leaderLeaseWriteFailsIfAnotherReplicaWroteFirst() throws Exception {
         LeaseRecord first = lease.write(claim("a", 1), Optional.empty()).orElseThrow();
         assertThat(lease.write(claim("b", 1), Optional.empty())).isEmpty();
         lease.write(claim("a", 1), Optional.of(first.version()));
@@ -67,19 +67,19 @@ class KubernetesLeaseTest {
     }
 
     @Test
-    void aLeaseThatWasDeletedIsNotReplaced() throws Exception {
+    void updateOfADeletedLeaderLeaseFails() throws Exception {
         assertThat(lease.write(claim("a", 1), Optional.of("7"))).isEmpty();
     }
 
     @Test
-    void aReleasedLeaseHasNoHolder() throws Exception {
+    void leaderLeaseWrittenWithoutAHolderIsReadAsReleased() throws Exception {
         LeaseRecord first = lease.write(claim("a", 1), Optional.empty()).orElseThrow();
         lease.write(new LeaseRecord("", "", 1, 7, ""), Optional.of(first.version()));
         assertThat(lease.read().orElseThrow().released()).isTrue();
     }
 
     @Test
-    void theRightThatIsMissingIsNamed() {
+    void forbiddenLeaderLeaseCreationNamesTheMissingPermission() {
         api.forbidden.add("create " + LEASES);
         assertThatThrownBy(() -> lease.write(claim("a", 1), Optional.empty()))
                 .isInstanceOf(LeaseStore.Unavailable.class);
@@ -91,7 +91,7 @@ class KubernetesLeaseTest {
     }
 
     @Test
-    void anApiServerThatIsGoneIsNoMissingRight() {
+    void unreachableApiServerIsNotReportedAsAMissingLeasePermission() {
         api.close();
         assertThatThrownBy(() -> lease.read()).isInstanceOf(LeaseStore.Unavailable.class);
         assertThat(rights.missing()).isEmpty();

@@ -33,7 +33,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void beforeAnythingIsKnownNobodyLeads() {
+    void replicaDoesNotLeadBeforeItHasReadTheLease() {
         assertThat(a.leadership.role()).isEqualTo(LeaderElectionRole.UNDECIDED);
         lease.away = true;
         a.candidate.round();
@@ -42,7 +42,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void theFirstLeadsAndTheOtherKnowsWhere() {
+    void firstReplicaToClaimTheLeaseLeadsAndTheOtherLearnsItsAddress() {
         aLeads();
         assertThat(a.leadership.isLeader()).isTrue();
         assertThat(b.leadership.isLeader()).isFalse();
@@ -50,7 +50,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void itGoesOnLeadingUnderTheSameNumber() {
+    void leaderThatKeepsRenewingKeepsItsTerm() {
         aLeads();
         long since = a.leadership.sinceNanos();
         live(600);
@@ -61,7 +61,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void aLeaderThatVanishesIsFollowedAfterTheWholeDurationAndNotBefore() {
+    void followerTakesOverFromAVanishedLeaderOnlyAfterTheFullLeaseDuration() {
         aLeads();
         int seconds = 0;
         while (!b.leadership.isLeader()) {
@@ -79,7 +79,7 @@ class LeaderCandidateTest {
     /** A replica of 6e9e8f1 writes 15 and leads for 10 s after each renewal. */
     @ParameterizedTest
     @CsvSource({"15, 15", "0, 15", "3600, 15", "1, 7"})
-    void aRivalWaitsForTheDurationThatTheHolderWrote(int written, int waited) {
+    void followerWaitsForTheLeaseDurationThatTheHolderWroteWithinBounds(int written, int waited) {
         lease.stored = Optional.of(new LeaseRecord("old", "old:7443", 1, written, "v0"));
         b.candidate.round();
         b.passes(waited - 0.1);
@@ -92,7 +92,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void aLeaderStopsByItsClockAloneAlsoIfItsLoopHangs() {
+    void leadershipExpiresByTheLocalClockEvenIfTheElectionLoopHangs() {
         aLeads();
         a.passes(4.9);
         assertThat(a.leadership.isLeader()).isTrue();
@@ -101,7 +101,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void aPausedLeaderThatWakesUpDoesNotLead() {
+    void pausedLeaderThatWakesAfterATakeoverBecomesAFollower() {
         aLeads();
         a.passes(20);
         b.passes(20);
@@ -114,7 +114,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void whileTheApiServerIsAwayNobodyWritesAndAfterItTheSameOneGoesOn() {
+    void leaderIsSuspendedDuringAnApiServerOutageAndResumesAfterIt() {
         aLeads();
         lease.away = true;
         live(12);
@@ -129,7 +129,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void orTheOtherIfThatIsFasterAndTheFirstFollows() {
+    void suspendedLeaderFollowsIfAnotherReplicaClaimsTheLeaseFirstAfterAnOutage() {
         aLeads();
         lease.away = true;
         live(60);
@@ -141,7 +141,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void whoEndsGivesTheLeaseBackAndTheOtherTakesItAtItsNextLook() {
+    void stoppingLeaderReleasesTheLeaseAndTheFollowerTakesItInTheNextRound() {
         aLeads();
         a.candidate.close();
         assertThat(a.leadership.isLeader()).isFalse();
@@ -151,7 +151,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void whoDoesNotLeadGivesNothingBack() {
+    void stoppingFollowerDoesNotReleaseTheLeadersLease() {
         aLeads();
         b.candidate.close();
         live(30);
@@ -159,7 +159,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void twoThatClaimAtOnceAreToldApartByTheApiServer() {
+    void onlyOneOfTwoReplicasThatClaimTheLeaseAtOnceLeads() {
         lease.beforeWrite = () -> {
             lease.beforeWrite = () -> {};
             b.candidate.round();
@@ -171,7 +171,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void aRenewalWhoseAnswerWasLostIsStillItsOwn() {
+    void leaderKeepsItsTermAfterALeaseRenewalWhoseReplyWasLost() {
         aLeads();
         lease.loseAnswers = true;
         a.passes(1);
@@ -186,7 +186,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void aRenewalWhoseAnswerWasLostAddsNoTime() {
+    void leaseRenewalsWhoseRepliesAreLostDoNotExtendLeadership() {
         aLeads();
         lease.loseAnswers = true;
         for (int i = 0; i < 5; i++) {
@@ -197,7 +197,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void aNumberIsNeverUsedTwiceEvenIfTheLeaseIsDeleted() {
+    void leaderTermIsNotReusedAfterTheLeaseIsDeleted() {
         aLeads();
         lease.stored = Optional.empty();
         live(8);
@@ -206,7 +206,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void aContainerThatWasRestartedTakesItsLeaseBackAtOnceUnderANewNumber() {
+    void restartedLeaderRetakesItsLeaseAtOnceWithANewTerm() {
         aLeads();
         TestingReplica again = new TestingReplica("a", lease, 0);
         again.candidate.round();
@@ -214,7 +214,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void whateverHappensThereAreNeverTwoAndNoNumberTwice() {
+    void electionUnderRandomFaultsNeverYieldsTwoLeadersOrAReusedTerm() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             TestingLease shared = new TestingLease();
@@ -253,7 +253,7 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void aBugInTheClientSuspendsTheLeaderAndTheElectionGoesOn() {
+    void exceptionInTheLeaseClientSuspendsTheLeaderUntilTheNextGoodRound() {
         TestingLease broken = new TestingLease();
         TestingReplica replica = new TestingReplica("a", broken, 0);
         replica.candidate.round();

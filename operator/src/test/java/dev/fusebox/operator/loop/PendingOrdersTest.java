@@ -27,7 +27,7 @@ class PendingOrdersTest {
     }
 
     @Test
-    void theAgentsWordEndsTheWait() {
+    void restartOrderReturnsTheOutcomeThatItsAgentReports() {
         OrderResult.Outcome reply = ask(orders -> orders.result("a", result("i-1", OrderResult.Outcome.OBEYED)));
         assertThat(reply).isEqualTo(OrderResult.Outcome.OBEYED);
         assertThat(sent).singleElement().satisfies(push -> {
@@ -38,7 +38,7 @@ class PendingOrdersTest {
     }
 
     @Test
-    void anotherAgentsWordOrAnotherOrdersDoesNot() {
+    void restartOrderIgnoresResultsFromOtherAgentsOrForOtherOrders() {
         OrderResult.Outcome reply = ask(orders -> {
             orders.result("b", result("i-1", OrderResult.Outcome.OBEYED));
             orders.result("a", result("i-2", OrderResult.Outcome.OBEYED));

@@ -15,7 +15,7 @@ class WorkQueueTest {
     private final WorkQueue inbox = new WorkQueue(Duration.ZERO);
 
     @Test
-    void whatAgentsSayIsBoundedAndMakesRoomAsItIsTaken() throws InterruptedException {
+    void fullWorkQueueRefusesAgentInputButAcceptsKubernetesInput() throws InterruptedException {
         AtomicInteger ran = new AtomicInteger();
         for (int i = 0; i < WorkQueue.FROM_AGENTS; i++) {
             assertThat(inbox.submitFromAgent(ran::incrementAndGet)).isTrue();
@@ -28,12 +28,12 @@ class WorkQueueTest {
     }
 
     @Test
-    void nothingThatWaitsIsNothingToDo() throws InterruptedException {
+    void emptyWorkQueueReturnsNoTasks() throws InterruptedException {
         assertThat(inbox.take(0)).isEmpty();
     }
 
     @Test
-    void anAgentWaitsForRoomInsteadOfBeingRefused() throws Exception {
+    void agentInputWaitsForRoomInAFullWorkQueue() throws Exception {
         WorkQueue queue = new WorkQueue(Duration.ofHours(1));
         for (int i = 0; i < WorkQueue.FROM_AGENTS; i++) {
             queue.submitFromAgent(() -> {});

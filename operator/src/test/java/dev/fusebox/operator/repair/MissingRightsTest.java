@@ -60,7 +60,7 @@ class MissingRightsTest {
         "DRY_RUN, EVICT,   CORDON, RESTART_PODS,       ",
         "OBSERVE, EVICT,   CORDON, RESTART_PODS,       ",
     })
-    void aGroupIsToldWhatToSetForWhatItWantsDone(
+    void missingPermissionMessageNamesTheChartValueThatTheGroupsActionsNeed(
             Mode mode, PodAction ofPod, NodeAction ofNode, Fate fate, String value) {
         Optional<String> told = told(group(mode, ofPod, ofNode, fate));
         assertThat(told.map(message -> message.replaceAll(".*--set ", ""))).isEqualTo(Optional.ofNullable(value));
@@ -69,7 +69,7 @@ class MissingRightsTest {
     }
 
     @Test
-    void aTemplateIsNamedAsItsDefinitionIs() {
+    void missingPermissionForARemediationTemplateNamesItsResourceAndChartValue() {
         given.add("patch nodes");
         assertThat(told(new TestingSpec()
                         .policy(new TestingPolicy(Mode.ENFORCE)
@@ -83,7 +83,7 @@ class MissingRightsTest {
     }
 
     @Test
-    void itIsSaidInOneLineAndGoesOnceTheRightIsGiven() {
+    void missingEvictionPermissionStallsTheGroupUntilItIsGranted() {
         GroupSpec spec = group(Mode.ENFORCE, PodAction.EVICT, NodeAction.NONE, Fate.NOTIFY);
         assertThat(told(spec))
                 .contains("The operator may not " + EVICT
@@ -94,7 +94,7 @@ class MissingRightsTest {
     }
 
     @Test
-    void whoIsRefusedAsksAtOnce() {
+    void forbiddenRequestTriggersAnImmediatePermissionCheck() {
         GroupSpec spec = group(Mode.ENFORCE, PodAction.EVICT, NodeAction.NONE, Fate.NOTIFY);
         given.add(EVICT);
         assertThat(told(spec)).isEmpty();
@@ -105,7 +105,7 @@ class MissingRightsTest {
     }
 
     @Test
-    void whatMayNotBeSeenEveryGroupIsToldOnceAndInAFixedOrder() {
+    void missingWatchPermissionsStallTheAffectedGroupsWithASortedList() {
         rights.watches(Map.of("watch pods in namespace b", "b"));
         assertThat(rights.stall("a", Stream.empty())).isEmpty();
         rights.watches(Map.of("watch pods in namespace b", "b", "list nodes", ""));

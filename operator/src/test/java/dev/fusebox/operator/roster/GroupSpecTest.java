@@ -35,7 +35,7 @@ class GroupSpecTest {
         "EXISTS,true,false,true",
         "DOES_NOT_EXIST,false,true,false"
     })
-    void operators(Operator operator, boolean same, boolean absent, boolean other) {
+    void labelSelectorOperatorsMatchAsInKubernetes(Operator operator, boolean same, boolean absent, boolean other) {
         LabelRequirement requirement = new LabelRequirement("app", operator, List.of("cart"));
         assertThat(requirement.matches(Map.of("app", "cart"))).isEqualTo(same);
         assertThat(requirement.matches(Map.of())).isEqualTo(absent);
@@ -43,7 +43,7 @@ class GroupSpecTest {
     }
 
     @Test
-    void allRequirementsMustHold() {
+    void groupSelectsAPodOnlyIfAllLabelRequirementsMatch() {
         GroupSpec both = spec(
                 List.of(APP, new LabelRequirement("tier", Operator.EXISTS, List.of())),
                 2,
@@ -54,13 +54,13 @@ class GroupSpecTest {
     }
 
     @Test
-    void podsOfOtherNamespacesNeverBelong() {
+    void groupNeverSelectsPodsOfOtherNamespaces() {
         assertThat(spec(List.of(APP), 2, Detection.getDefaultInstance()).selects(pod("bank", Map.of("app", "cart"))))
                 .isFalse();
     }
 
     @Test
-    void aSpecThatContradictsItselfSaysWhatToChange() {
+    void invalidGroupSpecIsRefusedWithTheNameOfTheField() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> spec(List.of(), 2, Detection.getDefaultInstance()))
                 .withMessageContaining("spec.selector");
@@ -94,7 +94,7 @@ class GroupSpecTest {
     }
 
     @Test
-    void aRestartingFateNeedsABudget() {
+    void specWithARestartingFateAndZeroMaxActionsIsRefused() {
         RemediationPolicy none = policy(RemediationPolicy.NodeAction.NONE, "", 0);
         reads(Fate.NOTIFY, 5, none);
         reads(Fate.RESTART_CONTAINERS, 5, policy(RemediationPolicy.NodeAction.NONE, "", 1));
@@ -106,7 +106,7 @@ class GroupSpecTest {
     }
 
     @Test
-    void oneObserverCannotTestifyAgainstANode() {
+    void specWithANodeActionAndOneObserverPerMemberIsRefused() {
         reads(Fate.NOTIFY, 2, policy(RemediationPolicy.NodeAction.CORDON, "", 5));
         reads(Fate.NOTIFY, 1, policy(RemediationPolicy.NodeAction.NONE, "", 5));
         assertThatIllegalArgumentException()
@@ -115,7 +115,7 @@ class GroupSpecTest {
     }
 
     @Test
-    void aTemplateGoesWithItsActionAndWithNoOther() {
+    void remediationTemplateIsRequiredForItsNodeActionAndRefusedForOthers() {
         reads(Fate.NOTIFY, 5, policy(RemediationPolicy.NodeAction.REMEDIATION_TEMPLATE, "v1/Kind/name", 5));
         assertThatIllegalArgumentException()
                 .isThrownBy(

@@ -18,13 +18,13 @@ class ReleaseRuleTest {
 
     @ParameterizedTest
     @CsvSource({"0, 30", "1, 60", "6, 1920", "7, 1920"})
-    void eachRelapseDoublesTheDelay(int relapses, int seconds) {
+    void eachRelapseOfANodeDoublesItsReleaseDelayUpToACap(int relapses, int seconds) {
         assertThat(allows(seconds - 1, relapses, Scene::held)).isFalse();
         assertThat(allows(seconds, relapses, Scene::held)).isTrue();
     }
 
     @Test
-    void aNodeWithAFaultOrUnderMaintenanceStaysHeld() {
+    void faultyUnreadyExcludedOrMaintainedNodeIsNotReleased() {
         assertThat(List.<Consumer<Scene>>of(
                         Scene::faulty,
                         s -> s.nodeReady = ConditionStatus.UNKNOWN,

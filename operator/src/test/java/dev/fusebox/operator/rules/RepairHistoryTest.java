@@ -14,7 +14,7 @@ class RepairHistoryTest {
     }
 
     @Test
-    void theLastAllowedActionExhaustsTheBudgetUntilANewResume() {
+    void lastAllowedRepairExhaustsTheBudgetUntilANewResumeToken() {
         scene.policy.maxActions(2);
         scene.history = Optional.of(current("first"));
         scene.acted("a", 9_001);
@@ -26,7 +26,7 @@ class RepairHistoryTest {
     }
 
     @Test
-    void oldActionsAreDroppedAndFutureOnesCountAsNow() {
+    void repairHistoryDropsOldEntriesAndClampsFutureOnesToNow() {
         scene.acted("old", 4_000).acted("recent", 100).acted("future", -100);
         assertThat(current("").actions())
                 .extracting(RepairHistory.Entry::at)

@@ -33,7 +33,7 @@ class RulesTest {
     }
 
     @Test
-    void theOwnerOfTheGroupDecides() {
+    void repairIsBlockedByObserveModeAPauseOrAnActionThatIsNotEnabled() {
         allowed(s -> s.policy.mode(Mode.DRY_RUN));
         blocked("ModeObserve", s -> s.policy.mode(Mode.OBSERVE));
         blocked("Paused", s -> s.policy.paused("an upgrade"));
@@ -46,7 +46,7 @@ class RulesTest {
     }
 
     @Test
-    void somePodsAreLeftAlone() {
+    void repairIsBlockedForExcludedTerminatingOwnerlessAndJobSetPods() {
         blocked("PodExcluded", s -> s.pod.excluded(true));
         blocked("PodEnding", s -> s.pod.ending(true));
         allowed(s -> s.node().pod.ending(true));
@@ -63,7 +63,7 @@ class RulesTest {
     }
 
     @Test
-    void someNodesAreLeftAlone() {
+    void repairIsBlockedOnUnknownExcludedMaintainedAndControlPlaneNodes() {
         blocked("NodeUnknown", s -> s.nodeKnown = false);
         blocked("NodeExcluded", s -> s.nodeExcluded = true);
         blocked("NodeMaintenance", s -> s.maintenance = true);
@@ -83,7 +83,7 @@ class RulesTest {
     }
 
     @Test
-    void tooManyFailuresStopAllRepairs() {
+    void repairIsBlockedByTooManyFailuresAStormOrTooFewAttachedAgents() {
         allowed(s -> s.unhealthy = 2);
         blocked("BreakerOpen", s -> s.unhealthy = 3);
         blocked("StormActive", s -> s.calmSeconds = 59);
@@ -95,7 +95,7 @@ class RulesTest {
     }
 
     @Test
-    void aMembersOwnReportCountsForItsPodOnly() {
+    void membersOwnFailureReportAllowsRepairingItsPodButNotItsNode() {
         allowed(s -> s.failed());
         blocked("OnlyItsOwnPod", s -> s.failed().node());
         blocked("RecoveredSince", s -> s.selfReport = SelfReport.RECOVERED);
@@ -104,7 +104,7 @@ class RulesTest {
     }
 
     @Test
-    void twoThirdsOfAtLeastTwoNodesMustConfirm() {
+    void repairNeedsFreshProbesFromTwoThirdsOfAtLeastTwoNodes() {
         allowed(s -> s.probed(2, 2, 0));
         blocked("NoQuorum", s -> s.probed(1, 1, 1));
         blocked("NoFreshProbes", s -> s.probed(2, 1, 1));
@@ -115,7 +115,7 @@ class RulesTest {
     }
 
     @Test
-    void aSecondChannelMustAgreeAboutAPod() {
+    void repairOfAnUnreachablePodNeedsASecondSourceOfEvidence() {
         blocked("PartitionSuspected", s -> s.partitioned());
         allowed(s -> s.partitioned().nodeReady = ConditionStatus.FALSE);
         allowed(s -> s.partitioned().pod.ready(ConditionStatus.FALSE));
@@ -128,7 +128,7 @@ class RulesTest {
     }
 
     @Test
-    void peersAloneMustBeManyAndSteady() {
+    void repairOnPeerEvidenceAloneNeedsOptInAndEnoughStableVoters() {
         blocked("PeersOnly", s -> s.lease = Lease.FRESH);
         blocked("PeersOnlyNeverDelete", s -> s.frozen().policy.pod(PodAction.DELETE));
         allowed(s -> s.frozen().probed(4, 3, 3));
@@ -138,7 +138,7 @@ class RulesTest {
     }
 
     @Test
-    void aNodeIsDeadIfItsLeaseAndAllItsMembersAreSilent() {
+    void nodeRepairNeedsAStaleLeaseAndNoLiveMemberOnTheNode() {
         allowed(s -> s.node().lease = Lease.HALF_EXPIRED);
         blocked("LeaseNotExpired", s -> s.fence().lease = Lease.HALF_EXPIRED);
         blocked("LeaseFresh", s -> s.node().lease = Lease.FRESH);
@@ -149,7 +149,7 @@ class RulesTest {
     }
 
     @Test
-    void namedConditionsTakeAtMostATenthOfTheNodes() {
+    void repairsForConfiguredNodeConditionsHoldAtMostATenthOfTheNodes() {
         blocked("NodeActionsNotAllowed", s -> s.failed().faulty().node().namespaces = Set.of());
         allowed(s -> s.faulty().node().namespaces = Set.of());
         allowed(s -> s.failed().faulty().node().heldAlive = 1);
@@ -158,7 +158,7 @@ class RulesTest {
     }
 
     @Test
-    void theBudgetLimitsNewActionsButNoRetry() {
+    void repairBudgetLimitsNewActionsButNotRetries() {
         blocked("LedgerUnknown", s -> s.history = Optional.empty());
         allowed(s -> s.acted("other", 60));
         blocked("TooSoon", s -> s.acted("other", 59));
@@ -170,7 +170,7 @@ class RulesTest {
     }
 
     @Test
-    void theOperatorMustSeeWell() {
+    void repairIsBlockedWhileTheLeaderWarmsUpOrItsLoopIsLate() {
         blocked("WarmingUp", s -> s.leadingSeconds = 59);
         blocked("WarmingUp", s -> {
             s.leadingSeconds = 59;
@@ -180,7 +180,7 @@ class RulesTest {
     }
 
     @Test
-    void theKubeletGoesFirst() {
+    void podRepairWaitsForPatienceSecondsAndTheKubeletsOwnRestarts() {
         blocked("WithinPatience", s -> s.failedSeconds = 29);
         allowed(s -> s.node().failedSeconds = 0);
         blocked("KubeletRestarts", s -> s.failed().backingOff(2));
@@ -191,7 +191,7 @@ class RulesTest {
     }
 
     @Test
-    void theReferenceHasEachReasonWithItsMessage() throws IOException {
+    void referencePageListsEveryRepairBlockingReasonWithItsMessage() throws IOException {
         assertThat(Files.readAllLines(Path.of("../docs/reference/judgement.md")))
                 .filteredOn(line -> line.matches("\\| `[A-Z].*"))
                 .containsExactlyElementsOf(Stream.of(Reason.values())

@@ -14,7 +14,7 @@ class SituationTest {
     }
 
     @Test
-    void restartMeansEvictUnlessTheAgentCanRestartOnASoundNode() {
+    void restartActionBecomesEvictUnlessTheAgentCanRestartOnAHealthyNode() {
         assertThat(restart(new Scene().failed())).isEqualTo("Restart");
         Scene withoutRule = new Scene().failed();
         withoutRule.pod.restartsInPlace(false);
@@ -31,7 +31,7 @@ class SituationTest {
     }
 
     @Test
-    void anActionNamesItsObjectByUid() {
+    void plannedRepairIdentifiesItsTargetPodOrNodeByUid() {
         assertThat(new Scene().situation().action())
                 .isEqualTo(new Action(Action.Kind.EVICT, "cart-a", "a", "n1"))
                 .returns(false, Action::isOnNode);
@@ -41,7 +41,7 @@ class SituationTest {
     }
 
     @Test
-    void onlyAnotherFailureHasAnotherId() {
+    void repairIdDiffersBetweenFailuresAndIsStableWithinOne() {
         Scene later = new Scene();
         later.epoch++;
         assertThat(List.of(new Scene(), later, new Scene().backingOff(1), new Scene().node(), new Scene().burnt()))
@@ -54,7 +54,7 @@ class SituationTest {
     }
 
     @Test
-    void theEvidenceIsOneSentence() {
+    void evidenceForARepairIsSummarizedInOneSentence() {
         Scene late = new Scene().probed(5, 4, 0);
         late.lease = Lease.HALF_EXPIRED;
         assertThat(late.situation().why())
@@ -67,7 +67,7 @@ class SituationTest {
     }
 
     @Test
-    void survivorsAndMembersThatAnswerAreNotUnhealthy() {
+    void survivorsAndReachableMembersDoNotCountAsUnhealthy() {
         Scene reached = new Scene().failed();
         reached.selfReport = SelfReport.NOTHING;
         assertThat(List.of(
@@ -77,7 +77,7 @@ class SituationTest {
     }
 
     @Test
-    void aStormBeginsWithTheFailures() {
+    void tooManyUnhealthyMembersStartAStormAtOnce() {
         Scene scene = new Scene();
         scene.unhealthy = 3;
         assertThat(scene.situation().limits().against(scene.policy.policy())).contains(Reason.STORM_ACTIVE);

@@ -57,7 +57,7 @@ class DocumentedTest {
     }
 
     @Test
-    void everyReasonThatTheOperatorUsesIsInTheTable() throws IOException, IllegalAccessException {
+    void statusReferenceListsEveryConditionReason() throws IOException, IllegalAccessException {
         List<String> reasons = new ArrayList<>();
         for (Field constant : ConditionReason.class.getDeclaredFields()) {
             if (constant.getType() == String.class) {
@@ -72,7 +72,7 @@ class DocumentedTest {
     }
 
     @Test
-    void everyEventIsInTheTableAndNoOther() throws IOException {
+    void statusReferenceListsExactlyTheKnownEventReasons() throws IOException {
         List<String> rows = section("Events")
                 .lines()
                 .filter(line -> line.matches("\\| [A-Z][A-Za-z]+ \\| (Warning|Normal) .*"))
@@ -82,7 +82,7 @@ class DocumentedTest {
     }
 
     @Test
-    void whatHappensHasADocumentedReasonAndType() throws IOException {
+    void everyHealthEventHasItsReasonAndTypeInTheStatusReference() throws IOException {
         List<HealthEvent> all = List.of(
                 new HealthEvent.Suspected("p"),
                 new HealthEvent.Failed(CASE),

@@ -49,14 +49,14 @@ class EventsTest {
     }
 
     @Test
-    void aStormIsToldWhenItBeginsAndNotWhenItEnds() {
+    void stormEmitsAnEventWhenItBeginsButNotWhenItEnds() {
         FailureGroupStatus storm = with(storm());
         assertThat(between(CALM, storm)).containsExactly("StormStarted");
         assertThat(between(storm, CALM)).isEmpty();
     }
 
     @Test
-    void aSpentBudgetIsToldOnce() {
+    void exhaustedBudgetEmitsAnEventButADisruptionBudgetStallDoesNot() {
         FailureGroupStatus spent = with(stalled(Kind.BUDGET_EXHAUSTED, "5 of 5 actions in 3600 s"));
         assertThat(between(CALM, spent)).containsExactly("BudgetExhausted");
         assertThat(between(CALM, with(stalled(Kind.PDB_BLOCKED, "none may go"))))
@@ -65,7 +65,7 @@ class EventsTest {
 
     /** What NodeHealthCheck's documentation promises of its events: one for each transition, however often one looks. */
     @Test
-    void eventOncePerTransition() {
+    void repeatedStatusUpdatesEmitOneEventPerTransition() {
         List<String> told = new ArrayList<>();
         FailureGroupStatus standing = CALM;
         for (int look = 0; look < 1_000; look++) {
@@ -77,7 +77,7 @@ class EventsTest {
     }
 
     @Test
-    void whatIsDoneToAPodNamesThePodAndItsNodeAndIsSeenAtThePodToo() {
+    void podRepairEventsNameThePodAndItsNode() {
         assertThat(EventComposer.of(new HealthEvent.ActionPlanned(restart("a"), "Unreachable by 3 of 4")))
                 .isEqualTo(new GroupEvent(
                         false,
@@ -100,7 +100,7 @@ class EventsTest {
     }
 
     @Test
-    void whatIsDoneToANodeIsSeenAtTheNodeToo() {
+    void kubernetesEventsOfANodeRepairNameAndTargetTheNode() {
         Action cordon = new Action(Action.Kind.CORDON, "n1", "node-uid", "n1");
         assertThat(EventComposer.of(new HealthEvent.ActionTaken(cordon, "Done", ""))
                         .message())
@@ -119,7 +119,7 @@ class EventsTest {
     }
 
     @Test
-    void aReporterThatIsNotBelievedIsNamed() {
+    void quarantineEventNamesThePodAndTheReason() {
         assertThat(EventComposer.of(new HealthEvent.ReporterQuarantined("pod-a", "contradicted 3 times in an hour")))
                 .isEqualTo(new GroupEvent(
                         true,
@@ -128,7 +128,7 @@ class EventsTest {
     }
 
     @Test
-    void aBlockedCaseChangesTheStatusAndIsToldByItsDecisionOnly() {
+    void statusChangeForABlockedRepairEmitsNoEventOfItsOwn() {
         assertThat(between(first(burnt(view(Mode.ENFORCE))), first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum"))))))
                 .isEmpty();
     }

@@ -34,7 +34,7 @@ class ProgressComposerTest {
     }
 
     @Test
-    void aHangIsInTheStatusAndInOneEvent() {
+    void hangAppearsInTheStatusAndEmitsOneEvent() {
         FailureGroupStatus status = hungFor(42);
 
         assertThat(status.step).isEqualTo(7);
@@ -50,7 +50,7 @@ class ProgressComposerTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"PROGRESSING", "MEMBER_HANGS", "UNRECOGNIZED"})
-    void everyOtherStateIsUnknownWithItsReason(ProgressReport.State other) {
+    void progressConditionIsUnknownWithAReasonUnlessProgressingOrHanging(ProgressReport.State other) {
         ConditionDraft condition =
                 ProgressComposer.condition(state(ProgressReport.newBuilder().setState(other)));
 

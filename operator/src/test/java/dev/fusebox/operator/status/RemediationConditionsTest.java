@@ -45,12 +45,12 @@ class RemediationConditionsTest {
     }
 
     @Test
-    void inModeObserveNothingElseMatters() {
+    void remediationAllowedReportsObserveModeBeforeAnyOtherReason() {
         says(allowed(Groups.view(Mode.OBSERVE, blocks("a", "NoQuorum"))), "False", "ModeObserve");
     }
 
     @Test
-    void aPauseIsNamed() {
+    void remediationAllowedIsFalseAndNamesThePauseRequestsWhilePaused() {
         Condition paused = allowed(view(policy(Mode.ENFORCE, "upgrade", "audit")));
         says(paused, "False", "Paused");
         assertThat(paused.getMessage())
@@ -58,37 +58,37 @@ class RemediationConditionsTest {
     }
 
     @Test
-    void inModeEnforceWithoutObjectionsItIsAllowed() {
+    void remediationAllowedIsTrueInEnforceModeWhenNoRuleBlocks() {
         says(allowed(Groups.view(Mode.ENFORCE)), "True", "Allowed");
         says(allowed(Groups.view(Mode.ENFORCE, allows("a"))), "True", "Allowed");
     }
 
     @Test
-    void aDryRunIsNeverAllowedAndStillNamesTheRuleThatWouldBlock() {
+    void remediationAllowedIsFalseInDryRunAndNamesARuleThatWouldBlock() {
         says(allowed(Groups.view(Mode.DRY_RUN, allows("a"))), "False", "ModeDryRun");
         says(allowed(Groups.view(Mode.DRY_RUN, blocks("a", "NoQuorum"))), "False", "NoQuorum");
     }
 
     @Test
-    void theMessageNamesThePodAndWhatToDo() {
+    void blockedRepairMessageNamesThePodAndWhatToDo() {
         assertThat(allowed(Groups.view(Mode.ENFORCE, blocks("a", "NoQuorum"))).getMessage())
                 .startsWith("The repair for pod-a is blocked: fewer than two")
                 .endsWith("spread the group over three nodes.");
     }
 
     @Test
-    void oneCaseThatMayBeActedOnIsEnough() {
+    void remediationAllowedIsTrueIfAtLeastOneFailedMemberMayBeRepaired() {
         says(allowed(Groups.view(Mode.ENFORCE, blocks("a", "NoQuorum"), allows("b"))), "True", "Allowed");
     }
 
     @Test
-    void aCaseThatCallsForNothingBlocksNothing() {
+    void remediationAllowedStaysTrueForAFailureWithNoConfiguredAction() {
         Decision nothing = blocks("a", Action.Kind.NONE, "NoActionConfigured");
         says(allowed(Groups.view(Mode.ENFORCE, nothing)), "True", "Allowed");
     }
 
     @Test
-    void aStormStopsActionsAndHasItsOwnCondition() {
+    void stormSetsStormActiveAndMakesRemediationAllowedFalse() {
         FailureGroupStatus storm = first(burnt(view(policy(Mode.ENFORCE), Reason.STORM_ACTIVE)));
         says(condition(storm, "StormActive"), "True", "ManyFailures");
         says(condition(storm, "RemediationAllowed"), "False", "StormActive");
@@ -97,7 +97,7 @@ class RemediationConditionsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BREAKER_OPEN", "LEDGER_UNKNOWN"})
-    void whatStopsEveryActionIsSaidBeforeAMemberFails(Reason against) {
+    void remediationAllowedShowsAGroupWideBlockBeforeAnyMemberFails(Reason against) {
         GroupState whole = state(1, Fuse.INTACT, List.of(A, B), List.of(), view(policy(Mode.ENFORCE), against));
         says(condition(first(whole), "RemediationAllowed"), "False", against.text());
     }
@@ -111,7 +111,7 @@ class RemediationConditionsTest {
         "REPLACEMENTS_CANNOT_START,ReplacementsCannotStart,False",
         "RIGHTS_MISSING,RightsMissing,True"
     })
-    void whatWaitsForAPersonIsStalledAndNotReconciling(Kind kind, String reason, boolean stopsActions) {
+    void groupThatNeedsManualActionIsStalledAndNotReconciling(Kind kind, String reason, boolean stopsActions) {
         FailureGroupStatus status = first(burnt(stalled(kind, "set fusebox.dev/resume")));
         says(condition(status, "Stalled"), "True", reason);
         assertThat(condition(status, "Stalled").getMessage()).isEqualTo("set fusebox.dev/resume");
@@ -123,7 +123,7 @@ class RemediationConditionsTest {
     }
 
     @Test
-    void aGroupIsNeverReconcilingAndStalledAtOnce() {
+    void stalledGroupIsNotReconcilingInAnyFuseState() {
         for (Fuse fuse : Fuse.values()) {
             FailureGroupStatus status = first(
                     state(1, fuse, List.of(A, B), List.of(), stalled(Kind.PDB_BLOCKED, "the budget allows none")));
@@ -132,7 +132,7 @@ class RemediationConditionsTest {
     }
 
     @Test
-    void aMessageIsCutToWhatTheApiServerTakes() {
+    void longConditionMessageIsTruncatedTo1024Characters() {
         Condition stalled = condition(first(burnt(stalled(Kind.PDB_BLOCKED, "x".repeat(2_000)))), "Stalled");
         assertThat(stalled.getMessage()).hasSize(1_024).endsWith("...");
     }

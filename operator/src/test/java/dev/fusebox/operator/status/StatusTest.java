@@ -35,7 +35,7 @@ class StatusTest {
     }
 
     @Test
-    void theFirstStatusHasAllConditionsEachWithACamelCaseReason() {
+    void firstStatusHasAllConditionsEachWithACamelCaseReason() {
         FailureGroupStatus status = first(state(0, Fuse.NONE, List.of(), List.of()));
         assertThat(status.conditions)
                 .extracting(Condition::getType)
@@ -56,7 +56,7 @@ class StatusTest {
     }
 
     @Test
-    void aSelectorThatMatchesNothingSaysSo() {
+    void readyIsFalseWithNoPodsSelectedWhenTheSelectorMatchesNothing() {
         Condition ready = condition(first(state(0, Fuse.NONE, List.of(), List.of())), "Ready");
         assertThat(ready.getStatus()).isEqualTo("False");
         assertThat(ready.getReason()).isEqualTo("NoPodsSelected");
@@ -64,7 +64,7 @@ class StatusTest {
     }
 
     @Test
-    void aGroupThatStaysEmptyHasNoReadyConditionUntilPodsCome() {
+    void groupThatStaysEmptyDropsItsReadyConditionUntilPodsAppear() {
         GroupState empty = state(1, Fuse.NONE, List.of(), List.of());
         Optional<FailureGroupStatus> emptied = Optional.of(first(empty));
         assertThat(StatusComposer.compose(empty, emptied, Groups.EARLY.plusSeconds(9)).conditions)
@@ -80,7 +80,7 @@ class StatusTest {
     }
 
     @Test
-    void anEmptyGroupHasNoValueThatAnAlertFiresOn() {
+    void conditionMetricsOfAnEmptyGroupHaveNoValueThatFiresAnAlert() {
         assertThat(StatusComposer.conditions(state(1, Fuse.NONE, List.of(), List.of())))
                 .containsEntry("Ready", -1)
                 .containsEntry("FuseIntact", -1)
@@ -88,7 +88,7 @@ class StatusTest {
     }
 
     @Test
-    void eachDiagnosisAppearsInItsCondition() {
+    void eachPodDiagnosisAppearsInTheMessageOfItsCondition() {
         Map.of(
                         Kind.NO_AGENT,
                         "MembersInjected",
@@ -109,7 +109,7 @@ class StatusTest {
     }
 
     @Test
-    void podsWithoutAnAgentAreNamed() {
+    void membersInjectedIsFalseAndNamesThePodsWithoutAnAgent() {
         Condition injected = condition(first(state(1, Fuse.INTACT, List.of(A, B, BARE), List.of())), "MembersInjected");
         assertThat(injected.getStatus()).isEqualTo("False");
         assertThat(injected.getReason()).isEqualTo("AgentMissing");
@@ -117,7 +117,7 @@ class StatusTest {
     }
 
     @Test
-    void podsWithoutACertificateAreNamedWhereOthersHaveOne() {
+    void statusNamesPodsWithoutACertificateOnlyIfOtherPodsHaveOne() {
         PodFact certified = A.listening(A.address(), 7946, true);
         assertThat(message(List.of(A, B))).isEqualTo("Every pod has an agent.");
         assertThat(message(List.of(certified, B)))
@@ -131,14 +131,14 @@ class StatusTest {
     }
 
     @Test
-    void nothingIsDoneInModeObserve() {
+    void remediationAllowedIsFalseInObserveMode() {
         Condition allowed = condition(first(state(1, Fuse.INTACT, List.of(A, B), List.of())), "RemediationAllowed");
         assertThat(allowed.getStatus()).isEqualTo("False");
         assertThat(allowed.getReason()).isEqualTo("ModeObserve");
     }
 
     @Test
-    void aConditionKeepsItsTimeWhileItsStatusStands() {
+    void conditionKeepsItsTransitionTimeWhileItsStatusIsUnchanged() {
         FailureGroupStatus intact = first(state(1, Fuse.INTACT, List.of(A, B), List.of()));
         FailureGroupStatus burnt =
                 StatusComposer.compose(state(1, Fuse.BURNT, List.of(A, B), List.of()), Optional.of(intact), LATE);
@@ -148,7 +148,7 @@ class StatusTest {
     }
 
     @Test
-    void theSameStateGivesTheSameStatusWheneverItIsAsked() {
+    void sameGroupStateYieldsTheSameStatusAtALaterTime() {
         GroupState state = state(1, Fuse.BURNT, List.of(A, B), List.of(CASE));
         FailureGroupStatus before = first(state);
         assertThat(StatusComposer.compose(state, Optional.of(before), LATE))
@@ -158,7 +158,7 @@ class StatusTest {
     }
 
     @Test
-    void aCaseCountsAsSuspectedAndNotAsHealthy() {
+    void statusCountsAFailedMemberAsSuspectedAndNotAsHealthy() {
         FailureGroupStatus status = first(state(2, Fuse.INTACT, List.of(A, B), List.of(CASE)));
         assertThat(status.members.selected).isEqualTo(2);
         assertThat(status.members.suspected).isEqualTo(1);
@@ -171,7 +171,7 @@ class StatusTest {
     }
 
     @Test
-    void whoDoesNotWatchTheOthersIsNamedWithTheReason() {
+    void readyMessageNamesEachAbsentMemberWithTheReason() {
         FailureGroupStatus status =
                 first(state(2, Fuse.INTACT, List.of(A, B, Groups.pod("c", true), BARE), List.of(CASE)));
         assertThat(condition(status, "Ready").getMessage())
@@ -181,7 +181,7 @@ class StatusTest {
     /** The default of minMembers is 2, also for a training job of six. */
     @ParameterizedTest
     @CsvSource({"2,6,True", "2,5,False", "4,6,True", "4,4,True", "4,3,False", "6,6,True", "6,5,False", "7,6,False"})
-    void aGroupIsReadyWithAllItsPodsOrWithSoManyAsItsOwnerSays(int minMembers, int healthy, String ready) {
+    void groupIsReadyWithAllItsPodsOrWithAnExplicitMinMembers(int minMembers, int healthy, String ready) {
         List<PodFact> pods = Stream.of("a", "b", "c", "d", "e", "f")
                 .map(uid -> Groups.pod(uid, true))
                 .toList();
@@ -196,7 +196,7 @@ class StatusTest {
     }
 
     @Test
-    void anIncidentNamesCauseAndNumbers() {
+    void incidentInTheStatusHasCauseNotifiedCountAndDetectionTime() {
         FailureGroupStatus status = first(state(1, Fuse.BURNT, List.of(A, B), List.of()));
         assertThat(status.incidents).singleElement().satisfies(i -> {
             assertThat(i.id).isEqualTo("1-1");
@@ -207,7 +207,7 @@ class StatusTest {
     }
 
     @Test
-    void aBurnAndAReformAreOneEventEach() {
+    void fuseBurnAndGroupReformEmitOneKubernetesEventEach() {
         FailureGroupStatus intact = first(state(1, Fuse.INTACT, List.of(A, B), List.of()));
         FailureGroupStatus burnt = first(state(1, Fuse.BURNT, List.of(A, B), List.of()));
         FailureGroupStatus forming = first(state(2, Fuse.FORMING, List.of(A, B), List.of()));
@@ -218,7 +218,7 @@ class StatusTest {
     }
 
     @Test
-    void aBurnThatIsOverWhenItIsWrittenIsAnEventToo() {
+    void burnThatIsOverBeforeTheStatusIsWrittenStillEmitsItsEvents() {
         FailureGroupStatus before = first(state(1, Fuse.INTACT, List.of(A, B), List.of()));
         GroupState again = Groups.after(Groups.burntIn(1), state(2, Fuse.INTACT, List.of(A, B), List.of()));
         FailureGroupStatus after = Groups.next(again, before);
@@ -227,14 +227,14 @@ class StatusTest {
     }
 
     @Test
-    void theFirstEpochIsNoReform() {
+    void firstEpochBecomingIntactEmitsNoReformEvent() {
         FailureGroupStatus forming = first(state(1, Fuse.FORMING, List.of(A, B), List.of()));
         FailureGroupStatus intact = first(state(1, Fuse.INTACT, List.of(A, B), List.of()));
         assertThat(reasons(forming, intact)).isEmpty();
     }
 
     @Test
-    void whatHappensToAMemberHasItsReason() {
+    void memberSuspicionFailureRecoveryAndLeaveMapToKubernetesEvents() {
         assertThat(EventComposer.of(new HealthEvent.Suspected("p")).reason()).isEqualTo("MemberSuspected");
         assertThat(EventComposer.of(new HealthEvent.Failed(CASE)))
                 .isEqualTo(
@@ -247,7 +247,7 @@ class StatusTest {
     }
 
     @Test
-    void anInvalidSpecIsStalledAndKeepsWhatWasKnown() {
+    void invalidSpecSetsStalledAndKeepsTheRestOfTheStatus() {
         FailureGroupStatus before = first(state(3, Fuse.INTACT, List.of(A, B), List.of()));
         FailureGroupStatus status =
                 InvalidSpec.status("spec.minMembers must be 2 to 1000", 9, Optional.of(before), LATE);

@@ -48,7 +48,7 @@ class WhyTest {
     }
 
     @Test
-    void aSuspectShowsWhatIsCalledForAndWhatStandsAgainstIt() {
+    void suspectInTheStatusShowsThePlannedRepairAndTheRuleThatBlocksIt() {
         SuspectStatus blocked = first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum"))))
                 .suspects
                 .get(0);
@@ -64,7 +64,7 @@ class WhyTest {
 
     /** The next leader may continue the case with these votes only. */
     @Test
-    void aSuspectShowsWhoseVotesCount() {
+    void suspectInTheStatusListsOnlyVotersWhoseVotesCount() {
         Case open = voted(false, voter("b", 1, false), voter("muted", 0, false), voter("doubted", 1, true));
         assertThat(voters(open, view(Mode.ENFORCE))).singleElement().satisfies(v -> {
             assertThat(v.podUID).isEqualTo("b");
@@ -74,7 +74,7 @@ class WhyTest {
     }
 
     @Test
-    void aSuspectShowsNoVotersWhereNothingMayBeDoneOnTheirGrounds() {
+    void suspectInTheStatusListsNoVotersIfTheirVotesCannotJustifyARepair() {
         Case corroborated = voted(false, voter("b", 1, false));
         assertThat(voters(voted(true, voter("b", 1, false)), view(Mode.ENFORCE)))
                 .isNull();
@@ -101,7 +101,7 @@ class WhyTest {
     }
 
     @Test
-    void anIncidentIsASentence() {
+    void incidentMessageStatesTheCauseTheNotifiedMembersAndTheRepair() {
         assertThat(incident(first(burnt(view(Mode.ENFORCE, blocks("a", "NoQuorum"))))).message)
                 .isEqualTo(
                         "The fuse burnt: Unreachable pod-a. 1 member was notified, a median of 430 ms after the first suspicion. No repair was made (NoQuorum).");
@@ -112,7 +112,7 @@ class WhyTest {
     }
 
     @Test
-    void whatWasDoneStandsThoughARuleForbidsMore() {
+    void incidentKeepsACompletedRepairWhenARuleBlocksAFurtherOne() {
         FailureGroupStatus before = first(burnt(done(DONE)));
         FailureGroupStatus after = next(burnt(view(Mode.ENFORCE, blocks("a", "TooSoon"))), before);
         assertThat(incident(after).message).endsWith(". The repair was Restart (Obeyed).");
@@ -120,7 +120,7 @@ class WhyTest {
 
     /** {@code kubectl describe} prints a line for each field; above these are the conditions. */
     @Test
-    void theStoryOfAFailureFitsAScreen() {
+    void statusOfOneFailureFitsInFewerThan55LinesOfYaml() {
         Case lost = voted(
                 false,
                 Stream.of("b", "c", "d", "e", "f")
@@ -132,7 +132,7 @@ class WhyTest {
     }
 
     @Test
-    void whyNothingWasDoneIsAboutThePodUnlessPodsAreLeftAlone() {
+    void incidentNamesWhatBlocksThePodRepairOrElseWhatBlocksTheNodeRepair() {
         assertThat(incident(first(burnt(view(
                                 Mode.ENFORCE,
                                 Groups.blocks("a", Action.Kind.CORDON, "OnlyItsOwnPod"),
@@ -148,7 +148,7 @@ class WhyTest {
     }
 
     @Test
-    void earlierIncidentsAreTheirSentencesAndTheOldestGo() {
+    void statusKeepsFiveIncidentsAndShortensAllButTheNewest() {
         FailureGroupStatus status = first(Groups.burntIn(1));
         for (long epoch = 2; epoch <= 9; epoch++) {
             status = next(Groups.burntIn(epoch), status);
@@ -165,7 +165,7 @@ class WhyTest {
     }
 
     @Test
-    void anIncidentThatVersion010StoredIsASentenceToo() {
+    void incidentStoredWithoutAMessageByAnOldReleaseGetsOne() {
         FailureGroupStatus stored = first(Groups.burntIn(1));
         stored.incidents.get(0).message = null;
         assertThat(next(Groups.burntIn(2), stored).incidents.get(1).message)
@@ -174,7 +174,7 @@ class WhyTest {
     }
 
     @Test
-    void whatWasDoneStandsInTheIncidentAndInTheColumn() {
+    void completedRepairAppearsInTheIncidentAndInLastAction() {
         FailureGroupStatus status = first(burnt(done(DONE)));
         assertThat(incident(status).action).isEqualTo("Restart");
         assertThat(incident(status).result).isEqualTo("Obeyed");
@@ -184,14 +184,14 @@ class WhyTest {
     }
 
     @Test
-    void anActionOfAnotherEpochIsNotThisIncidents() {
+    void incidentDoesNotShowARepairOfAnotherEpoch() {
         assertThat(incident(first(burnt(done(new RemediationView.Done("a", 9, "Evict", "Done", EARLY))))).action)
                 .isEqualTo("None");
     }
 
     /** The case closes when its pod is gone, and a new operator knows of no decision: the answer stays. */
     @Test
-    void theAnswerOutlivesTheCaseAndTheOperator() {
+    void incidentKeepsItsRepairAfterTheCaseClosesOrTheOperatorRestarts() {
         FailureGroupStatus before = first(burnt(new RemediationView(
                 policy(Mode.ENFORCE), List.of(allows("a")), Set.of(), Optional.empty(), List.of(), List.of(DONE))));
         GroupState later = state(1, Fuse.BURNT, List.of(A, B), List.of(), RemediationView.EMPTY);
@@ -201,7 +201,7 @@ class WhyTest {
     }
 
     @Test
-    void theLeadersFieldsAreNeverComposed() {
+    void composedStatusNeverContainsLeaderEpochOrIntent() {
         FailureGroupStatus stored = first(burnt(view(Mode.ENFORCE)));
         stored.leaderEpoch = 4L;
         stored.intent = new IntentStatus();
