@@ -15,11 +15,19 @@ def strict_agent(agent_home, tmp_path, processes):
 
 
 @pytest.mark.parametrize("route", ["terminating", "leave"])
-def test_webhook_with_an_unrelated_body_does_not_hide_a_later_crash(agent, route):
+def test_webhook_cannot_hide_a_later_crash_when_the_client_header_is_required(strict_agent, route):
+    agent = strict_agent
     lifeline = agent.request("GET", "/v1/lifeline", headers=CLIENT)
     status = agent.post(f"/v1/{route}", {"text": "build finished"}, {"Content-Type": "application/json"})
     lifeline.close()
     assert (status, agent.outcome()) == (403, "ApplicationFailed")
+
+
+def test_leave_with_fields_of_the_applications_own_is_accepted_as_in_earlier_releases(agent):
+    lifeline = agent.request("GET", "/v1/lifeline")
+    status = agent.post("/v1/leave", {"exitCode": 0}, {"Content-Type": "application/json"})
+    lifeline.close()
+    assert (status, agent.outcome()) == (204, "Left")
 
 
 def test_required_header_is_demanded_by_changing_routes_and_not_by_reading_routes(strict_agent):

@@ -7,6 +7,7 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from embedded import archive, cgroups, record
 from embedded.faults import target
@@ -94,17 +95,18 @@ class ClusterDriver:
 
     def pods(self) -> list[Pod]:
         """Provides the pods one, two and three. A pod that was ever killed is replaced: its kubelet backs off."""
-        usable = {name for name in self._addresses() if name in _NODE_OF_POD and self._is_untouched(name)}
-        if usable != set(_NODE_OF_POD):
+        found = self._pods()
+        missing = [name for name in _NODE_OF_POD if name not in found or not _is_untouched(found[name])]
+        if missing:
             self.cluster("load", self.image())
-        for name in _NODE_OF_POD.keys() - usable:
-            self.kubectl("delete", "pod", name, "--ignore-not-found", "--grace-period=1")
+            self.kubectl("delete", "pod", *missing, "--ignore-not-found", "--grace-period=1")
+        for name in missing:
             self.apply("Pod", name, _pod_spec(_NODE_OF_POD[name]), app="counter")
-        for name in _NODE_OF_POD:
+        for name in missing:
             self.wait(f"pod/{name}", "condition=Ready")
             self.wait_until_counting(name)
-        addresses = self._addresses()
-        return [Pod(name, node, addresses[name]) for name, node in _NODE_OF_POD.items()]
+        found = self._pods() if missing else found
+        return [Pod(name, node, found[name]["status"]["podIP"]) for name, node in _NODE_OF_POD.items()]
 
     def restarts(self, pod: str) -> int:
         return int(
@@ -128,13 +130,14 @@ class ClusterDriver:
         """Makes the next call of pods() replace this pod, also if its status does not show the kill yet."""
         self.kubectl("label", "--overwrite", "pod", pod.name, "killed=true")
 
-    def _is_untouched(self, pod: str) -> bool:
-        killed = self.kubectl("get", "pod", pod, "--output=jsonpath={.metadata.labels.killed}")
-        return not killed and self.restarts(pod) == 0
-
-    def _addresses(self) -> dict[str, str]:
+    def _pods(self) -> dict[str, Any]:
         items = json.loads(self.kubectl("get", "pods", "--output=json"))["items"]
-        return {item["metadata"]["name"]: item["status"].get("podIP", "") for item in items}
+        return {item["metadata"]["name"]: item for item in items}
+
+
+def _is_untouched(pod: dict[str, Any]) -> bool:
+    status = pod["status"].get("containerStatuses", [{}])[0]
+    return "killed" not in pod["metadata"]["labels"] and status.get("ready") and status["restartCount"] == 0
 
 
 def in_node(node: str) -> list[str]:

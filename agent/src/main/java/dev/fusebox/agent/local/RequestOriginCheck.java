@@ -2,11 +2,8 @@ package dev.fusebox.agent.local;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
-import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.http.Request;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Rejects requests from programs that were merely pointed at the agent's address: browsers, link previews and webhooks.
@@ -15,10 +12,6 @@ import java.util.Set;
  */
 final class RequestOriginCheck {
     private static final String CLIENT_HEADER = "Fusebox-Client";
-
-    /** The routes below /v1 after which a crash may count as a planned end. */
-    private static final List<String> EXCUSING_ROUTES =
-            List.of("leave", "normal-exit", "terminating", "restarting", "restarted");
 
     private RequestOriginCheck() {}
 
@@ -39,16 +32,9 @@ final class RequestOriginCheck {
             return Optional.of("the header Host names neither localhost nor a loopback address:"
                     + " call the agent at http://127.0.0.1 and its port");
         }
-        if (hasClientHeader(request)) {
-            return Optional.empty();
-        }
-        if (clientHeaderNeeded && hasEffects(request)) {
+        if (clientHeaderNeeded && hasEffects(request) && !hasClientHeader(request)) {
             return Optional.of("this agent runs with --require-client-header: send the header " + CLIENT_HEADER
                     + ", with any value");
-        }
-        if (excusesAnExit(request) && hasUnrelatedBody(request)) {
-            return Optional.of("the body has fields but no \"reason\", like that of a webhook, so nothing was changed:"
-                    + " add \"reason\", or send the header " + CLIENT_HEADER + ", with any value");
         }
         return Optional.empty();
     }
@@ -65,18 +51,6 @@ final class RequestOriginCheck {
         return header.equals("origin")
                 || header.equals("referer")
                 || (header.startsWith("sec-") && !header.equals("sec-fetch-mode"));
-    }
-
-    private static boolean excusesAnExit(Request request) {
-        return EXCUSING_ROUTES.stream().anyMatch(route -> request.is("POST", "v1", route));
-    }
-
-    /** No release has documented another field than "reason" for the routes that excuse an exit. */
-    private static boolean hasUnrelatedBody(Request request) {
-        Set<String> names = Json.fieldNames(request.body());
-        return !names.isEmpty()
-                && !names.contains("reason")
-                && request.header("fusebox-process").isEmpty();
     }
 
     /** Guards against DNS rebinding: any domain can resolve to 127.0.0.1, and its pages could then read responses. */

@@ -71,26 +71,4 @@ class RequestOriginCheckTest {
         assertThat(refuses(method, path, Map.of("fusebox-client", ""), true)).isFalse();
         assertThat(refuses(method, path, NONE, false)).isFalse();
     }
-
-    private static boolean refusesPost(String route, Map<String, String> headers, String body) {
-        Request request = new Request("POST", List.of("v1", route), Map.of(), headers, body);
-        return RequestOriginCheck.refusal(request, false).isPresent();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"leave", "normal-exit", "terminating", "restarting", "restarted"})
-    void routeThatExcusesAnExitRefusesAnUnrelatedBodyWithoutAFuseboxHeader(String route) {
-        for (String body : List.of("{\"text\": \"build finished\"}", "{\"event\": {\"reason\": \"push\"}}")) {
-            assertThat(refusesPost(route, NONE, body)).isTrue();
-            assertThat(refusesPost(route, Map.of("fusebox-client", "x"), body)).isFalse();
-            assertThat(refusesPost(route, Map.of("fusebox-process", "x"), body)).isFalse();
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "{}", "{\"reason\": null}", "{\"reason\": \"done\", \"rank\": 0}"})
-    void leaveAndTerminatingAcceptADocumentedBodyWithoutAHeader(String body) {
-        assertThat(refusesPost("leave", NONE, body)).isFalse();
-        assertThat(refusesPost("terminating", NONE, body)).isFalse();
-    }
 }
