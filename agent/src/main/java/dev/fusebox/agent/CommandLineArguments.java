@@ -58,7 +58,8 @@ final class CommandLineArguments {
             .addOption(withValue("local-port", "PORT", "Port for the application, on 127.0.0.1. Default: 7117."))
             .addOption(flag(
                     "print-endpoint", "Print the local API's address once it listens. Useful with --local-port 0."))
-            .addOption(withValue("health-port", "PORT", "Port for health and metrics. Default: 7118. With --roster, 0 opens none."))
+            .addOption(withValue(
+                    "health-port", "PORT", "Port for health and metrics. Default: 7118. With --roster, 0 opens none."))
             .addOption(new Option("h", "help", false, "Show this help message and exit."))
             .addOption(new Option("V", "version", false, "Print version information and exit."));
 

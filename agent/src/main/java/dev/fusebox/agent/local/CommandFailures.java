@@ -86,6 +86,7 @@ public final class CommandFailures {
 
     private static long number(Map<String, String> fields, String name, long min, long max) {
         return WholeNumber.parse(fields.getOrDefault(name, "0"), min, max)
-                .orElseThrow(() -> new IllegalArgumentException(name + " must be a whole number from " + min + " to " + max));
+                .orElseThrow(() ->
+                        new IllegalArgumentException(name + " must be a whole number from " + min + " to " + max));
     }
 }

@@ -34,7 +34,8 @@ class AgentLimitsTest {
         "62, 64, true, 4032 members",
         "40, 100, true, 4100 members"
     })
-    void agentAcceptsGroupsUpToItsGroupMemberAndPeerLimitsAndRefusesOneMore(int groups, int size, boolean samePods, String excess) {
+    void agentAcceptsGroupsUpToItsGroupMemberAndPeerLimitsAndRefusesOneMore(
+            int groups, int size, boolean samePods, String excess) {
         List<Roster> all = IntStream.rangeClosed(0, groups)
                 .mapToObj(i -> group("g" + i, size, samePods ? "m" : "m" + i))
                 .toList();

@@ -75,7 +75,8 @@ class RosterFileTest {
                     {"group":"g","epoch":0,@"members":[{"id":"m0","address":"10.0.0.1:1"}]} | 2 | an epoch is at least 1
                     {"group":"g","epoch":1,@"members":[{"id":"a","address":"10.0.0.1:1"}]} | 2 | no member has the id "m0"
                     """)
-    void invalidRosterFileIsRefusedWithItsLineNumberAndTheReason(String content, int line, String reason) throws IOException {
+    void invalidRosterFileIsRefusedWithItsLineNumberAndTheReason(String content, int line, String reason)
+            throws IOException {
         Path file = file(content.replace('@', '\n'));
 
         assertThatThrownBy(() -> RosterFile.read(file, M0))

@@ -94,7 +94,8 @@ class ReleasedMessagesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("recorded")
-    void peerMessagesRecordedFromAnEarlierReleaseAreStillDecoded(String shown, byte[] sent, Message meant) throws IOException {
+    void peerMessagesRecordedFromAnEarlierReleaseAreStillDecoded(String shown, byte[] sent, Message meant)
+            throws IOException {
         assertThat(PeerCodec.decode(PeerMessage.parseFrom(sent))).contains(meant);
     }
 }

@@ -113,7 +113,8 @@ class CrdCompatibilityTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("breakingChanges")
-    void crdCompatibilityCheckReportsEachKindOfBreakingChange(String expected, Consumer<JSONSchemaProps> breaking) throws IOException {
+    void crdCompatibilityCheckReportsEachKindOfBreakingChange(String expected, Consumer<JSONSchemaProps> breaking)
+            throws IOException {
         CustomResourceDefinition broken = CrdDocument.generated();
         breaking.accept(broken.getSpec().getVersions().get(0).getSchema().getOpenAPIV3Schema());
         assertThat(CrdCompatibility.breaks(CrdDocument.generated(), broken)).containsExactly(expected);

@@ -152,7 +152,9 @@ public final class Agent {
 
     private boolean normalExitIsAwaited() {
         try {
-            return json(ask("GET", "/v1/normal-exit", "", timeout)).field("awaited").isTrue();
+            return json(ask("GET", "/v1/normal-exit", "", timeout))
+                    .field("awaited")
+                    .isTrue();
         } catch (AgentException goneOrOlder) {
             return false;
         }

@@ -31,7 +31,9 @@ final class ProcessExit {
             // The cause of the shutdown is unknown, so it does not count as normal.
             return;
         }
-        Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().equals("main")).forEach(this::watch);
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("main"))
+                .forEach(this::watch);
         if (ModuleLayer.boot().findModule("java.logging").isPresent()) {
             ExitStatusHandler.install(() -> exitsWithZero = true);
         }

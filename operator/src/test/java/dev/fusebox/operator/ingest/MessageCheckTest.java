@@ -17,7 +17,8 @@ class MessageCheckTest {
 
     @ParameterizedTest
     @CsvSource({"votes, 1000", "observers, 1000", "level_milli, 300000"})
-    void memberReportIsRefusedIfVotesObserversOrLevelAreOutOfRange(String field, int max) throws TextFormat.ParseException {
+    void memberReportIsRefusedIfVotesObserversOrLevelAreOutOfRange(String field, int max)
+            throws TextFormat.ParseException {
         String start = "member { group_epoch { group: 'g' epoch: 1 } subject: 'b' state: FAILED " + field + ": ";
         assertThat(fault(start, 0, "}")).isEmpty();
         assertThat(fault(start, max, "}")).isEmpty();

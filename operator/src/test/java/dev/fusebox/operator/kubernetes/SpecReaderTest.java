@@ -69,7 +69,8 @@ class SpecReaderTest {
 
     @ParameterizedTest
     @CsvSource({"None,NONE", "Cordon,CORDON", "Taint,TAINT"})
-    void specNodeActionMapsToThePolicyActionOfTheSameName(RemediationSpec.NodeAction action, RemediationPolicy.NodeAction read) {
+    void specNodeActionMapsToThePolicyActionOfTheSameName(
+            RemediationSpec.NodeAction action, RemediationPolicy.NodeAction read) {
         assertThat(read(spec -> spec.remediation.nodeAction = action)
                         .remediation()
                         .nodeAction())
