@@ -87,7 +87,7 @@ def test_schema_refuses_a_registry_that_is_no_host_and_a_tag_that_yaml_has_round
         rendered("--values", tmp_path / "values.yaml")
 
 
-def test_no_plain_manifest_or_sample_lets_a_node_pull_a_default_name(root):
+def test_plain_manifests_and_samples_set_pull_policy_never_on_fusebox_images(root):
     manifests = [*root.glob("deploy/*.yaml"), *root.glob("deploy/samples/*.yaml")]
     images = images_in([objects_in(file.read_text()) for file in manifests])
     assert {policy for image, policy in images if image.startswith("fusebox/")} == {"Never"}

@@ -29,7 +29,7 @@ def test_operator_runs_on_linux_nodes_by_default(render):
     assert render().operator_pod["nodeSelector"] == {"kubernetes.io/os": "linux"}
 
 
-def test_two_replicas_elect_a_leader_and_update_one_after_the_other_by_default(render):
+def test_operator_defaults_to_two_replicas_with_leader_election_and_rolling_updates(render):
     chart = render()
     spec = chart.one("Deployment")["spec"]
     assert (spec["replicas"], spec["strategy"]["type"]) == (2, "RollingUpdate")

@@ -7,14 +7,19 @@ from repository_text import AGENT, code_spans, find_all, read, section
 
 PAGE = "docs/reference/agent-api.md"
 CODE = AGENT + "local/*.java"
+HTTP_METHOD = r'"(GET|POST)"|\bpost\('
 
 
 def test_api_page_lists_exactly_the_routes_of_the_agent():
+    code = read(AGENT + "local/LocalApi.java")
     routes = set()
-    for branch in re.split(r"if \(request\.hasPath\(", read(AGENT + "local/LocalApi.java"))[1:]:
+    for branch in re.split(r"if \(request\.hasPath\(", code)[1:]:
         path = "/".join(re.findall(r'"([^"]+)"', branch.partition(")")[0])).replace("*", "GROUP")
-        method = re.findall(r'"(GET|POST)"|\bpost\(', branch)[0] or "POST"
-        routes.add(f"{method} /{path}")
+        methods = re.findall(HTTP_METHOD, branch)[:1]
+        if not methods:  # A route with several methods has a handler of its own.
+            handler = re.search(r"(\w+)\(request, responder\)", branch)[1]
+            methods = re.findall(HTTP_METHOD, code.partition(f"void {handler}(")[2].partition("\n    }")[0])
+        routes |= {f"{method or 'POST'} /{path}" for method in methods}
     assert find_all(r"`((?:GET|POST) /[^`]+)`", section(PAGE, "Routes")) == routes
 
 

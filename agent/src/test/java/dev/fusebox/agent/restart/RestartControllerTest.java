@@ -143,7 +143,7 @@ class RestartControllerTest {
     }
 
     @Test
-    void pauseDuringTheRestartDelayCancelsThePodRestart() {
+    void pendingPodRestartIsCancelledWhenRestartsAreDisallowedDuringItsDelay() {
         restarts.rules(rules(1, true, 5_000));
         burn(1);
         pod.run(4_000);

@@ -69,7 +69,7 @@ class AgentSendQueueTest {
     }
 
     @Test
-    void fullRosterIsSentAfterADismissalOrWhenSmallerThanTheDiff() {
+    void agentGetsAFullRosterAfterItsOwnDismissalOrWhenThatIsSmallerThanTheDiff() {
         queue.offer(AgentPush.dismissal("b", GROUP, GroupRemoved.Reason.NOT_SELECTED)
                 .message());
         queue.offer(lettered(2, "bcdfg"));

@@ -105,7 +105,7 @@ final class TestGroup implements AutoCloseable {
                     "intact with " + members + " members",
                     state -> state.epoch() >= epoch && state.isIntact(members),
                     TIMEOUT);
-            intact.get();
+            var unused = intact.get();
             // An application starts after its agent, and a fault before that would go unnoticed.
             BooleanSupplier known = () -> applicationsKnow(intact.get().epoch(), members);
             Poll.until("known to all applications", TIMEOUT, POLL, known);

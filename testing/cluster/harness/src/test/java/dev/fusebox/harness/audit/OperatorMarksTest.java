@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class OperatorMarksTest {
     @Test
-    void onlyTheOperatorsAnnotationsFinalizersAndTaintsAreListed() throws JsonProcessingException {
+    void auditOfAnObjectListsOnlyAnnotationsFinalizersAndTaintsSetByTheOperator() throws JsonProcessingException {
         assertThat(OperatorMarks.on(new ObjectMapper().readTree("""
                         {"metadata": {
                           "annotations": {"fusebox.dev/cordoned-by": "a/b/1", "fusebox.dev/resume": "1", "example.org/note": "x"},

@@ -26,7 +26,7 @@ class AgentLoadTest {
     }
 
     @Test
-    void agentLoadReportsWorstThreadWaitLoopWaitAndCpuUsageOfItsNamespace() throws IOException {
+    void loadSamplerReportsCpuWaitsAndUsageOnlyOfAgentsInTheGivenNamespace() throws IOException {
         agent(7, "trainers");
         agent(9, "others");
         for (int second = 0; second < 3; second++) {
