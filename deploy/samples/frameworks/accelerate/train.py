@@ -29,7 +29,8 @@ def main() -> None:
                 LATEST.with_suffix(".new").write_text(str(step))
                 LATEST.with_suffix(".new").replace(LATEST)
             print(
-                f"step {step}, rank {accelerator.process_index} of {accelerator.num_processes}, weights {line.weight.sum():.6f}",
+                f"step {step}, rank {accelerator.process_index} of {accelerator.num_processes},"
+                f" weights {line.weight.sum():.6f}",
                 flush=True,
             )
     accelerator.wait_for_everyone()

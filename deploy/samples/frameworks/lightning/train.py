@@ -23,7 +23,8 @@ class Line(lightning.LightningModule):
 
     def on_train_epoch_end(self) -> None:
         print(
-            f"step {self.global_step}, rank {self.global_rank} of {self.trainer.world_size}, weights {self.model.weight.sum():.6f}",
+            f"step {self.global_step}, rank {self.global_rank} of {self.trainer.world_size},"
+            f" weights {self.model.weight.sum():.6f}",
             flush=True,
         )
 
