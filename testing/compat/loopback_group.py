@@ -112,10 +112,13 @@ class Agent:
         """Waits until the first member has left or the fuse has burnt. Returns "Left", or the cause of the burn."""
 
         def read():
-            group = self.group()
+            snapshot = self.get("/v1/groups")
+            group = snapshot["groups"][0]
             if group["fuse"] == "Burnt":
                 return group["cause"].get("verdict", group["cause"]["kind"])
-            return group["members"][0]["state"] == "Left" and "Left"
+            # An agent shows its own leave as "leaving", and that of a peer as the peer's state.
+            first = group["members"][0]
+            return (snapshot["leaving"] if first["self"] else first["state"] == "Left") and "Left"
 
         return wait_for("a leave or a burn", read)
 
