@@ -44,10 +44,11 @@ def go() -> Suite:
     return Suite("fusebox-run", command)
 
 
-def junit_on_cluster(name: str, module: str, package: str, before: str = "") -> Suite:
-    """Runs the classes *IT that the suite `modules` compiled. JUnit's own launcher saves a second Maven build."""
+def junit_on_cluster(name: str, module: str, package: str) -> Suite:
+    """Runs the compiled classes *IT on a new cluster. JUnit's own launcher saves a second Maven build."""
     command = f"""
-        {before}
+        trap "./fusebox cluster down" EXIT
+        ./fusebox cluster up
         "$JAVA_HOME/bin/java" -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Dfusebox.root=$PWD" \
             -cp "{module}/target/test-classes:{module}/target/classes:$(cat {module}/target/test-classpath)" \
             org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors \
@@ -75,8 +76,7 @@ def run_all(runner: Runner) -> None:
     if "modules" not in runner.run([modules(with_images=True)], [sources, embedded_cluster]):
         print("The build failed, so the tests that need its programs and images are left out.")
         return
-    start_cluster = './fusebox cluster up; eval "$(./fusebox cluster env)"; trap "./fusebox cluster down" EXIT'
-    runner.run(ON_LOOPBACK, [junit_on_cluster("operator", "operator", "dev.fusebox.operator", start_cluster)])
+    runner.run(ON_LOOPBACK, [junit_on_cluster("operator", "operator", "dev.fusebox.operator")])
     runner.run([junit_on_cluster("end-to-end", "testing/e2e", "dev.fusebox.e2e")])
     runner.run([pytest("installed", "images or cluster or (agent and helm)")])
 

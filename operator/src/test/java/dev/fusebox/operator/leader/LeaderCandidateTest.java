@@ -76,7 +76,7 @@ class LeaderCandidateTest {
         assertThat(b.told).containsExactly("following", "leading 2");
     }
 
-    /** A replica of 6e9e8f1 writes 15 and leads for 10 s after each renewal. */
+    /** A replica of 0.1.0 writes 15 and leads for 10 s after each renewal. */
     @ParameterizedTest
     @CsvSource({"15, 15", "0, 15", "3600, 15", "1, 7"})
     void followerWaitsForTheLeaseDurationThatTheHolderWroteWithinBounds(int written, int waited) {
