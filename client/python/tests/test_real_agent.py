@@ -67,6 +67,7 @@ class RealAgentTest(unittest.TestCase):
         example = readme.split("```python\n")[1].split("```")[0]
         with RealAgents(2) as agents:
             environment = {**os.environ, "FUSEBOX_ENDPOINT": agents.clients[0].endpoint, "PYTHONUNBUFFERED": "1"}
+            environment["PYTHONPATH"] = str(Path(__file__).parents[1] / "src")
             command = [sys.executable, "-c", example]
             with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as running:
                 assert running.stdout
