@@ -14,17 +14,17 @@ import dev.fusebox.harness.observe.NodeLogs;
 import dev.fusebox.harness.trial.Outcome;
 import dev.fusebox.harness.trial.Trial;
 import dev.fusebox.harness.trial.TrialSetup;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Notices need neither the API server nor the operator, and the next epoch does not need the API server. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ClusterExtension.class)
 @Order(ClusterExtension.OUTAGES + 1)
 class ControlPlaneOutageIT {
@@ -39,7 +39,10 @@ class ControlPlaneOutageIT {
     private final TestGroup group;
 
     ControlPlaneOutageIT(ClusterFixture fixture) {
-        this.group = new TestGroup(fixture, "e2e-outage", MEMBERS);
+        // Each case gets its own group, because the status of a used one is stale just after an outage. The group has
+        // a fixed size, so the next epoch waits for the killed member however slowly it restarts.
+        Consumer<HasMetadata> fixedSize = Remediation.spec(spec -> spec.put("minMembers", MEMBERS));
+        this.group = new TestGroup(fixture, "e2e-outage", MEMBERS, fixedSize);
     }
 
     @Test
@@ -122,7 +125,7 @@ class ControlPlaneOutageIT {
                                 intact -> assertThat(intact.atNanos()).isLessThan(back)));
     }
 
-    @AfterAll
+    @AfterEach
     void remove() {
         group.close();
     }
