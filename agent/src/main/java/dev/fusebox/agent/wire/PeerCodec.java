@@ -173,6 +173,8 @@ public final class PeerCodec {
             case Message.Return back ->
                 wire.setLeave(dev.fusebox.proto.v1.Leave.newBuilder()
                         .addAllReturnsTo(GroupCodec.encodeEpochs(back.epochs())));
+            case Message.LeaveTable table ->
+                wire.setLeave(dev.fusebox.proto.v1.Leave.newBuilder().setTable(LeaveTableCodec.encode(table)));
             case Evidence evidence -> wire.setEvidence(EvidenceCodec.encode(evidence));
         }
         return wire.build();
@@ -198,6 +200,9 @@ public final class PeerCodec {
     private static Payload leave(dev.fusebox.proto.v1.Leave wire) {
         if (wire.getEpochsCount() == 0 && wire.getReturnsToCount() > 0) {
             return new Message.Return(GroupCodec.decodeEpochs(wire.getReturnsToList()));
+        }
+        if (wire.getEpochsCount() == 0 && wire.hasTable()) {
+            return LeaveTableCodec.decode(wire.getTable());
         }
         return new Leave(
                 GroupCodec.decodeEpochs(wire.getEpochsList()),

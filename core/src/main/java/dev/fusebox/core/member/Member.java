@@ -130,9 +130,13 @@ public final class Member {
         return nextDeadlineNanos;
     }
 
-    /** Returns whether all connected peers have acknowledged all reliable messages, so that the agent can exit. */
+    /**
+     * Returns whether the agent can exit: all connected peers have acknowledged all reliable messages, and no group
+     * needs this member to relay leaves.
+     */
     public boolean settled() {
-        return peers.all().stream().allMatch(Peer::settled);
+        return peers.all().stream().allMatch(Peer::settled)
+                && groups.all().stream().noneMatch(g -> g.leaves().isRelaying());
     }
 
     /** Returns the agent's current session. */
@@ -276,11 +280,11 @@ public final class Member {
             out.count(MetricCounter.DROPPED_WRONG_EPOCH);
         } else if (fact.fact() != Input.FactReported.Fact.POD_LEFT) {
             if (fact.fact() == Input.FactReported.Fact.POD_FAILED) {
-                group.get().notLeft(fact.subject());
+                group.get().leaves().notLeft(fact.subject());
             }
             group.get().reported(fact, nowNanos);
         } else if (!fact.subject().equals(self.id())) {
-            group.get().left(fact.subject());
+            group.get().leaves().left(fact.subject());
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.member.group.GroupProtocol;
 import dev.fusebox.core.member.group.GroupRegistry;
 import dev.fusebox.core.member.group.HangProtocols;
+import dev.fusebox.core.member.group.LeaveTracker;
 import dev.fusebox.core.member.peer.IndirectProbes;
 import dev.fusebox.core.member.peer.Peer;
 import dev.fusebox.core.member.peer.PeerConnections;
@@ -164,13 +165,18 @@ final class MessageReceiver {
         if (peers.receive(peer, reliable)) {
             switch (reliable.payload()) {
                 case Burn burn -> groups.onPeerBurn(peer, burn, nowNanos);
-                case Leave leave ->
-                    leave.epochs().forEach(epoch -> groups.find(epoch).ifPresent(g -> g.left(peer.id())));
+                case Leave leave -> leave.epochs().forEach(epoch -> leaves(epoch).ifPresent(l -> l.left(peer.id())));
                 case Message.Return back ->
-                    back.epochs().forEach(epoch -> groups.find(epoch).ifPresent(g -> g.returned(peer.id(), nowNanos)));
+                    back.epochs().forEach(epoch -> leaves(epoch).ifPresent(l -> l.returned(peer.id(), nowNanos)));
+                case Message.LeaveTable table ->
+                    leaves(table.groupEpoch()).ifPresent(l -> l.onTable(peer.id(), table, nowNanos));
                 case Evidence statement -> evidence(peer, statement, nowNanos);
             }
         }
+    }
+
+    private Optional<LeaveTracker> leaves(GroupEpoch groupEpoch) {
+        return groups.find(groupEpoch).map(GroupProtocol::leaves);
     }
 
     // ---- evidence ----

@@ -80,7 +80,7 @@ public sealed interface Message
     record Ack(long sequence) implements Message {}
 
     /** The content of a reliable message. */
-    sealed interface Payload permits Burn, Leave, Return, Evidence {}
+    sealed interface Payload permits Burn, Leave, Return, LeaveTable, Evidence {}
 
     /** The fuse of this epoch is burnt. */
     record Burn(GroupEpoch groupEpoch, BurnCause cause) implements Payload {}
@@ -101,6 +101,28 @@ public sealed interface Message
         public Return {
             epochs = List.copyOf(epochs);
         }
+    }
+
+    /**
+     * All leaves and returns of one epoch that the sender knows of. Only for groups that are no full mesh.
+     *
+     * @param entries one for each member that has ever left the epoch
+     */
+    record LeaveTable(GroupEpoch groupEpoch, List<Entry> entries) implements Payload {
+        /** The highest count. It is even, so that a member can refute any leave that is stated about it. */
+        public static final int MAX_COUNT = 1 << 30;
+
+        public LeaveTable {
+            entries = List.copyOf(entries);
+        }
+
+        /**
+         * One member's leaves and returns.
+         *
+         * @param memberHash the stable hash of the member's id; the ids of 1000 members would not fit into a frame
+         * @param count how often the member left or returned, from 1; odd while it has left
+         */
+        public record Entry(long memberHash, int count) {}
     }
 
     /**

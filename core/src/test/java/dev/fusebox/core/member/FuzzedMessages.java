@@ -17,12 +17,14 @@ import dev.fusebox.core.message.Message.Hello;
 import dev.fusebox.core.message.Message.HelpRequest;
 import dev.fusebox.core.message.Message.HelpResult;
 import dev.fusebox.core.message.Message.Leave;
+import dev.fusebox.core.message.Message.LeaveTable;
 import dev.fusebox.core.message.Message.PathBeat;
 import dev.fusebox.core.message.Message.Payload;
 import dev.fusebox.core.message.Message.ProbeQuery;
 import dev.fusebox.core.message.Message.ProbeReply;
 import dev.fusebox.core.message.Message.Reliable;
 import dev.fusebox.core.message.ProbeReplyProof;
+import dev.fusebox.core.overlay.StableHash;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
@@ -126,11 +128,17 @@ record FuzzedMessages(
     }
 
     private Payload payload() {
-        return switch (data.consumeInt(0, 2)) {
+        return switch (data.consumeInt(0, 3)) {
             case 0 -> new Burn(epoch(), cause());
             case 1 -> new Leave(list(this::epoch), data.consumeString(8));
-            default -> evidence();
+            case 2 -> evidence();
+            default -> new LeaveTable(epoch(), list(this::leaveCount));
         };
+    }
+
+    private LeaveTable.Entry leaveCount() {
+        return new LeaveTable.Entry(
+                StableHash.of(member().value()), (int) Math.min(1 + counter(), LeaveTable.MAX_COUNT));
     }
 
     private BurnCause cause() {

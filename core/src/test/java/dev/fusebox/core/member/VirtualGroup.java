@@ -122,6 +122,8 @@ final class VirtualGroup {
         boolean dead;
         boolean paused;
         boolean atProbeLimit;
+        /** False for an agent of an earlier release, to which a leave table is a leave of no epoch. */
+        boolean knowsLeaveTables = true;
         /** Number of connections that probes opened to this host. */
         int probeConnections;
 
@@ -155,9 +157,7 @@ final class VirtualGroup {
          * Returns whether the member is in one of this node's rosters. Transports refuse streams from other members.
          */
         boolean knows(MemberId other) {
-            return member.views(nowNanos).stream()
-                    .flatMap(view -> view.members().stream())
-                    .anyMatch(m -> m.member().id().equals(other));
+            return member.rosters().stream().anyMatch(roster -> roster.contains(other));
         }
 
         private void carryOut(List<Effect> effects) {
@@ -273,6 +273,11 @@ final class VirtualGroup {
         nowNanos = end;
     }
 
+    /** Runs the action once that much virtual time has passed. */
+    void after(long milliseconds, Runnable action) {
+        schedule(nowNanos + Nanos.ofMillis(milliseconds), action);
+    }
+
     void onSend(Listener listener) {
         onSend = listener;
     }
@@ -375,7 +380,8 @@ final class VirtualGroup {
         switch (effect) {
             case Effect.Send send -> {
                 onSend.sent(nowNanos, node.id, send.to(), send.message());
-                Optional.ofNullable(streams.get(new Path(node.id, send.to()))).ifPresent(s -> s.send(send.message()));
+                Optional.ofNullable(streams.get(new Path(node.id, send.to())))
+                        .ifPresent(s -> s.send(asRead(node, send)));
             }
             case Effect.SendFreshProbe probe
             when node.atProbeLimit ->
@@ -408,6 +414,14 @@ final class VirtualGroup {
             case Effect.Report report -> {}
             case Effect.Count count -> node.counts.merge(count.counter(), 1, Integer::sum);
         }
+    }
+
+    private Message asRead(Node from, Effect.Send send) {
+        return send.message() instanceof Message.Reliable reliable
+                        && reliable.payload() instanceof Message.LeaveTable
+                        && !(from.knowsLeaveTables && node(send.to()).knowsLeaveTables)
+                ? new Message.Reliable(reliable.sequence(), reliable.floor(), new Message.Leave(List.of(), ""))
+                : send.message();
     }
 
     private void freshProbe(Node from, Effect.SendFreshProbe probe) {

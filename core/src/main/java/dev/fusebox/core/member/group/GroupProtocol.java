@@ -58,6 +58,7 @@ public final class GroupProtocol {
     private final Map<MemberId, SubjectMonitor> monitors = new TreeMap<>();
     private final ReportedFailures reported;
     private final VerdictBroadcast broadcast;
+    private final LeaveTracker leaves;
 
     /** Members that need a verdict regardless of votes: they left, failed locally, or were reported by the operator. */
     private final Set<MemberId> toJudge = new HashSet<>();
@@ -89,6 +90,7 @@ public final class GroupProtocol {
         this.isolation =
                 new SelfIsolationDetector(self.id(), monitors, verdicts, flapDamping, this::finalProbe, nowNanos);
         this.feed = new DetectorFeed(fuse, members, monitors, self, peers, out, nowNanos);
+        this.leaves = new LeaveTracker(self, members, fuseTable, verdicts, reported, isolation, peers, out);
     }
 
     // ---- queries ----
@@ -165,6 +167,7 @@ public final class GroupProtocol {
             verdicts.forget(member);
         }
         members.revised(nowNanos);
+        leaves.revised();
         reported.retain(members::contains);
         joinTracker.revised(nowNanos);
         verdicts.revised();
@@ -183,6 +186,7 @@ public final class GroupProtocol {
             first.add(peer);
         }
         onJoined(first, nowNanos);
+        leaves.onAdvertised(peer, advertised.revision(), nowNanos);
     }
 
     private void onJoined(List<MemberId> first, long nowNanos) {
@@ -201,39 +205,9 @@ public final class GroupProtocol {
         out.publish(new Notice.FuseIntact(groupEpoch(), revision));
     }
 
-    /** Records that the member left as planned. */
-    public void left(MemberId memberId) {
-        if (fuseTable.left(groupEpoch(), memberId)) {
-            members.leftOrReturned();
-            toJudge.add(memberId);
-        }
-    }
-
-    /** Cancels a leave, because the member is back or its exit was not planned. */
-    public void notLeft(MemberId memberId) {
-        if (fuseTable.returned(groupEpoch(), memberId)) {
-            members.leftOrReturned();
-            verdicts.forget(memberId);
-        }
-    }
-
-    /** Handles a peer's announcement that its leave has ended. */
-    public void returned(MemberId memberId, long nowNanos) {
-        if (members.contains(memberId)) {
-            reported.returned(memberId, nowNanos);
-        }
-        if (members.hasLeft(memberId)) {
-            notLeft(memberId);
-            isolation.onContact(nowNanos);
-            out.publish(new Notice.MemberJoined(groupEpoch(), memberId));
-        }
-    }
-
-    /** Ends this member's own leave. The silence of its peers during the leave does not count. */
-    void endOwnLeave(long nowNanos) {
-        reported.returned(self.id(), nowNanos);
-        members.ownLeave(false);
-        isolation.onLongStall(nowNanos);
+    /** Returns the leaves and returns of this epoch. */
+    public LeaveTracker leaves() {
+        return leaves;
     }
 
     /** Records that the peer advertises a later epoch of this group. */
@@ -293,8 +267,8 @@ public final class GroupProtocol {
     }
 
     /** Handles a peer's new session: discards the peer's statements and sends it this member's statements again. */
-    void sessionChanged(MemberId memberId, long nowNanos) {
-        notLeft(memberId);
+    void sessionChanged(MemberId memberId, boolean restarted, long nowNanos) {
+        leaves.onHandshake(memberId, restarted, nowNanos);
         verdicts.all().forEach(s -> s.votes.forget(memberId));
         ownStatements().stream()
                 .filter(own -> members.observersOf(own.subject()).contains(memberId))
@@ -361,6 +335,7 @@ public final class GroupProtocol {
     }
 
     void advance(long nowNanos, EarliestDeadline next) {
+        leaves.advance(nowNanos, next);
         if (!fuse.isBurnt()) {
             joinTracker.advance(nowNanos, next);
         }
@@ -408,6 +383,7 @@ public final class GroupProtocol {
             toJudge.add(self.id());
         }
         toJudge.addAll(reported.details().keySet());
+        leaves.drainLeftTo(toJudge);
         if (!toJudge.isEmpty()) {
             toJudge.removeIf(member ->
                     !members.contains(member) || verdicts.verdict(member).isPresent());

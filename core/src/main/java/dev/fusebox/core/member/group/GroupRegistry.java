@@ -123,7 +123,7 @@ public final class GroupRegistry implements GroupCallbacks {
         if (restarted) {
             flapDamping.restarted(memberId);
         }
-        inForce.values().forEach(g -> g.sessionChanged(memberId, nowNanos));
+        inForce.values().forEach(g -> g.sessionChanged(memberId, restarted, nowNanos));
     }
 
     /** Restores the state persisted by an earlier session. */
@@ -215,7 +215,7 @@ public final class GroupRegistry implements GroupCallbacks {
     /** Takes part in all groups again after a leave. */
     public void endLeave(long nowNanos) {
         announce(all(), Message.Return::new, nowNanos);
-        all().forEach(g -> g.endOwnLeave(nowNanos));
+        all().forEach(g -> g.leaves().endOwnLeave(nowNanos));
     }
 
     /** Sends one payload about the epochs of these groups to all their peers. */

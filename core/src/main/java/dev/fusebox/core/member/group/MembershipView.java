@@ -44,6 +44,12 @@ public final class MembershipView {
     /** The watch graph if all members of the roster took part. */
     private WatchGraph fullGraph;
 
+    /** The contacts in {@code fullGraph}. No leave changes them. */
+    private Set<MemberId> fixedContacts;
+
+    /** Contacts that stay contacts when they or this member leave, so that the leaves of others still have a path. */
+    private final Set<MemberId> keptContacts = new HashSet<>();
+
     private Optional<Topology> topology = Optional.empty();
     private long changes;
     private boolean ownLeave;
@@ -62,6 +68,7 @@ public final class MembershipView {
         this.fuse = fuse;
         this.roster = fuse.roster();
         this.fullGraph = graphOf(roster);
+        this.fixedContacts = contactsIn(fullGraph, self);
         this.sinceNanos = new long[roster.size()];
         Arrays.fill(sinceNanos, nowNanos);
         acknowledge(self, roster.revision());
@@ -82,6 +89,7 @@ public final class MembershipView {
         }
         roster = newer;
         fullGraph = graphOf(newer);
+        fixedContacts = contactsIn(fullGraph, self);
         movedOn.removeIf(member -> !newer.contains(member));
         acknowledge(self, roster.revision());
         changed();
@@ -121,6 +129,9 @@ public final class MembershipView {
 
     /** Records that this member announced its leave in this epoch, or its return. */
     void ownLeave(boolean left) {
+        if (left) {
+            keptContacts.addAll(contacts());
+        }
         ownLeave = left;
         everLeft |= left;
         changed();
@@ -270,7 +281,8 @@ public final class MembershipView {
 
     /**
      * Returns this member's subjects. Members that have not joined are not watched. After its own leave this member
-     * relies on the verdicts of the others, and watches only a last member, which has no other observer.
+     * relies on the verdicts of the others, and watches only a last member, which has no other observer, and only if
+     * that member is a fixed contact: a last member sends no heartbeats to all of a large group.
      */
     Set<MemberId> subjects() {
         return ownLeave && others().size() > 1 ? Set.of() : topology().subjects;
@@ -306,10 +318,15 @@ public final class MembershipView {
     /**
      * Returns the members that this member keeps a stream with. In a small group these are all members, even those that
      * left, since they may return. In a large group they are the neighbours and the other observers of this member's
-     * subjects; their number does not depend on the group size.
+     * subjects, and former neighbours that have left.
      */
     List<MemberId> contacts() {
         return topology().contacts;
+    }
+
+    /** Returns whether the member and this member keep a stream with each other, whichever members leave. */
+    boolean isFixedContact(MemberId member) {
+        return isMesh() ? contains(member) : fixedContacts.contains(member);
     }
 
     Map<MemberId, String> nodes() {
@@ -341,12 +358,9 @@ public final class MembershipView {
                 .filter(m -> !m.equals(self))
                 .toList();
         List<MemberId> others = allPeers.stream().filter(m -> !fuse.hasLeft(m)).toList();
-        Set<MemberId> watched = graph.subjectsOf(self);
-        Set<MemberId> subjects = new TreeSet<>(watched);
-        subjects.removeIf(member -> !hasJoined(member));
-        Set<MemberId> observers = graph.observersOf(self);
-        return new Topology(
-                graph, others, observers, subjects, isMesh() ? allPeers : nearby(graph, observers, watched));
+        Set<MemberId> subjects = new TreeSet<>(graph.subjectsOf(self));
+        subjects.removeIf(member -> !hasJoined(member) || (ownLeave && !isFixedContact(member)));
+        return new Topology(graph, others, graph.observersOf(self), subjects, isMesh() ? allPeers : nearby(graph));
     }
 
     /**
@@ -360,25 +374,31 @@ public final class MembershipView {
 
     /**
      * Returns the contacts in a large group. A new member enters the graph only when it is heard, and can only be heard
-     * over a stream. So while a member has not joined, or has left and may return, neighbours in the full graph connect
-     * too.
+     * over a stream. So while a member has not joined, or has left and may return, the contacts in the full graph
+     * connect too. After its own leave this member is in the graph of no other member, and so gains no contacts.
      */
-    private List<MemberId> nearby(WatchGraph graph, Set<MemberId> observers, Set<MemberId> watched) {
-        Set<MemberId> near = new TreeSet<>(observers);
-        near.addAll(watched);
-        watched.forEach(subject -> near.addAll(graph.observersOf(subject)));
-        if (joined.cardinality() < roster.size() || fuse.anyMemberLeft()) {
-            near.addAll(fullGraph.observersOf(self));
-            near.addAll(fullGraph.subjectsOf(self));
+    private List<MemberId> nearby(WatchGraph graph) {
+        keptContacts.removeIf(member -> !contains(member) || !(ownLeave || hasLeft(member)));
+        Set<MemberId> near = new TreeSet<>(keptContacts);
+        if (!ownLeave) {
+            near.addAll(contactsIn(graph, self));
+            keptContacts.addAll(graph.observersOf(self));
+            keptContacts.addAll(graph.subjectsOf(self));
         }
-        if (fuse.anyMemberLeft()) {
-            // The other observers of a subject got the leave too, and need the stream for the return.
-            fullGraph.subjectsOf(self).stream()
-                    .flatMap(subject -> fullGraph.observersOf(subject).stream())
-                    .filter(this::hasLeft)
-                    .forEach(near::add);
+        if (joined.cardinality() < roster.size() || fuse.anyMemberLeft() || ownLeave) {
+            near.addAll(fixedContacts);
         }
-        near.remove(self);
         return List.copyOf(near);
+    }
+
+    /** Returns the member's observers, its subjects, and their other observers. The relation is symmetric. */
+    private static Set<MemberId> contactsIn(WatchGraph graph, MemberId member) {
+        Set<MemberId> near = new HashSet<>(graph.observersOf(member));
+        for (MemberId subject : graph.subjectsOf(member)) {
+            near.add(subject);
+            near.addAll(graph.observersOf(subject));
+        }
+        near.remove(member);
+        return near;
     }
 }

@@ -36,6 +36,10 @@ final class ReportedFailures {
         return details;
     }
 
+    boolean contains(MemberId member) {
+        return details.containsKey(member);
+    }
+
     /** Records a fact. A restart is ignored if it was planned, or if the member already counts as failed. */
     void add(Input.FactReported fact, long nowNanos) {
         MemberId member = fact.subject();

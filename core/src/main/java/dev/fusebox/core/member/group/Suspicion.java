@@ -79,6 +79,11 @@ final class Suspicion {
                 && votes.vouchers(nowNanos).isEmpty();
     }
 
+    /** Returns whether the subject has left, and no degraded link to it is still published. */
+    boolean endedInLeave() {
+        return hasVerdict(VerdictKind.LEFT) && blindObservers.isEmpty();
+    }
+
     /** Returns the time elapsed since {@code sinceNanos}; 0 for {@link Nanos#NEVER}. */
     static long elapsedNanos(long sinceNanos, long nowNanos) {
         return sinceNanos == Nanos.NEVER ? 0 : nowNanos - sinceNanos;

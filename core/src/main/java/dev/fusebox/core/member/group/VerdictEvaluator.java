@@ -18,6 +18,7 @@ import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,10 @@ final class VerdictEvaluator {
     private final FlapDamping flapDamping;
     private final EffectCollector out;
     private final Map<MemberId, Suspicion> suspicions = new TreeMap<>();
+
+    /** The verdicts about members that left. Kept apart, so that an evaluation does not visit up to 1000 of them. */
+    private final Map<MemberId, Verdict> left = new HashMap<>();
+
     private final VerdictBatcher together = new VerdictBatcher();
     private List<MemberId> recovered = new ArrayList<>();
 
@@ -85,7 +90,7 @@ final class VerdictEvaluator {
     }
 
     Optional<Verdict> verdict(MemberId subject) {
-        return find(subject).flatMap(s -> s.verdict);
+        return find(subject).flatMap(s -> s.verdict).or(() -> Optional.ofNullable(left.get(subject)));
     }
 
     boolean isUnreachable(MemberId subject) {
@@ -111,6 +116,7 @@ final class VerdictEvaluator {
     /** Forgets members that are no longer in the roster. */
     void revised() {
         suspicions.keySet().removeIf(member -> !members.contains(member));
+        left.keySet().removeIf(member -> !members.contains(member));
     }
 
     private Quorum quorum(MemberId subject) {
@@ -131,7 +137,7 @@ final class VerdictEvaluator {
             for (Suspicion suspicion : List.copyOf(suspicions.values())) {
                 judge(suspicion, unreachable, context, next).ifPresent(fresh::add);
             }
-            suspicions.values().removeIf(s -> s.isOver(context.nowNanos));
+            suspicions.values().removeIf(s -> s.isOver(context.nowNanos) || s.endedInLeave());
         }
         together.poll(context.nowNanos)
                 .ifPresent(set -> out.publish(new Notice.MembersReported(groupEpoch, List.copyOf(set))));
@@ -207,10 +213,10 @@ final class VerdictEvaluator {
      * reachable observer left.
      */
     private boolean isCredible(Verdict peerVerdict, MemberId evaluator) {
-        long left = members.observersOf(peerVerdict.subject()).stream()
+        long remaining = members.observersOf(peerVerdict.subject()).stream()
                 .filter(observer -> !isUnreachable(observer) && !(observer.equals(evaluator) && members.hasOwnLeave()))
                 .count();
-        return !peerVerdict.uncorroborated() || left < 2;
+        return !peerVerdict.uncorroborated() || remaining < 2;
     }
 
     private static void wakeForDwells(Suspicion suspicion, long timeout, long now, EarliestDeadline next) {
@@ -239,6 +245,7 @@ final class VerdictEvaluator {
         Suspicion suspicion = of(verdict.subject());
         suspicion.verdict = Optional.of(verdict);
         if (verdict.kind() == VerdictKind.LEFT) {
+            left.put(verdict.subject(), verdict);
             // The pod of a failed member is often deleted afterwards, which does not make its exit a planned one.
             if (!members.failedWithBurn(verdict.subject())) {
                 out.publish(new Notice.MemberLeft(groupEpoch, verdict.subject()));
@@ -375,5 +382,6 @@ final class VerdictEvaluator {
     /** Discards the suspicion and verdict of a member that has returned. */
     void forget(MemberId subject) {
         suspicions.remove(subject);
+        left.remove(subject);
     }
 }

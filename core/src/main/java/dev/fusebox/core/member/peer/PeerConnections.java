@@ -142,11 +142,14 @@ public final class PeerConnections {
                         advertised.epochs(), advertised.reply(), advertised.unsure(), advertised.nonce(), ++lastList));
     }
 
-    /** Returns the payload's topic. Newer evidence replaces older evidence; other payloads are never replaced. */
+    /** Returns the payload's topic. Newer evidence and leave tables replace older ones; nothing else is replaced. */
     private static Optional<Object> topic(Payload payload) {
-        return payload instanceof Evidence evidence
-                ? Optional.of(new EvidenceTopic(evidence.groupEpoch(), evidence.observer(), evidence.subject()))
-                : Optional.empty();
+        return switch (payload) {
+            case Evidence evidence ->
+                Optional.of(new EvidenceTopic(evidence.groupEpoch(), evidence.observer(), evidence.subject()));
+            case Message.LeaveTable table -> Optional.of(table.groupEpoch());
+            default -> Optional.empty();
+        };
     }
 
     private record EvidenceTopic(GroupEpoch groupEpoch, MemberId observer, MemberId subject) {}

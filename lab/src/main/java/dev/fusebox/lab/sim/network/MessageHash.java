@@ -30,6 +30,7 @@ public final class MessageHash {
                         ^ switch (reliable.payload()) {
                             case Message.Burn burn -> burn.groupEpoch().epoch() ^ cause(burn.cause());
                             case Message.Return back -> back.epochs().size();
+                            case Message.LeaveTable table -> table.entries().size();
                             case Message.Leave leave -> text(leave.reason());
                             case Evidence evidence -> evidence(evidence);
                         };

@@ -131,9 +131,16 @@ public final class MessageSize {
         return switch (payload) {
             case Message.Burn burn -> groupEpoch(burn.groupEpoch()) + nested(cause(burn.cause()));
             case Message.Return back -> epochs(back.epochs());
+            case Message.LeaveTable table -> nested(leaveTable(table));
             case Message.Leave leave -> text(leave.reason()) + epochs(leave.epochs());
             case Evidence evidence -> evidence(evidence);
         };
+    }
+
+    /** Counts a hash of eight bytes and a count of one byte for each entry. */
+    private static int leaveTable(Message.LeaveTable table) {
+        int entries = table.entries().size();
+        return groupEpoch(table.groupEpoch()) + nested(Long.BYTES * entries) + nested(entries);
     }
 
     private static int epochs(List<GroupEpoch> epochs) {
