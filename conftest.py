@@ -20,6 +20,12 @@ MARKER_OF_FIXTURE = {
 }
 
 
+def pytest_addoption(parser):
+    group = parser.getgroup("the training job's random faults (testing/training, -m long)")
+    group.addoption("--faults", type=int, default=60, help="their number; half of them are with --warm (60)")
+    group.addoption("--seed", type=int, default=1, help="the seed from which they are drawn (1)")
+
+
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items):
     for item in items:
@@ -52,6 +58,12 @@ def agent_home():
 def fusebox_run():
     output_of(ROOT / "run/build")
     return ROOT / "run/target/fusebox-run"
+
+
+@pytest.fixture(scope="session")
+def torch_environment():
+    """The folder of a Python environment with PyTorch."""
+    return Path(output_of(ROOT / "tools/torch-environment"))
 
 
 @pytest.fixture(scope="session")

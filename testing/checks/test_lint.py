@@ -75,6 +75,11 @@ def test_training_sample_passes_mypy_without_its_framework_installed(framework, 
     mypy(mypy_cache, "--ignore-missing-imports", "--allow-subclassing-any", sample)
 
 
+def test_training_job_and_its_checker_pass_mypy_without_pytorch_installed(mypy_cache):
+    files = ["testing/training/job", "testing/training/checker.py", "testing/training/fault_plan.py"]
+    mypy(mypy_cache, "--ignore-missing-imports", "--allow-subclassing-any", *files)
+
+
 def test_go_files_are_formatted_with_gofmt():
     go_root = run(ROOT / "tools/go", "env", "GOROOT", cwd=ROOT / "run").strip()
     assert run(f"{go_root}/bin/gofmt", "-l", "run", "testing") == ""

@@ -77,6 +77,14 @@ def mounts(name: str, folder: pathlib.Path) -> tuple[list[dict[str, object]], li
     return inside, [{"name": each, "hostPath": {"path": path}} for each, (path, _) in places.items()]
 
 
+def python_folders(programs: pathlib.Path) -> dict[str, str]:
+    """The folders that a pod needs besides FOLDERS to run the python3 among these programs, by a name for each."""
+    # The interpreter of a virtual environment is a link to another installation.
+    prefixes = {programs.parent, (programs / "python3").resolve().parents[1]}
+    outside = sorted(str(prefix) for prefix in prefixes if not prefix.is_relative_to("/usr"))
+    return {f"python-{number}": prefix for number, prefix in enumerate(outside)}
+
+
 def wait(condition: Callable[[], T], seconds: float) -> T | None:
     """What the condition gives once it gives something; None if it does not in time."""
     end = time.time() + seconds

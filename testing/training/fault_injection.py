@@ -1,0 +1,103 @@
+"""Makes the faults of a plan on the embedded cluster, and waits after each until the job trains again."""
+
+import contextlib
+import json
+import os
+import signal
+import time
+
+import checker
+from cluster_job import NAMESPACE
+from running_job import processes_where
+
+
+def run_faults(job, faults, warm, report):
+    """Checks the log after each fault, and reports one line about it."""
+    for number, fault in enumerate(faults, 1):
+        job.until_training(warm=warm)
+        time.sleep(fault.delay_seconds)  # Moves the fault to a random place among the steps and saves.
+        job.hold_logs()
+        epoch = job.until_training(warm=warm)
+        pod, began = job.pods[fault.pod], time.monotonic()
+        what = f"kill {fault.process}" if fault.kind == "kill process" else fault.kind
+        title = f"fault {number} of {len(faults)}, {what}, {pod}, epoch {epoch}"
+        job.note_fault(pod, epoch, what)
+        try:
+            inject(job, fault, epoch)
+            next_epoch = job.until_training(after_epoch=epoch)
+            job.assert_none(checker.violations(job.events()))
+        except BaseException:
+            report(f"{title}: FAILED")
+            raise
+        step = next(line.value for line in job.events(next_epoch) if line.what == "loaded")
+        report(f"{title}: epoch {next_epoch} trains from step {step} after {time.monotonic() - began:.1f} s")
+
+
+def inject(job, fault, epoch):
+    """Returns when a fault that lasts has been healed."""
+    pod = job.pods[fault.pod]
+    target = f"pod/{NAMESPACE}/{pod}"
+
+    def cluster_fault(*words):
+        job.kube.output("./fusebox", "cluster", "fault", *words)
+
+    def hold():
+        def has_reacted():
+            lines = job.events(epoch)
+            return any(line.pod != pod and line.what in ("signal", "interrupted") for line in lines)
+
+        job.until(f"another pod to react to the fault of {pod}", has_reacted)
+        time.sleep(fault.hold_seconds)
+
+    match fault.kind:
+        case "kill process":
+            os.kill(job.pid(pod, epoch, fault.process, fault.local_rank), signal.SIGKILL)
+        case "raise exception":
+            os.kill(job.pid(pod, epoch, "rank", fault.local_rank), signal.SIGUSR1)
+        case "kill pod":
+            cluster_fault("kill", target)
+        case "kill agent":
+            cluster_fault("kill", target, "--container", "fusebox-agent")
+        case "delete pod":
+            job.kubectl("delete", "pod", pod, "--wait=false")
+            job.pods[fault.pod] = job.create_pod(fault.pod)
+        case "evict pod":
+            eviction = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod}}
+            path = f"/api/v1/namespaces/{NAMESPACE}/pods/{pod}/eviction"
+            job.kube.kubectl("create", "--raw", path, "-f", "-", stdin=json.dumps(eviction))
+            job.pods[fault.pod] = job.create_pod(fault.pod)
+        case "freeze pod":
+            cluster_fault("freeze", target)
+            job.note(pod, epoch, "frozen")
+            hold()
+            cluster_fault("heal")
+            job.note(pod, epoch, "woken")
+        case "cut node":
+            cluster_fault("cut", f"node/node{fault.pod + 1}")
+            hold()
+            cluster_fault("heal")
+        case "stop agent":
+            with agent_stopped(job, pod):
+                hold()
+        case _:
+            raise ValueError(f"'{fault.kind}' is no kind of fault")
+
+
+@contextlib.contextmanager
+def agent_stopped(job, pod):
+    def find_agent():
+        # The status can still name the container from before a restart.
+        container = job.get("pod", pod)["status"]["initContainerStatuses"][0].get("containerID", "").partition("//")[2]
+        return container and processes_where(lambda folder: container in (folder / "cgroup").read_text())
+
+    def send(number):
+        for pid in pids:
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, number)
+
+    pids = job.until(f"the agent's process in {pod}", find_agent)
+    send(signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        send(signal.SIGCONT)

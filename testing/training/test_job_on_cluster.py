@@ -1,0 +1,29 @@
+"""The demanding job goes through faults on the embedded cluster, and ends with the weights of an undisturbed run."""
+
+import pytest
+from cluster_job import MOUNTED_SOURCES
+from fault_injection import run_faults
+from fault_plan import Fault, draw
+from running_job import under_torchrun
+
+
+def run(job, faults, warm, report):
+    job.kube.install()
+    job.start(under_torchrun(MOUNTED_SOURCES), 2, ["--wait-for-all", *(["--warm"] if warm else [])])
+    run_faults(job, faults, warm, report)
+    report(f"finished after {job.finish()} steps with the weights of an undisturbed run")
+
+
+# The first run on a machine installs PyTorch.
+@pytest.mark.timeout(3600)
+def test_job_keeps_its_weights_when_a_rank_is_killed_and_the_saving_pod_is_deleted(cluster_job, report):
+    run(cluster_job, [Fault("kill process", pod=1), Fault("delete pod", pod=0)], False, report)
+
+
+@pytest.mark.long
+@pytest.mark.timeout(0)  # The number of faults is an option, and each wait has its own deadline.
+@pytest.mark.parametrize("start", ["cold", "warm"])
+def test_job_keeps_its_weights_through_random_faults(start, cluster_job, report, pytestconfig):
+    seed, count, warm = pytestconfig.getoption("seed"), pytestconfig.getoption("faults"), start == "warm"
+    report(f"--seed {seed} --faults {count}; the logs are in {cluster_job.folder}")
+    run(cluster_job, draw(f"{seed} {start}", (count + warm) // 2), warm, report)
