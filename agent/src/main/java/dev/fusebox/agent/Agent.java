@@ -133,6 +133,7 @@ final class Agent {
                 loop::accept,
                 pod.application(),
                 pod.failures(),
+                pod.supervision(),
                 pod.scheduler(),
                 counts);
         PeerTransport peers = new PeerTransport(
@@ -166,10 +167,10 @@ final class Agent {
                                 peerServer.getPort(),
                                 loop,
                                 store::load,
-                                pod::applicationState,
+                                pod,
                                 counts,
                                 credentials::isCertified),
-                        input -> loop.accept(
+                        input -> pod.supervision().deliver(
                                 input instanceof Input.RosterReceived(Roster roster)
                                         ? new Input.RosterReceived(TlsPinning.pin(roster, loop.rosters()))
                                         : input),
@@ -182,6 +183,7 @@ final class Agent {
         List<NoticeListener> listeners = new ArrayList<>();
         listeners.add(local);
         listeners.add(pod.application());
+        listeners.add(pod.supervision());
         if (options.events()) {
             listeners.add(new EventPrinter(System.out, System::nanoTime));
         }
@@ -290,7 +292,7 @@ final class Agent {
                 .map(other -> other.groupEpoch().group())
                 .filter(group -> !group.equals(roster.groupEpoch().group()))
                 .forEach(group -> loop.accept(new Input.GroupRemoved(group, RemovalReason.NOT_SELECTED)));
-        loop.accept(new Input.RosterReceived(roster));
+        pod.supervision().deliver(new Input.RosterReceived(roster));
     }
 
     private static void listenForHealth(AgentOptions options, Binder<HttpEndpoint> binder) throws IOException {

@@ -1,5 +1,6 @@
 package dev.fusebox.agent;
 
+import java.io.OutputStream;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.restart.RestartController;
 import java.io.IOException;
@@ -8,6 +9,9 @@ import java.io.IOException;
 public final class Main {
     private static final int EXIT_USAGE = 2;
     private static final int EXIT_FAILED = 1;
+
+    /** Set by {@code fusebox-run --members}, whose agent ignores signals: a scheduler may send one to every process. */
+    private static final String STOP_AT_END_OF_INPUT = "FUSEBOX_STOP_AT_END_OF_INPUT";
 
     private Main() {}
 
@@ -43,6 +47,10 @@ public final class Main {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(agent, files, log), "fusebox-end"));
             if (printEndpoint) {
                 System.out.println(agent.endpoint());
+            }
+            if (System.getenv(STOP_AT_END_OF_INPUT) != null) {
+                System.in.transferTo(OutputStream.nullOutputStream());
+                end(agent, files, log);
             }
         } catch (IOException cannot) {
             exit(EXIT_FAILED, firstLine(cannot));

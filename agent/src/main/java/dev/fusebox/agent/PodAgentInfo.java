@@ -1,5 +1,6 @@
 package dev.fusebox.agent;
 
+import dev.fusebox.proto.v1.SupervisorReports;
 import com.google.common.net.InetAddresses;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.loop.ProtocolLoop;
@@ -30,7 +31,7 @@ public final class PodAgentInfo implements AgentInfo {
     private final AgentHello self;
     private final ProtocolLoop loop;
     private final Supplier<PersistedState> store;
-    private final Supplier<ApplicationState> application;
+    private final PodLifecycle lifecycle;
     private final AgentCounters counts;
     private final BooleanSupplier certified;
 
@@ -45,7 +46,7 @@ public final class PodAgentInfo implements AgentInfo {
             int peerPort,
             ProtocolLoop loop,
             Supplier<PersistedState> store,
-            Supplier<ApplicationState> application,
+            PodLifecycle lifecycle,
             AgentCounters counts,
             BooleanSupplier certified) {
         this.self = AgentHello.newBuilder()
@@ -61,7 +62,7 @@ public final class PodAgentInfo implements AgentInfo {
                 .build();
         this.loop = loop;
         this.store = store;
-        this.application = application;
+        this.lifecycle = lifecycle;
         this.counts = counts;
         this.certified = certified;
     }
@@ -98,7 +99,17 @@ public final class PodAgentInfo implements AgentInfo {
 
     @Override
     public ApplicationState application() {
-        return application.get();
+        return lifecycle.applicationState();
+    }
+
+    @Override
+    public SupervisorReports supervisors() {
+        return lifecycle.supervision().reports();
+    }
+
+    @Override
+    public boolean isEndingCommand() {
+        return lifecycle.supervision().isEndingCommand();
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.fusebox.agent;
 
+import dev.fusebox.proto.v1.BarrierStatus;
+import dev.fusebox.core.member.EpochStatus;
+import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.check.ApplicationChecks;
 import dev.fusebox.agent.check.CheckAttempt;
@@ -36,7 +39,8 @@ public final class PodLifecycle
                 RestartController.Pod,
                 ApplicationHealth.Environment,
                 ApplicationChecks.Environment,
-                CaseProbeRunner.Environment {
+                CaseProbeRunner.Environment,
+                Supervision.Environment {
     private final Host host;
     private final ProtocolLoop loop;
     private final RestartController restarts;
@@ -44,6 +48,7 @@ public final class PodLifecycle
     private final ApplicationHealth application;
     private final ApplicationChecks checks;
     private final CaseProbeRunner cases;
+    private final Supervision supervision;
     private Optional<PeerLinks> peers = Optional.empty();
     private Optional<OperatorLink> operator = Optional.empty();
     private final CommandFailures failures =
@@ -70,6 +75,7 @@ public final class PodLifecycle
         this.restarts = new RestartController(self, restartInPlace, host.store(), this);
         this.cases = new CaseProbeRunner(self, host.random(), this);
         this.localPrestop = localPrestop;
+        this.supervision = new Supervision(this);
         this.application = new ApplicationHealth(this);
         this.checks = new ApplicationChecks(this, host.checks(), application::progress);
     }
@@ -89,6 +95,10 @@ public final class PodLifecycle
         return application.everHeld() || checks.armed()
                 ? ApplicationState.APPLICATION_HEALTHY
                 : ApplicationState.APPLICATION_UNKNOWN;
+    }
+
+    public Supervision supervision() {
+        return supervision;
     }
 
     CommandFailures failures() {
@@ -129,6 +139,36 @@ public final class PodLifecycle
     @Override
     public void firstError(String group, FirstError error) {
         failures.put(group, error);
+    }
+
+    @Override
+    public void longestGrace(String group, int milliseconds) {
+        supervision.longestGrace(group, milliseconds);
+    }
+
+    @Override
+    public void barrier(BarrierStatus status) {
+        supervision.barrier(status);
+    }
+
+    @Override
+    public List<EpochStatus> epochs() {
+        return loop.epochs();
+    }
+
+    @Override
+    public boolean isTerminating() {
+        return application.podTerminates();
+    }
+
+    @Override
+    public boolean isAttached() {
+        return operator.map(OperatorLink::attached).orElse(false);
+    }
+
+    @Override
+    public void supervisorsChanged() {
+        operator.ifPresent(OperatorLink::reportChanges);
     }
 
     @Override
@@ -192,7 +232,7 @@ public final class PodLifecycle
 
     @Override
     public boolean dependsOnExecHook() {
-        return localPrestop && !operator.map(OperatorLink::attached).orElse(false);
+        return localPrestop && !isAttached();
     }
 
     @Override

@@ -29,6 +29,7 @@ public final class ApplicationHealth implements NoticeListener {
     private boolean left;
     private boolean leftBySupervisor;
     private boolean terminating;
+    private boolean podTerminates;
 
     /** The application has restarted, and has not waited for its group since. */
     private boolean starting;
@@ -72,6 +73,11 @@ public final class ApplicationHealth implements NoticeListener {
     /** Returns whether the application has left, or its pod terminates. */
     public boolean leaving() {
         return left || terminating || exits.hasNetworkPrestop();
+    }
+
+    /** Returns whether the pod's local preStop hook has run, even after a failure. */
+    public boolean podTerminates() {
+        return podTerminates;
     }
 
     /**
@@ -179,6 +185,7 @@ public final class ApplicationHealth implements NoticeListener {
      * termination is a consequence, and no leave.
      */
     public void terminationBegins() {
+        podTerminates = true;
         environment.podTerminates();
         if (environment.hasFailed()) {
             return;

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.local;
 
+import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.http.HttpResponder;
@@ -16,9 +17,11 @@ final class LifelineConnections {
     static final int MAX_HELD = 16;
 
     private final ApplicationHealth application;
+    private final Supervision supervision;
     private final Set<StreamingBody> held = new HashSet<>();
 
-    LifelineConnections(ApplicationHealth application) {
+    LifelineConnections(ApplicationHealth application, Supervision supervision) {
+        this.supervision = supervision;
         this.application = application;
     }
 
@@ -31,9 +34,11 @@ final class LifelineConnections {
         StreamingBody body = responder.stream("text/plain", listener);
         held.add(body);
         Runnable reportClosed = application.lifelineOpened(holder);
+        Runnable supervisorEnded = supervision.lifelineOpened(holder.process());
         listener.onClose = () -> {
             held.remove(body);
             reportClosed.run();
+            supervisorEnded.run();
         };
         body.write("held\n");
     }

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.local;
 
+import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.count.AgentCounters;
@@ -41,6 +42,8 @@ public final class LocalApi implements RequestHandler, NoticeListener {
     private final ServerSentEventStreams events;
     private final ApplicationHealth application;
     private final CommandFailures failures;
+    private final Supervision supervision;
+    private final SupervisorRoute supervisors;
     private final LifelineConnections lifelines;
     private final GroupBarrier rendezvous;
     private final IgnoredParameters ignored = new IgnoredParameters(LOG::warning);
@@ -77,6 +80,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             Consumer<Input> inputs,
             ApplicationHealth application,
             CommandFailures failures,
+            Supervision supervision,
             DelayScheduler scheduler,
             AgentCounters counts) {
         this.self = self;
@@ -88,7 +92,9 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         this.application = application;
         this.failures = failures;
         this.progress = new ProgressReports(application, ignored);
-        this.lifelines = new LifelineConnections(application);
+        this.lifelines = new LifelineConnections(application, supervision);
+        this.supervision = supervision;
+        this.supervisors = new SupervisorRoute(supervision, scheduler);
         this.rendezvous = new GroupBarrier(name -> GroupLookup.of(name, views.get()), self, scheduler);
     }
 
@@ -127,6 +133,9 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             responder.error(403, refusal.get());
         } else {
             ignored.check(request);
+            if (caller(request).supervisor() && request.header("fusebox-supervisor").isEmpty()) {
+                supervision.earlierReleaseCalled();
+            }
             answer(request, responder);
         }
     }
@@ -148,6 +157,8 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             post(request, responder, () -> application.restarting(caller(request)));
         } else if (request.hasPath("v1", "restarted")) {
             post(request, responder, () -> application.restarted(caller(request)));
+        } else if (request.hasPath("v1", "supervisor")) {
+            allow("POST", request, responder, () -> supervisors.answer(caller(request).process(), request, responder));
         } else if (request.hasPath("v1", "progress")) {
             post(request, responder, () -> progress.report(request));
         } else if (request.hasPath("v1", "diagnosis")) {

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.loop;
 
+import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.Effect;
 import dev.fusebox.core.member.GroupView;
@@ -100,6 +101,11 @@ public final class ProtocolLoop {
     /** Returns the current rosters. Cheap, unlike {@link #views}. On the loop's thread. */
     public List<Roster> rosters() {
         return member.rosters();
+    }
+
+    /** Returns how sure the member is of each group's epoch. Cheap, unlike {@link #views}. On the loop's thread. */
+    public List<EpochStatus> epochs() {
+        return member.epochs(clock.getAsLong());
     }
 
     /** Returns the current view of one group. On the loop's thread. */

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.operator;
 
+import dev.fusebox.proto.v1.SupervisorReports;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.message.Evidence;
@@ -34,6 +35,16 @@ public interface AgentInfo {
     ApplicationState application();
 
     IdleSummary idle();
+
+    /** Returns the states of the pod's supervisors. */
+    default SupervisorReports supervisors() {
+        return SupervisorReports.getDefaultInstance();
+    }
+
+    /** Returns whether a command still runs although its epoch is over. */
+    default boolean isEndingCommand() {
+        return false;
+    }
 
     /** Returns the progress of the epochs about which this agent informs the operator. */
     default Map<GroupEpoch, Progress> progress() {

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.operator;
 
+import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
@@ -13,6 +14,12 @@ public interface OperatorCommandListener {
 
     /** Takes the error that ended the group's previous epoch. */
     default void firstError(String group, FirstError error) {}
+
+    /** Takes the longest grace of the group's supervisors. */
+    default void longestGrace(String group, int milliseconds) {}
+
+    /** Takes what a group waits for before its next epoch. */
+    default void barrier(BarrierStatus status) {}
 
     /** Handles the removal of a group. */
     void removed(String group);

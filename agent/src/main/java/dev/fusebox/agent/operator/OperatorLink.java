@@ -1,5 +1,7 @@
 package dev.fusebox.agent.operator;
 
+import dev.fusebox.agent.wire.PodCodec;
+import dev.fusebox.proto.v1.SupervisorReports;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.loop.DelayScheduler;
@@ -67,6 +69,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private String loggedRefusal = "";
     private boolean begun;
     private ApplicationState reportedApplication = ApplicationState.APPLICATION_UNKNOWN;
+    private SupervisorReports reportedSupervisors = SupervisorReports.getDefaultInstance();
 
     /**
      * Creates a link that has not started.
@@ -105,7 +108,8 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         attach(operator);
         scheduler.every(TimeUnit.SECONDS.toNanos(RETRY_SECONDS), this::retryRefusedGroups);
         scheduler.every(TimeUnit.SECONDS.toNanos(IDLE_SECONDS), this::idle);
-        scheduler.every(TimeUnit.MILLISECONDS.toNanos(APPLICATION_MILLISECONDS), this::applicationChanged);
+        scheduler.every(TimeUnit.MILLISECONDS.toNanos(APPLICATION_MILLISECONDS), this::reportChanges);
+        scheduler.every(TimeUnit.SECONDS.toNanos(1), this::repeatEndingCommand);
     }
 
     /** Starts the link, or reconnects after a switch between plain text and TLS. */
@@ -131,7 +135,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         if (notice instanceof Notice.FuseBurnt burnt) {
             reports.remember(burnt, nowNanos);
             // The application may be going down with the epoch, and the next epoch must not start with it.
-            applicationChanged();
+            reportChanges();
         }
         ReportBuilder.member(notice, agent::cannotConnect)
                 .ifPresentOrElse(report -> put(notice.groupEpoch(), report), () -> groupChanged(notice.groupEpoch()));
@@ -184,7 +188,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         outageLogged = false;
         LOG.info("attached to the operator");
         stream.send(AgentMessage.newBuilder()
-                .setHello(reports.hello(agent, clock.getAsLong()))
+                .setHello(reports.hello(agent, clock.getAsLong()).toBuilder().setSupervisors(agent.supervisors()))
                 .build());
         queue.clear();
         for (GroupView view : agent.views()) {
@@ -239,6 +243,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 }
             }
             case OperatorCodec.RestartOrdered ordered -> pod.order(ordered.order());
+            case OperatorCodec.AtBarrier waiting -> pod.barrier(waiting.status());
             case OperatorCodec.WatchCases watching -> pod.watch(watching.subjects());
             case OperatorCodec.Acknowledged acknowledged -> {
                 loggedRefusal = "";
@@ -276,6 +281,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         if (wire.hasFirstError()) {
             pod.firstError(roster.groupEpoch().group(), wire.getFirstError());
         }
+        pod.longestGrace(roster.groupEpoch().group(), PodCodec.longestGraceMilliseconds(wire));
         // Apply the pod rules first: the roster itself may burn the previous epoch.
         pod.rules(rules);
         inputs.accept(new Input.RosterReceived(roster));
@@ -349,9 +355,18 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         });
     }
 
-    /** Reports a change of the application's state: the pod joins the next epoch only after it has recovered. */
-    private void applicationChanged() {
-        if (agent.application() != reportedApplication || progress.hasChanged(agent.progress())) {
+    /** Reports a change of the application or its supervisors, because the next epoch may wait for it. */
+    public void reportChanges() {
+        if (agent.application() != reportedApplication
+                || !agent.supervisors().equals(reportedSupervisors)
+                || progress.hasChanged(agent.progress())) {
+            idle();
+        }
+    }
+
+    /** The operator waits for a command beyond the fence time only while it hears that the command runs. */
+    private void repeatEndingCommand() {
+        if (agent.isEndingCommand()) {
             idle();
         }
     }
@@ -364,7 +379,10 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
 
     private IdleSummary.Builder summary() {
         reportedApplication = agent.application();
-        return progress.addTo(agent.idle(), agent.progress()).toBuilder().addAllRefusedGroups(rosters.refused());
+        reportedSupervisors = agent.supervisors();
+        return progress.addTo(agent.idle(), agent.progress()).toBuilder()
+                .addAllRefusedGroups(rosters.refused())
+                .setSupervisors(reportedSupervisors);
     }
 
     private void put(GroupEpoch in, MemberReport report) {

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.wire;
 
+import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
@@ -20,6 +21,7 @@ public final class OperatorCodec {
     /** Maximum number of case subjects. */
     public static final int MAX_SUBJECTS = 32;
 
+    private static final int MAX_WAIT_REASON_LENGTH = 1_024;
     private static final int MAX_RETRY_MILLISECONDS = 600_000;
 
     private OperatorCodec() {}
@@ -35,6 +37,9 @@ public final class OperatorCodec {
 
     /** The difference from the group's previous roster, and the new rules for this pod. */
     public record RosterChanged(RosterDiff diff, PodRules rules) implements Command {}
+
+    /** A group waits for its next epoch. */
+    public record AtBarrier(BarrierStatus status) implements Command {}
 
     /** An order to restart this pod's containers. */
     public record RestartOrdered(RestartOrder order) implements Command {}
@@ -88,6 +93,7 @@ public final class OperatorCodec {
                                             MAX_RETRY_MILLISECONDS));
                         case RESTART -> new RestartOrdered(PodCodec.decode(wire.getRestart()));
                         case CASES -> watching(wire.getCases());
+                        case BARRIER -> atBarrier(wire.getBarrier());
                         case ACK -> new Acknowledged();
                         case BODY_NOT_SET -> throw FieldValidator.unknown("body");
                     });
@@ -102,6 +108,14 @@ public final class OperatorCodec {
             case GROUP_DELETED -> RemovalReason.GROUP_DELETED;
             case REASON_UNSPECIFIED, UNRECOGNIZED -> RemovalReason.UNKNOWN;
         };
+    }
+
+    private static AtBarrier atBarrier(BarrierStatus wire) {
+        FieldValidator.text("group", wire.getGroup(), GroupEpoch.MAX_NAME_LENGTH);
+        FieldValidator.counter("ended_epoch", wire.getEndedEpoch());
+        return new AtBarrier(wire.toBuilder()
+                .setWaitingFor(FieldValidator.text("waiting_for", wire.getWaitingFor(), MAX_WAIT_REASON_LENGTH))
+                .build());
     }
 
     private static WatchCases watching(CaseWatch wire) {

@@ -13,7 +13,15 @@ import java.util.Optional;
  * roster without a restart rule allows no restart, and an unknown fate causes none.
  */
 public final class PodCodec {
+    /** A day. A longer grace counts as this one. */
+    public static final int MAX_GRACE_MILLISECONDS = 86_400_000;
+
     private PodCodec() {}
+
+    /** Returns the longest grace of the supervisors of a roster's members. */
+    public static int longestGraceMilliseconds(Roster wire) {
+        return Math.clamp(wire.getLongestGraceMilliseconds(), 0, MAX_GRACE_MILLISECONDS);
+    }
 
     /** Returns a roster message that holds only the pod rules. */
     public static Roster encode(PodRules rules) {

@@ -2,6 +2,8 @@ package dev.fusebox.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.agent.supervisor.TestingAgent;
+import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.TestingEnvironment;
 import dev.fusebox.agent.count.AgentCounters;
@@ -56,6 +58,7 @@ class GroupBarrierTest {
             input -> {},
             new ApplicationHealth(new TestingEnvironment(input -> {})),
             new CommandFailures(failure -> {}),
+            new Supervision(new TestingAgent()),
             this::schedule,
             new AgentCounters());
     private final int port = HttpEndpoint.listen(

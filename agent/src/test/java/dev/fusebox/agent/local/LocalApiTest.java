@@ -2,6 +2,8 @@ package dev.fusebox.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.agent.supervisor.TestingAgent;
+import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.TestingEnvironment;
 import dev.fusebox.agent.count.AgentCounters;
@@ -84,6 +86,7 @@ class LocalApiTest {
                 this::onInput,
                 application,
                 failures,
+                new Supervision(new TestingAgent()),
                 (nanos, action) -> () -> {},
                 counts);
     }

@@ -50,6 +50,9 @@ public sealed interface Input {
         }
     }
 
+    /** The operator or a later roster says that this epoch of the group, and all before it, are over. */
+    record EpochEnded(String group, long epoch, String reason) implements Input {}
+
     /** The operator reports what only Kubernetes knows. */
     record FactReported(GroupEpoch groupEpoch, MemberId subject, Fact fact, String detail) implements Input {
         /** The facts that the operator reports. */

@@ -1,5 +1,6 @@
 package dev.fusebox.core.member;
 
+import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.hang.Progress;
@@ -164,6 +165,14 @@ public final class Member {
         return groups.all().stream().map(g -> g.fuse().roster()).toList();
     }
 
+    /** Returns how sure this member is of the current epoch of each of its groups. */
+    public List<EpochStatus> epochs(long atNanos) {
+        return groups.all().stream()
+                .map(g -> new EpochStatus(
+                        g.fuse().roster(), g.fuse().state(), g.fuse().inDoubt(), g.silenceNanos(clock.at(atNanos))))
+                .toList();
+    }
+
     /** Returns a snapshot of one group. */
     public Optional<GroupView> view(String group, long atNanos) {
         return groups.find(group).map(g -> view(g, atNanos));
@@ -213,6 +222,7 @@ public final class Member {
             case Input.FreshProbeNotSent unsent -> receiver.notSent(unsent.subject(), unsent.nonce());
             case Input.RosterReceived received -> groups.rosterReceived(received.roster(), nowNanos);
             case Input.GroupRemoved removed -> groups.removed(removed.group(), removed.reason(), nowNanos);
+            case Input.EpochEnded ended -> epochEnded(ended, nowNanos);
             case Input.FactReported fact -> factReported(fact, nowNanos);
             case Input.ApplicationSampled sampled -> hangs.onSample(sampled.sample());
             case Input.HangDiagnosed diagnosed -> hangs.onDiagnosis(diagnosed.diagnosis());
@@ -256,6 +266,17 @@ public final class Member {
     private void signalled(String group, String reason, long nowNanos) {
         BurnCause cause = BurnCause.of(BurnCause.Kind.SIGNAL, List.of(self.id()), self.id(), reason);
         groups.find(group).ifPresent(g -> groups.burn(g.groupEpoch(), cause, nowNanos));
+    }
+
+    private void epochEnded(Input.EpochEnded ended, long nowNanos) {
+        groups.find(ended.group())
+                .filter(g -> g.groupEpoch().epoch() <= ended.epoch())
+                .ifPresent(g -> {
+                    BurnCause.Kind kind = g.fuse().state() == FuseState.FORMING
+                            ? BurnCause.Kind.NOT_FORMED
+                            : BurnCause.Kind.TOMBSTONE;
+                    groups.burn(g.groupEpoch(), BurnCause.of(kind, List.of(), self.id(), ended.reason()), nowNanos);
+                });
     }
 
     private void leave(String reason, long nowNanos) {

@@ -233,6 +233,18 @@ public final class GroupProtocol {
         }
     }
 
+    /** Returns how long this member has heard too few of its peers; 0 if it needs to hear none. */
+    public long silenceNanos(long nowNanos) {
+        return needsPeers() ? isolation.silenceNanos(nowNanos) : 0;
+    }
+
+    private boolean needsPeers() {
+        return !self.leaving()
+                && !members.hasOwnLeave()
+                && fuse.state() == FuseState.INTACT
+                && !members.others().isEmpty();
+    }
+
     /** Returns the monitor of the subject, if this member observes it. */
     public Optional<SubjectMonitor> monitor(MemberId subject) {
         return Optional.ofNullable(monitors.get(subject));
@@ -364,10 +376,7 @@ public final class GroupProtocol {
         });
         judge(!sure || fuse.state() == FuseState.FORMING, cutOff, nowNanos, next);
         // Also during revalidation: if no peer answers, only the isolation verdict can notify this member.
-        if (!self.leaving()
-                && !members.hasOwnLeave()
-                && fuse.state() == FuseState.INTACT
-                && !members.others().isEmpty()) {
+        if (needsPeers()) {
             isolation.advance(detection(), nowNanos, next).ifPresent(verdict -> {
                 verdicts.record(verdict, 0, nowNanos);
                 burn(verdict, nowNanos);

@@ -92,7 +92,17 @@ final class SelfIsolationDetector {
         return isolated && nowNanos >= isolatedAtNanos(detection, nowNanos);
     }
 
+    /** Returns how long this member has heard too few peers, whatever the timeout. */
+    long silenceNanos(long nowNanos) {
+        return verdicts.isWatched(self) ? Math.max(0, nowNanos - isolatedAtNanos(0)) : 0;
+    }
+
     private long isolatedAtNanos(DetectionSettings detection, long nowNanos) {
+        long patience = flapDamping.dampedTimeoutNanos(self, detection.suspicionTimeoutNanos(), nowNanos);
+        return isolatedAtNanos(IsolationRule.timeoutNanos(detection.intervalNanos(), patience));
+    }
+
+    private long isolatedAtNanos(long timeout) {
         long[] subjectContacts = new long[monitors.size()];
         int count = 0;
         for (Map.Entry<MemberId, SubjectMonitor> monitor : monitors.entrySet()) {
@@ -101,8 +111,6 @@ final class SelfIsolationDetector {
                         Math.max(countsFromNanos, monitor.getValue().lastHostContactNanos());
             }
         }
-        long patience = flapDamping.dampedTimeoutNanos(self, detection.suspicionTimeoutNanos(), nowNanos);
-        long timeout = IsolationRule.timeoutNanos(detection.intervalNanos(), patience);
         return IsolationRule.isolatedAtNanos(lastContactNanos, Arrays.copyOf(subjectContacts, count), timeout);
     }
 }

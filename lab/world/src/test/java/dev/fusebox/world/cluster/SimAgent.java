@@ -86,7 +86,7 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
                 PodFact.DEFAULT_PEER_PORT,
                 loop,
                 () -> pod.state,
-                lifecycle::applicationState,
+                lifecycle,
                 counts,
                 () -> false);
         OperatorLink link = new OperatorLink(
@@ -94,7 +94,7 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
                 Operators.SERVICE,
                 this::connect,
                 info,
-                loop::accept,
+                lifecycle.supervision()::deliver,
                 lifecycle,
                 process::nowNanos,
                 counts,
@@ -103,7 +103,7 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
         loop.start(new EffectHandlers(
                 this,
                 state -> pod.state = state,
-                List.of(lifecycle.application(), lifecycle.restarts(), link),
+                List.of(lifecycle.application(), lifecycle.supervision(), lifecycle.restarts(), link),
                 link::report,
                 counts::count));
         lifecycle.start(this, Optional.of(link));

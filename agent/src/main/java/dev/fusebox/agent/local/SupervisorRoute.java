@@ -1,0 +1,115 @@
+package dev.fusebox.agent.local;
+
+import dev.fusebox.agent.http.HttpResponder;
+import dev.fusebox.agent.http.Json;
+import dev.fusebox.agent.http.Request;
+import dev.fusebox.agent.http.StreamingBody;
+import dev.fusebox.agent.loop.DelayScheduler;
+import dev.fusebox.agent.supervisor.Supervision;
+import dev.fusebox.agent.supervisor.SupervisorAnswer;
+import dev.fusebox.agent.supervisor.SupervisorState;
+import dev.fusebox.agent.wire.PodCodec;
+import dev.fusebox.agent.wire.PrintableText;
+import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.time.Nanos;
+import dev.fusebox.proto.v1.SupervisorReport.State;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * Answers {@code POST /v1/supervisor}, by which {@code fusebox-run} reports its state. While its command runs, the
+ * answer is a stream, and each line renews the command's lease. On the loop's thread.
+ */
+final class SupervisorRoute {
+    /** Two for each supervisor, because the close of one stream may arrive after the request for the next. */
+    static final int MAX_LEASES = 2 * LifelineConnections.MAX_HELD;
+
+    private static final Map<String, State> STATES =
+            Map.of("waiting", State.WAITING, "running", State.RUNNING, "paused", State.PAUSED);
+
+    private final Supervision supervision;
+    private final DelayScheduler scheduler;
+    private int leases;
+
+    SupervisorRoute(Supervision supervision, DelayScheduler scheduler) {
+        this.supervision = supervision;
+        this.scheduler = scheduler;
+    }
+
+    void answer(String process, Request request, HttpResponder responder) {
+        Map<String, String> fields = Json.plainFields(request.body()).orElse(Map.of());
+        String group = fields.getOrDefault("group", "").strip();
+        State state = STATES.get(fields.getOrDefault("state", ""));
+        OptionalLong epoch = WholeNumber.parse(fields.getOrDefault("epoch", "0"), 0, Long.MAX_VALUE);
+        OptionalLong grace = WholeNumber.parse(fields.getOrDefault("graceMilliseconds", "0"), 0, Long.MAX_VALUE);
+        if (state == null) {
+            responder.error(400, "state must be waiting, running or paused");
+        } else if (epoch.isEmpty() || grace.isEmpty()) {
+            responder.error(400, "epoch and graceMilliseconds must be whole numbers from 0");
+        } else if (group.length() > GroupEpoch.MAX_NAME_LENGTH || !PrintableText.isPlain(group)) {
+            responder.error(400, "group must have at most " + GroupEpoch.MAX_NAME_LENGTH + " printable characters");
+        } else if (state == State.RUNNING && leases >= MAX_LEASES) {
+            responder.error(429, "there are " + MAX_LEASES + " leases already: close one");
+        } else {
+            int limitedGrace = (int) Math.min(grace.getAsLong(), PodCodec.MAX_GRACE_MILLISECONDS);
+            SupervisorState reported = new SupervisorState(group, state, epoch.getAsLong(), limitedGrace);
+            supervision.report(process, reported);
+            if (state == State.RUNNING) {
+                new Lease(reported).begin(responder);
+            } else {
+                responder.json(200, json(supervision.answer(reported)));
+            }
+        }
+    }
+
+    private static String json(SupervisorAnswer answer) {
+        return Json.object(json -> {
+            json.writeBooleanField("intact", answer.intact());
+            json.writeBooleanField("over", answer.over());
+            json.writeNumberField("timeoutMilliseconds", answer.timeoutMilliseconds());
+            json.writeNumberField("periodMilliseconds", answer.periodMilliseconds());
+            json.writeNumberField("silenceMilliseconds", answer.silenceMilliseconds());
+            json.writeBooleanField("terminating", answer.terminating());
+            json.writeStringField("waitingFor", answer.barrier().getWaitingFor());
+            json.writeBooleanField("exemptFromWait", answer.barrier().getExemptFromWait());
+            json.writeBooleanField("cannotBegin", answer.barrier().getCannotBegin());
+        });
+    }
+
+    private final class Lease implements StreamingBody.Listener {
+        private final SupervisorState supervisor;
+        private Runnable cancelRenewal = () -> {};
+        private boolean closed;
+
+        Lease(SupervisorState supervisor) {
+            this.supervisor = supervisor;
+        }
+
+        void begin(HttpResponder responder) {
+            leases++;
+            renew(responder.stream("application/jsonl", this));
+        }
+
+        private void renew(StreamingBody body) {
+            SupervisorAnswer answer = supervision.answer(supervisor);
+            if (body.isWritable()) {
+                body.write(json(answer).strip() + "\n");
+            }
+            if (!closed) {
+                cancelRenewal = scheduler.after(Nanos.ofMillis(answer.periodMilliseconds()), () -> renew(body));
+            }
+        }
+
+        @Override
+        public void writable() {
+            // The next renewal is as good as the ones that were left out.
+        }
+
+        @Override
+        public void closed() {
+            closed = true;
+            leases--;
+            cancelRenewal.run();
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package dev.fusebox.agent.supervisor;
+
+import dev.fusebox.agent.loop.DelayScheduler;
+import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.member.EpochStatus;
+import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.roster.Fate;
+import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.time.Nanos;
+import dev.fusebox.proto.v1.BarrierStatus;
+import dev.fusebox.proto.v1.SupervisorReport;
+import dev.fusebox.proto.v1.SupervisorReports;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * Keeps the commands of two epochs apart in this pod. The member acknowledges a new epoch only when each supervisor of
+ * the group waits for it, and no epoch is intact without that acknowledgement. This holds whatever sends the roster:
+ * an operator of any release, or a file. On the loop's thread.
+ */
+public final class Supervision implements NoticeListener {
+    /** Twice the groups that an agent can be in, because a group is remembered after its removal. */
+    private static final int MAX_GROUPS = 128;
+
+    private final Environment environment;
+    private final Supervisors supervisors;
+    private final SequencedMap<String, Group> groups = new LinkedHashMap<>();
+    private boolean earlierRelease;
+
+    /** What the rest of the agent provides. */
+    public interface Environment {
+        DelayScheduler scheduler();
+
+        /** Passes an input to the member. */
+        void accept(Input input);
+
+        List<EpochStatus> epochs();
+
+        /** Returns whether the pod's own preStop hook has run. */
+        boolean isTerminating();
+
+        boolean isAttached();
+
+        /** Called when {@link #reports} may have changed. */
+        void supervisorsChanged();
+    }
+
+    /** What the member does not know about a group. */
+    private static final class Group {
+        private Optional<Roster> heldBack = Optional.empty();
+        private BarrierStatus barrier = BarrierStatus.getDefaultInstance();
+        private long endedEpoch;
+        private int longestGraceMilliseconds;
+        private boolean removed;
+    }
+
+    public Supervision(Environment environment) {
+        this.environment = environment;
+        this.supervisors = new Supervisors(
+                (nanos, action) -> environment.scheduler().after(nanos, action), this::supervisorsChanged);
+    }
+
+    /** Passes an input from the operator or a roster file to the member. A roster may have to wait. */
+    public void deliver(Input input) {
+        if (input instanceof Input.RosterReceived(Roster roster) && isHeldUp(roster)) {
+            GroupEpoch next = roster.groupEpoch();
+            group(next.group()).heldBack = Optional.of(roster);
+            endEpoch(next.group(), next.epoch() - 1, "epoch " + next.epoch() + " has begun");
+            return;
+        }
+        if (input instanceof Input.RosterReceived(Roster roster)) {
+            group(roster.groupEpoch().group()).heldBack = Optional.empty();
+        } else if (input instanceof Input.GroupRemoved removed) {
+            group(removed.group()).heldBack = Optional.empty();
+        }
+        environment.accept(input);
+    }
+
+    /** Records the longest {@code --grace} of a group's members, which came with its roster. */
+    public void longestGrace(String group, int milliseconds) {
+        group(group).longestGraceMilliseconds = milliseconds;
+    }
+
+    /** Handles the operator's word that the group waits for its next epoch. This agent may have missed the burn. */
+    public void barrier(BarrierStatus status) {
+        group(status.getGroup()).barrier = status;
+        endEpoch(status.getGroup(), status.getEndedEpoch(), "the operator prepares the next epoch");
+    }
+
+    /** Records what a supervisor says about itself. */
+    public void report(String process, SupervisorState state) {
+        earlierRelease = false;
+        supervisors.reported(process, state);
+    }
+
+    /** Returns what a supervisor in that state needs to know now. */
+    public SupervisorAnswer answer(SupervisorState state) {
+        Optional<EpochStatus> current = epochOf(state);
+        Group group = groupOf(state);
+        long timeout = current.map(Supervision::timeoutMilliseconds).orElse(group.removed ? 0L : -1L);
+        return new SupervisorAnswer(
+                current.filter(now -> now.epoch() == state.epoch() && now.fuse() == FuseState.INTACT && !now.inDoubt())
+                        .isPresent(),
+                current.isEmpty() && group.endedEpoch >= Math.max(1, state.epoch()),
+                timeout,
+                // A shorter silence is the time between two heartbeats.
+                current.map(now -> Nanos.toMillis(now.silenceNanos()))
+                        .filter(silence -> timeout > 0 && silence > timeout / 4)
+                        .orElse(0L),
+                environment.isTerminating(),
+                environment.isAttached() ? group.barrier : BarrierStatus.getDefaultInstance());
+    }
+
+    /** Records a request by a {@code fusebox-run} of an earlier release, which never reports its state. */
+    public void earlierReleaseCalled() {
+        if (!earlierRelease) {
+            earlierRelease = true;
+            environment.supervisorsChanged();
+        }
+    }
+
+    /** Records a supervisor's lifeline, and returns the action to run when it closes. */
+    public Runnable lifelineOpened(String process) {
+        return supervisors.lifelineOpened(process);
+    }
+
+    /** Returns the supervisors' states, for the operator. */
+    public SupervisorReports reports() {
+        SupervisorReports.Builder reports = SupervisorReports.newBuilder().setEarlierRelease(earlierRelease);
+        for (SupervisorState one : supervisors.all()) {
+            long timeout = epochOf(one).map(Supervision::timeoutMilliseconds).orElse(0L);
+            long grace = Math.max(one.graceMilliseconds(), groupOf(one).longestGraceMilliseconds);
+            reports.addReportsBuilder()
+                    .setGroup(one.group())
+                    .setState(one.state())
+                    .setGraceMilliseconds(one.graceMilliseconds())
+                    .setFenceMilliseconds((int) (timeout + grace));
+        }
+        return reports.build();
+    }
+
+    /** Returns whether a command still runs although its epoch is over. */
+    public boolean isEndingCommand() {
+        return supervisors.all().stream()
+                .filter(one -> one.state() == SupervisorReport.State.RUNNING)
+                .anyMatch(one -> epochOf(one)
+                        .filter(now -> now.epoch() == one.epoch() && now.fuse() != FuseState.BURNT)
+                        .isEmpty());
+    }
+
+    @Override
+    public void onNotice(Notice notice, long nowNanos) {
+        if (notice instanceof Notice.RemovedFromGroup) {
+            Group group = group(notice.groupEpoch().group());
+            group.removed = true;
+            group.barrier = BarrierStatus.getDefaultInstance();
+        } else if (notice instanceof Notice.RosterAcknowledged) {
+            Group group = group(notice.groupEpoch().group());
+            group.removed = false;
+            group.barrier = BarrierStatus.getDefaultInstance();
+            // A group that was created again may count from 1.
+            group.endedEpoch = notice.groupEpoch().epoch() - 1;
+        }
+    }
+
+    private void supervisorsChanged() {
+        environment.supervisorsChanged();
+        List<Roster> held =
+                groups.values().stream().flatMap(g -> g.heldBack.stream()).toList();
+        held.stream().filter(roster -> !isHeldUp(roster)).forEach(roster -> deliver(new Input.RosterReceived(roster)));
+    }
+
+    private boolean isHeldUp(Roster roster) {
+        GroupEpoch next = roster.groupEpoch();
+        return supervisors.all().stream().anyMatch(one -> one.isOf(next.group()) && one.holdsUp(next.epoch()));
+    }
+
+    private void endEpoch(String name, long epoch, String reason) {
+        group(name).endedEpoch = epoch;
+        environment.accept(new Input.EpochEnded(name, epoch, reason));
+    }
+
+    /** Under fate None, a command outlives its agent. */
+    private static long timeoutMilliseconds(EpochStatus status) {
+        return status.roster().fate() == Fate.NONE
+                ? 0
+                : Nanos.toMillis(status.longestTimeoutNanos());
+    }
+
+    private Optional<EpochStatus> epochOf(SupervisorState supervisor) {
+        return environment.epochs().stream()
+                .filter(status -> supervisor.isOf(status.roster().groupEpoch().group()))
+                .findFirst();
+    }
+
+    private Group groupOf(SupervisorState supervisor) {
+        return groups.keySet().stream()
+                .filter(supervisor::isOf)
+                .findFirst()
+                .map(this::group)
+                .orElseGet(Group::new);
+    }
+
+    private Group group(String name) {
+        if (groups.size() >= MAX_GROUPS && !groups.containsKey(name)) {
+            groups.pollFirstEntry();
+        }
+        return groups.computeIfAbsent(name, unknown -> new Group());
+    }
+}

@@ -1,0 +1,31 @@
+package dev.fusebox.agent.supervisor;
+
+import dev.fusebox.proto.v1.BarrierStatus;
+
+/**
+ * The agent's answer to a supervisor's report. For a command that runs, it is the renewal of its lease.
+ *
+ * @param intact whether the supervisor's epoch is intact, and the agent cannot have missed its burn
+ * @param over whether the supervisor's epoch has ended, although the agent no longer has the group and sends no event
+ * @param timeoutMilliseconds how long the command may run without a renewal; 0 for any time, -1 if the agent knows
+ *     nothing of the group and so renews nothing
+ * @param silenceMilliseconds how long this agent has heard too few of its peers
+ * @param terminating whether the kubelet has begun to end the pod
+ * @param barrier what the next epoch waits for; empty if the operator has not said so
+ */
+public record SupervisorAnswer(
+        boolean intact,
+        boolean over,
+        long timeoutMilliseconds,
+        long silenceMilliseconds,
+        boolean terminating,
+        BarrierStatus barrier) {
+    private static final long LONGEST_PERIOD_MILLISECONDS = 1_000;
+
+    /** Returns the time until the next renewal. */
+    public long periodMilliseconds() {
+        return timeoutMilliseconds > 0
+                ? Math.min(timeoutMilliseconds / 4, LONGEST_PERIOD_MILLISECONDS)
+                : LONGEST_PERIOD_MILLISECONDS;
+    }
+}

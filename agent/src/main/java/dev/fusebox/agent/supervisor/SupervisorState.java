@@ -1,0 +1,26 @@
+package dev.fusebox.agent.supervisor;
+
+import dev.fusebox.proto.v1.SupervisorReport.State;
+
+/**
+ * What one {@code fusebox-run} last said about itself.
+ *
+ * @param group the group's name, with or without its namespace; empty while the supervisor waits for any group
+ * @param epoch the epoch of its latest command; 0 before the first
+ * @param graceMilliseconds the option {@code --grace}
+ */
+public record SupervisorState(String group, State state, long epoch, int graceMilliseconds) {
+    /** Returns whether the supervisor belongs to the group with that full name. */
+    boolean isOf(String fullName) {
+        return group.isEmpty() || fullName.equals(group) || fullName.endsWith("/" + group);
+    }
+
+    /** Returns whether the supervisor has yet to finish with an epoch before that one. */
+    boolean holdsUp(long nextEpoch) {
+        return (state == State.RUNNING || state == State.PAUSED) && epoch < nextEpoch;
+    }
+
+    SupervisorState ended() {
+        return new SupervisorState(group, State.ENDED, epoch, graceMilliseconds);
+    }
+}

@@ -1,0 +1,242 @@
+package dev.fusebox.agent.supervisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.member.EpochStatus;
+import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.member.RemovalReason;
+import dev.fusebox.core.roster.DetectionSettings;
+import dev.fusebox.core.roster.Fate;
+import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.roster.RosterMember;
+import dev.fusebox.core.time.Nanos;
+import dev.fusebox.proto.v1.BarrierStatus;
+import dev.fusebox.proto.v1.SupervisorReport;
+import dev.fusebox.proto.v1.SupervisorReport.State;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class SupervisionTest {
+    private static final String GROUP = "ml/train";
+    private static final SupervisorState WAITS = state(State.WAITING, 0);
+    private static final SupervisorState RUNS = state(State.RUNNING, 1);
+
+    private final TestingAgent agent = new TestingAgent();
+    private final Supervision supervision = new Supervision(agent);
+
+    private static SupervisorState state(State state, long epoch) {
+        return new SupervisorState("train", state, epoch, 5_000);
+    }
+
+    private static Roster roster(long epoch, long revision, Fate fate) {
+        List<RosterMember> members = List.of(new RosterMember(new MemberId("a"), "a", "a:1", "n", "", 1));
+        return new Roster(new GroupEpoch(GROUP, epoch), revision, members, DetectionSettings.DEFAULTS, fate, false);
+    }
+
+    private static Input received(long epoch, long revision) {
+        return new Input.RosterReceived(roster(epoch, revision, Fate.NOTIFY));
+    }
+
+    private void inEpoch1(FuseState fuse, boolean inDoubt, long silenceMilliseconds) {
+        agent.epochs =
+                List.of(new EpochStatus(roster(1, 1, Fate.NOTIFY), fuse, inDoubt, Nanos.ofMillis(silenceMilliseconds)));
+    }
+
+    private List<State> reportedStates() {
+        return supervision.reports().getReportsList().stream()
+                .map(SupervisorReport::getState)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RUNNING", "PAUSED"})
+    void newestRosterOfTheNextEpochIsHeldBackUntilTheSupervisorWaits(State before) {
+        supervision.report("run", state(before, 1));
+
+        supervision.deliver(received(2, 1));
+        supervision.deliver(received(2, 2));
+        assertThat(agent.inputs).containsOnly(new Input.EpochEnded(GROUP, 1, "epoch 2 has begun"));
+
+        agent.inputs.clear();
+        supervision.report("run", WAITS);
+        supervision.report("run", state(State.RUNNING, 2));
+        assertThat(agent.inputs).containsExactly(received(2, 2));
+    }
+
+    @Test
+    void rosterIsHeldBackUntilEverySupervisorOfItsGroupHasWaitedOrEnded() {
+        Runnable closeLifeline = supervision.lifelineOpened("second");
+        supervision.report("first", RUNS);
+        supervision.report("second", RUNS);
+        supervision.deliver(received(2, 1));
+
+        supervision.report("first", WAITS);
+        assertThat(agent.inputs).doesNotContain(received(2, 1));
+        closeLifeline.run();
+        assertThat(agent.inputs).endsWith(received(2, 1));
+    }
+
+    @Test
+    void revisionOfTheRunningEpochAndRosterOfAnotherGroupAreNotHeldBack() {
+        supervision.report("run", RUNS);
+        supervision.report("other", new SupervisorState("serve", State.RUNNING, 0, 0));
+
+        supervision.deliver(received(1, 2));
+
+        assertThat(agent.inputs).containsExactly(received(1, 2));
+    }
+
+    @Test
+    void heldRosterIsDroppedWhenTheMemberIsRemovedFromTheGroup() {
+        supervision.report("run", RUNS);
+        supervision.deliver(received(2, 1));
+
+        supervision.deliver(new Input.GroupRemoved(GROUP));
+        supervision.report("run", WAITS);
+
+        assertThat(agent.inputs).doesNotContain(received(2, 1));
+    }
+
+    @Test
+    void commandMayStartOnlyInItsOwnIntactEpochThatIsNotInDoubt() {
+        inEpoch1(FuseState.INTACT, false, 0);
+        assertThat(supervision.answer(RUNS).intact()).isTrue();
+        assertThat(supervision.answer(state(State.RUNNING, 2)).intact()).isFalse();
+        inEpoch1(FuseState.INTACT, true, 0);
+        assertThat(supervision.answer(RUNS).intact()).isFalse();
+        inEpoch1(FuseState.BURNT, false, 0);
+        assertThat(supervision.answer(RUNS).intact()).isFalse();
+    }
+
+    @Test
+    void leaseLastsTheLongestDetectionTimeoutAndForEverUnderFateNone() {
+        inEpoch1(FuseState.INTACT, false, 0);
+        assertThat(supervision.answer(RUNS).timeoutMilliseconds()).isEqualTo(2_000);
+        assertThat(supervision.answer(RUNS).periodMilliseconds()).isEqualTo(500);
+
+        agent.epochs = List.of(new EpochStatus(roster(1, 1, Fate.NONE), FuseState.INTACT, false, 0));
+        assertThat(supervision.answer(RUNS).timeoutMilliseconds()).isZero();
+    }
+
+    @Test
+    void leaseShowsASilenceOfThePeersOnlyIfItIsLongerThanHeartbeatsExplain() {
+        inEpoch1(FuseState.INTACT, false, 200);
+        assertThat(supervision.answer(RUNS).silenceMilliseconds()).isZero();
+        inEpoch1(FuseState.INTACT, false, 900);
+        assertThat(supervision.answer(RUNS).silenceMilliseconds()).isEqualTo(900);
+    }
+
+    @Test
+    void agentThatKnowsNothingOfTheGroupRenewsNoLease() {
+        assertThat(supervision.answer(RUNS).timeoutMilliseconds()).isNegative();
+    }
+
+    @Test
+    void dismissedPodKeepsItsCommandUntilTheOperatorSaysThatItsEpochIsOver() {
+        supervision.onNotice(new Notice.RemovedFromGroup(new GroupEpoch(GROUP, 1), RemovalReason.POD_ENDING), 0);
+        assertThat(supervision.answer(RUNS).timeoutMilliseconds()).isZero();
+        assertThat(supervision.answer(RUNS).over()).isFalse();
+
+        supervision.barrier(
+                BarrierStatus.newBuilder().setGroup(GROUP).setEndedEpoch(1).build());
+
+        assertThat(supervision.answer(RUNS).over()).isTrue();
+    }
+
+    @Test
+    void barrierEndsTheEpochAndIsShownOnlyWhileTheOperatorIsAttachedAndUntilTheNextRoster() {
+        BarrierStatus status = BarrierStatus.newBuilder()
+                .setGroup(GROUP)
+                .setEndedEpoch(1)
+                .setWaitingFor("train-0")
+                .build();
+
+        supervision.barrier(status);
+
+        assertThat(agent.inputs).singleElement().isInstanceOf(Input.EpochEnded.class);
+        assertThat(supervision.answer(WAITS).barrier()).isEqualTo(status);
+        agent.attached = false;
+        assertThat(supervision.answer(WAITS).barrier().getWaitingFor()).isEmpty();
+        agent.attached = true;
+        supervision.onNotice(new Notice.RosterAcknowledged(new GroupEpoch(GROUP, 2), 1), 0);
+        assertThat(supervision.answer(WAITS).barrier().getWaitingFor()).isEmpty();
+    }
+
+    @Test
+    void reportedFenceTimeIsTheTimeoutPlusTheLongestGraceOfTheGroup() {
+        inEpoch1(FuseState.INTACT, false, 0);
+        supervision.report("run", RUNS);
+        assertThat(supervision.reports().getReports(0).getFenceMilliseconds()).isEqualTo(7_000);
+
+        supervision.longestGrace(GROUP, 60_000);
+
+        assertThat(supervision.reports().getReports(0).getFenceMilliseconds()).isEqualTo(62_000);
+    }
+
+    @Test
+    void commandCountsAsEndingFromTheBurnUntilItsSupervisorWaits() {
+        inEpoch1(FuseState.INTACT, false, 0);
+        supervision.report("run", RUNS);
+        assertThat(supervision.isEndingCommand()).isFalse();
+        inEpoch1(FuseState.BURNT, false, 0);
+        assertThat(supervision.isEndingCommand()).isTrue();
+        supervision.report("run", WAITS);
+        assertThat(supervision.isEndingCommand()).isFalse();
+    }
+
+    @Test
+    void supervisorHasEndedWhenItsLastLifelineClosesAndIsForgottenWhenAnotherStarts() {
+        Runnable closeFirst = supervision.lifelineOpened("run");
+        Runnable closeSecond = supervision.lifelineOpened("run");
+        supervision.report("run", RUNS);
+
+        closeFirst.run();
+        assertThat(reportedStates()).containsExactly(State.RUNNING);
+        closeSecond.run();
+        assertThat(reportedStates()).containsExactly(State.ENDED);
+        supervision.report("restarted", WAITS);
+        assertThat(reportedStates()).containsExactly(State.WAITING);
+    }
+
+    @Test
+    void supervisorWithoutALifelineHasEndedWhenItStopsReporting() {
+        supervision.report("run", WAITS);
+        supervision.lifelineOpened("other");
+        supervision.report("other", WAITS);
+
+        agent.runTimers();
+
+        assertThat(reportedStates()).containsExactly(State.ENDED, State.WAITING);
+    }
+
+    @Test
+    void repeatedReportIsNoChangeForTheOperator() {
+        supervision.report("run", WAITS);
+        supervision.report("run", WAITS);
+
+        assertThat(agent.changes).isEqualTo(1);
+    }
+
+    @Test
+    void supervisorOfAnEarlierReleaseIsReportedAsSuch() {
+        supervision.earlierReleaseCalled();
+
+        assertThat(supervision.reports().getEarlierRelease()).isTrue();
+        assertThat(agent.changes).isEqualTo(1);
+    }
+
+    @Test
+    void numberOfSupervisorsIsBounded() {
+        for (int i = 0; i < 100; i++) {
+            supervision.report("run" + i, WAITS);
+        }
+
+        assertThat(reportedStates()).hasSize(Supervisors.MAX_SUPERVISORS);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.fusebox.agent.supervisor;
+
+import dev.fusebox.agent.loop.DelayScheduler;
+import dev.fusebox.core.member.EpochStatus;
+import dev.fusebox.core.member.Input;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The agent around {@link Supervision}. Timers run only in {@link #runTimers}. */
+public final class TestingAgent implements Supervision.Environment {
+    final List<Input> inputs = new ArrayList<>();
+    List<EpochStatus> epochs = List.of();
+    boolean attached = true;
+    int changes;
+    private final List<Runnable> timers = new ArrayList<>();
+
+    void runTimers() {
+        List<Runnable> due = List.copyOf(timers);
+        timers.clear();
+        due.forEach(Runnable::run);
+    }
+
+    @Override
+    public DelayScheduler scheduler() {
+        return (nanos, action) -> {
+            timers.add(action);
+            return () -> timers.remove(action);
+        };
+    }
+
+    @Override
+    public void accept(Input input) {
+        inputs.add(input);
+    }
+
+    @Override
+    public List<EpochStatus> epochs() {
+        return epochs;
+    }
+
+    @Override
+    public boolean isTerminating() {
+        return false;
+    }
+
+    @Override
+    public boolean isAttached() {
+        return attached;
+    }
+
+    @Override
+    public void supervisorsChanged() {
+        changes++;
+    }
+}
