@@ -1,5 +1,6 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.proto.v1.SupervisorReports;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
@@ -53,6 +54,7 @@ public final class AgentStates {
         long changedAtNanos;
         long lastMessageNanos;
         ApplicationState application = ApplicationState.APPLICATION_UNKNOWN;
+        ReportedSupervisors supervisors = ReportedSupervisors.UNSUPPORTED;
         String peerAddress = "";
         int peerPort;
         boolean peerTls;
@@ -137,6 +139,9 @@ public final class AgentStates {
         agent.changedAtNanos = nowNanos;
         agent.lastMessageNanos = nowNanos;
         agent.application = hello.getApplication();
+        agent.supervisors = hello.hasSupervisors()
+                ? agent.supervisors.with(hello.getSupervisors())
+                : ReportedSupervisors.UNSUPPORTED;
         agent.peerAddress = hello.getPeerAddress();
         agent.addressAtHello = Optional.empty();
         agent.peerPort = hello.getPeerPort();
@@ -268,6 +273,18 @@ public final class AgentStates {
         Optional<AgentState> agent = agent(uid).filter(a -> a.application != state);
         agent.ifPresent(a -> a.application = state);
         return agent.isPresent();
+    }
+
+    /** Stores the states of the supervisors in the agent's pod. Returns whether they changed. */
+    public boolean supervisors(String uid, SupervisorReports reports) {
+        ReportedSupervisors before = supervisors(uid);
+        agent(uid).ifPresent(a -> a.supervisors = before.with(reports));
+        return !supervisors(uid).equals(before);
+    }
+
+    ReportedSupervisors supervisors(String uid) {
+        AgentState agent = agents.get(uid);
+        return agent == null ? ReportedSupervisors.UNSUPPORTED : agent.supervisors;
     }
 
     /** Removes the state of a deleted pod. */

@@ -43,6 +43,7 @@ final class EpochMembers {
     private GroupSpec wanted;
     private Set<String> withoutRestart = Set.of();
     private Optional<FirstError> firstError = Optional.empty();
+    private int longestGraceMilliseconds;
     private boolean spared;
     private long revision;
 
@@ -135,9 +136,10 @@ final class EpochMembers {
         joining.forEach(this::put);
     }
 
-    /** Sets the error that ended the previous epoch, before the first roster is sent. */
-    void announce(Optional<FirstError> error) {
+    /** Sets the error that ended the previous epoch and the supervisors' longest grace, before a roster is sent. */
+    void announce(Optional<FirstError> error, int graceMilliseconds) {
         firstError = error;
+        longestGraceMilliseconds = graceMilliseconds;
     }
 
     Set<String> uids() {
@@ -228,6 +230,7 @@ final class EpochMembers {
                 .setDetection(wanted.withHangSettings(detection))
                 .setFate(wanted.fate())
                 .setBurnOnLeave(wanted.burnOnLeave())
+                .setLongestGraceMilliseconds(longestGraceMilliseconds)
                 .setRestartRule(restartRule(wanted.remediation(), receiverExcluded));
         spec.application().ifPresent(roster::setApplication);
         firstError.ifPresent(roster::setFirstError);

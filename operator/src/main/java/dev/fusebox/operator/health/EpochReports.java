@@ -18,6 +18,11 @@ record EpochReports(String group, long epoch, AgentStates agentStates) {
         return of(uid).filter(r -> r.getFuse() == FuseState.INTACT).isPresent();
     }
 
+    /** Returns whether the epoch is intact or burnt at that agent. */
+    boolean hasFormed(String uid) {
+        return of(uid).filter(r -> r.getFuse() != FuseState.FORMING).isPresent();
+    }
+
     /** Returns whether the agent is attached, takes part in this epoch, and its application has not failed. */
     boolean isPresent(String uid) {
         return agentStates.isAttached(uid)

@@ -6,12 +6,9 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.Cause;
 import dev.fusebox.proto.v1.CommandFailure;
-import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
-import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.ProgressReport;
-import dev.fusebox.proto.v1.ReportedFact;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,9 +30,6 @@ import java.util.Set;
  * write stores the burn and the next epoch together. Not thread-safe; time is an argument.
  */
 public final class GroupController {
-    /** Delay between a burn and the next epoch, in which other applications fail too, or the fate restarts them. */
-    private static final long REFORM_DELAY_NANOS = 1_000_000_000L;
-
     private final AgentStates agentStates;
     private final Takeover takeover;
     private GroupSpec spec;
@@ -45,6 +39,8 @@ public final class GroupController {
     private boolean leftTooFewOut;
     private EpochMembers members;
     private final PodFactReporter reported = new PodFactReporter();
+    private final CommandBarrier barrier;
+    private final BarrierMessages barrierMessages;
     private final Dismissals dismissals;
     private final IncidentTracker incidents;
     private final TimeLostTracker timeLost;
@@ -76,13 +72,15 @@ public final class GroupController {
         this.epoch = stored.life().epoch();
         this.fuse = stored.life().fuse();
         this.members = new EpochMembers(epoch, spec);
+        this.barrier = new CommandBarrier(spec.key(), fuse, agentStates, nowNanos);
+        this.barrierMessages = new BarrierMessages(agentStates);
         this.persisted = new PersistedEpoch(stored.life(), nowNanos);
         this.incidents = new IncidentTracker(epoch, stored.incidents());
         this.timeLost = new TimeLostTracker(stored);
         this.cases = new OpenFailureCases(stored.cases());
         this.takeover = new Takeover(agentStates, nowNanos);
         this.lastChangeNanos = nowNanos;
-        this.burntNanos = nowNanos - REFORM_DELAY_NANOS;
+        this.burntNanos = nowNanos - NextEpoch.REFORM_DELAY_NANOS;
         this.otherStoredNanos = burntNanos;
         this.waiting = new WaitReason(nowNanos);
         this.resumeAtBurn = spec.resume();
@@ -142,6 +140,7 @@ public final class GroupController {
     public void reattached(String uid) {
         members.reattached(uid);
         reported.reattached(uid);
+        barrierMessages.reattached(uid);
     }
 
     /** Returns the group's state as of the last evaluation. */
@@ -177,7 +176,7 @@ public final class GroupController {
         persisted.update(life(), nowNanos);
         followReports(pods.candidates());
         takeOver(pods.candidates(), nowNanos);
-        noteChanges(ready(pods.candidates(), nowNanos), nowNanos);
+        giveUpIfIncomplete(pods, nowNanos);
         if (takeover.isDone()) {
             broadcastFacts(pods.byUid(), nodesGone, nowNanos);
         }
@@ -195,13 +194,17 @@ public final class GroupController {
         if (phase().hasEpoch()) {
             revise(pods.candidates(), pods.byUid(), nowNanos);
         }
+        barrier.update(pods, epoch, phase().hasEpoch() ? members.uids() : Set.of(), nowNanos, wall);
         switch (phase()) {
             case TAKING_OVER -> waiting.on("the agents to connect to the operator's new leader");
-            case GATHERING -> form(pods.selected(), pods.candidates(), nowNanos);
+            case GATHERING -> form(pods, nowNanos);
             case FORMING -> becomeIntact();
             case INTACT -> {}
             case AWAITING_RESUME -> waiting.onResume();
             case REPLACING_PODS -> waiting.on("the surviving pods to be replaced, because fate is RestartPods");
+        }
+        if (phase().hasEpoch()) {
+            barrierMessages.members(members.uids(), pods);
         }
     }
 
@@ -283,24 +286,14 @@ public final class GroupController {
         return new MemberEligibility(spec.key(), epoch, fuse, burntNanos, cases.open(), agentStates, nowNanos);
     }
 
-    private List<PodFact> ready(List<PodFact> candidates, long nowNanos) {
-        return candidates.stream().filter(readiness(nowNanos)::mayForm).toList();
-    }
-
-    private void noteChanges(List<PodFact> ready, long nowNanos) {
-        if (!uids(ready).equals(lastReady)) {
-            lastReady = uids(ready);
-            lastChangeNanos = nowNanos;
-        }
-    }
-
     /**
      * Sends all members the facts that only Kubernetes knows. Before the fuse is intact a restart is no failure,
      * because no member depends on another yet.
      */
     private void broadcastFacts(Map<String, PodFact> byUid, Set<String> nodesGone, long nowNanos) {
+        FactBroadcast broadcast = new FactBroadcast(groupEpoch(), fuse, members.uids(), agentStates);
         for (PodFactReporter.PodEnd end : reported.ends(members.uids(), byUid)) {
-            end.facts().forEach(this::broadcast);
+            pushes.addAll(broadcast.of(end.facts()));
             // Deleting the pod of a failed member does not make its exit a planned one.
             PodFact pod = byUid.get(end.uid());
             if (pod == null || !pod.ending() || !cases.isOpen(end.uid())) {
@@ -308,24 +301,10 @@ public final class GroupController {
             }
         }
         if (fuse == Fuse.INTACT) {
-            reported.update(
-                            members.uids(),
-                            byUid,
-                            agentStates::isAttached,
-                            nodesGone,
-                            persisted.isLate(nowNanos),
-                            nowNanos)
-                    .forEach(this::broadcast);
+            boolean late = persisted.isLate(nowNanos);
+            pushes.addAll(broadcast.of(
+                    reported.update(members.uids(), byUid, agentStates::isAttached, nodesGone, late, nowNanos)));
         }
-    }
-
-    private void broadcast(PodFactReporter.Fact fact) {
-        OperatorMessage message = fact.message(groupEpoch());
-        // A member that has missed the burn must go on watching a pod that leaves, whose silence then notifies it.
-        boolean toAll = fuse != Fuse.BURNT || fact.kind() != ReportedFact.Kind.POD_LEFT;
-        members.uids().stream()
-                .filter(to -> toAll || to.equals(fact.uid()) || agentStates.burnt(to, spec.key(), epoch))
-                .forEach(to -> pushes.add(new AgentPush(to, message)));
     }
 
     private void recordBurns(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos, Instant wall) {
@@ -340,6 +319,7 @@ public final class GroupController {
             fuse = Fuse.BURNT;
             replacements.begin(nowNanos);
             resumeAtBurn = spec.resume();
+            barrier.burnt(burns, nowNanos);
             incidents.add(epoch, burns, byUid.values(), wall);
             timeLost.burnt(epoch, size(candidates), nowNanos, wall);
             burntNanos = nowNanos;
@@ -366,18 +346,36 @@ public final class GroupController {
         replacements.update(spec, epoch, survivors, remediation.abandoned(), agentStates, nowNanos, since);
     }
 
-    private void revise(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos) {
+    /**
+     * Gives up a forming epoch that loses a member of its first revision, if fewer than minMembers would remain, or if
+     * that member may have started its command. An epoch that has formed at any agent goes on.
+     */
+    private void giveUpIfIncomplete(GroupPods pods, long nowNanos) {
+        if (phase() != GroupPhase.FORMING || members.uids().stream().anyMatch(reports()::hasFormed)) {
+            return;
+        }
+        Set<String> gone = uids(members.firstMembers(), leaving(pods.byUid(), nowNanos)::contains);
+        if (members.firstMembers().size() - gone.size() < spec.minMembers() || barrier.tracksAnyOf(gone)) {
+            fuse = Fuse.NONE;
+        }
+    }
+
+    private Set<String> leaving(Map<String, PodFact> byUid, long nowNanos) {
         Set<String> leaving = uids(members.uids(), uid -> !GroupPods.stays(byUid.get(uid), spec));
+        if (fuse == Fuse.FORMING) {
+            List<MissingMember> missing = state.map(GroupState::missing).orElse(List.of());
+            leaving.addAll(LostMembers.of(members, leaving, missing, readiness(nowNanos), spec.minMembers()));
+        }
+        return leaving;
+    }
+
+    private void revise(List<PodFact> candidates, Map<String, PodFact> byUid, long nowNanos) {
         MemberEligibility readiness = readiness(nowNanos);
         List<PodFact> joining = candidates.stream()
                 .filter(p -> members.contains(p.uid()) || readiness.mayJoin(p))
                 .map(takeover::asMembersKnowIt)
                 .toList();
-        if (fuse == Fuse.FORMING) {
-            List<MissingMember> missing = state.map(GroupState::missing).orElse(List.of());
-            leaving.addAll(LostMembers.of(members, leaving, missing, readiness, spec.minMembers()));
-        }
-        members.revise(joining, leaving);
+        members.revise(joining, leaving(byUid, nowNanos));
         if (members.isEmpty()) {
             fuse = Fuse.NONE;
         }
@@ -390,38 +388,43 @@ public final class GroupController {
         }
     }
 
-    private void form(List<PodFact> selected, List<PodFact> candidates, long nowNanos) {
-        if (selected.isEmpty()) {
+    private void form(GroupPods pods, long nowNanos) {
+        if (pods.selected().isEmpty()) {
             // No pods are left, as after a completed Job, so the group no longer counts as burnt.
             fuse = Fuse.NONE;
         }
-        List<PodFact> ready = ready(candidates, nowNanos);
-        boolean settled = readiness(nowNanos).isSettled(selected, uids(ready), lastChangeNanos);
-        List<PodFact> first = ready.stream().limit(GroupSpec.MAX_MEMBERS).toList();
-        boolean tooFewOut = members.leavesTooFewOut(uids(candidates), uids(first), spec.minMembers());
+        NextEpoch next = NextEpoch.of(spec, pods, readiness(nowNanos), barrier);
+        if (!next.readyUids().equals(lastReady)) {
+            lastReady = next.readyUids();
+            lastChangeNanos = nowNanos;
+        }
+        boolean settled = readiness(nowNanos).isSettled(pods.selected(), lastReady, lastChangeNanos);
+        boolean tooFewOut = members.leavesTooFewOut(uids(pods.candidates()), uids(next.members()), spec.minMembers());
         boolean burnIsQueued = persisted.includes(epoch) && otherStoredNanos - burntNanos > 0;
         boolean mayBegin = isConfirmed() || burnIsQueued || (persisted.isOverdue(nowNanos) && tooFewOut);
-        if (ready.size() < spec.minMembers()) {
-            waiting.onPods(selected, uids(ready), spec.minMembers());
-        } else if (!mayBegin || !settled || isTooSoon(nowNanos)) {
+        if (!next.awaited().isEmpty()) {
+            waiting.onCommands(next.awaited());
+        } else if (next.ready().size() < spec.minMembers()) {
+            waiting.onPods(pods.selected(), lastReady, spec.minMembers());
+        } else if (!mayBegin || !settled || next.isTooSoon()) {
             waiting.on("the next epoch to begin");
         } else {
             leftTooFewOut = tooFewOut;
-            epoch++;
-            fuse = Fuse.FORMING;
-            reported.epochBegins();
-            members = EpochMembers.first(epoch, spec, first);
-            members.announce(incidents.of(epoch - 1).flatMap(Incident::firstError));
-            waiting.forms(nowNanos);
+            begin(next.members(), nowNanos);
+            return;
         }
+        pushes.addAll(barrierMessages.update(epoch, waiting.what(), next, pods, nowNanos));
     }
 
-    /** The delay is skipped if a member is unreachable and the others are only notified: none of them goes down. */
-    private boolean isTooSoon(long nowNanos) {
-        boolean skipped = spec.fate() == Fate.NOTIFY
-                && cases.open().stream()
-                        .anyMatch(c -> c.epoch() == epoch && c.verdict().equals("Unreachable"));
-        return !skipped && nowNanos - burntNanos < REFORM_DELAY_NANOS;
+    private void begin(List<PodFact> first, long nowNanos) {
+        epoch++;
+        fuse = Fuse.FORMING;
+        lastReady = Set.of();
+        reported.epochBegins();
+        barrierMessages.epochBegins();
+        members = EpochMembers.first(epoch, spec, first);
+        members.announce(incidents.of(epoch - 1).flatMap(Incident::firstError), barrier.begins(first));
+        waiting.forms(nowNanos);
     }
 
     /**

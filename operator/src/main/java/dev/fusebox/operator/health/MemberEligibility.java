@@ -90,12 +90,13 @@ record MemberEligibility(
 
     /**
      * Returns whether the agent's stream has just closed, which suggests that its processes were killed and the kubelet
-     * is restarting them. The stream of a frozen or cut-off agent stays open for longer than the group waits.
+     * is restarting them. The stream of a frozen or cut-off agent closes too, but seconds after its verdict.
      */
     private boolean comesBack(PodFact pod) {
         return agentStates
                 .connection(pod.uid())
                 .filter(connection -> !connection.attached() && nowNanos - connection.sinceNanos() < RETURN_NANOS)
+                .filter(connection -> !isUnreachable(pod) || connection.sinceNanos() - burntNanos < IN_FLIGHT_NANOS)
                 .isPresent();
     }
 

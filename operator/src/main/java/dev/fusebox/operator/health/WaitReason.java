@@ -48,6 +48,13 @@ final class WaitReason {
                 + " a new value");
     }
 
+    /** Records that the barrier waits for these pods. */
+    void onCommands(List<AwaitedPod> pods) {
+        what = AwaitedPod.describe(pods);
+        named = true;
+        heldUp = Optional.empty();
+    }
+
     /** Records that an epoch begins to form. */
     void forms(long nowNanos) {
         formingSinceNanos = nowNanos;

@@ -37,7 +37,9 @@ record AgentReports(AgentStates agentStates, ClusterFacts facts, ManagedGroups g
                 if (message.getIdle().hasFailure()) {
                     commandFailed(uid, message.getIdle().getFailure(), nowNanos);
                 }
-                if (agentStates.application(uid, message.getIdle().getApplication())) {
+                boolean supervisorsChanged = message.getIdle().hasSupervisors()
+                        && agentStates.supervisors(uid, message.getIdle().getSupervisors());
+                if (agentStates.application(uid, message.getIdle().getApplication()) || supervisorsChanged) {
                     groups.agentChanged(uid);
                 }
             }

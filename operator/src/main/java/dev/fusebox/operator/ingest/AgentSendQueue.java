@@ -85,6 +85,7 @@ final class AgentSendQueue {
                 "fact/" + message.getFact().getGroupEpoch().getGroup() + "/"
                         + message.getFact().getMember() + "/"
                         + message.getFact().getKind();
+            case BARRIER -> "barrier/" + message.getBarrier().getGroup();
             case REFUSAL -> "refusal";
             case RESTART -> "restart/" + message.getRestart().getId();
             case CASES -> "cases";

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.ingest;
 
+import dev.fusebox.proto.v1.SupervisorReports;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.fusebox.proto.v1.AgentHello;
@@ -31,6 +32,8 @@ public final class MessageCheck {
     private static final int MAX_LEVEL_MILLI = 300_000;
     private static final long MAX_JSON_INTEGER = (1L << 53) - 1;
     private static final int MAX_HUNG_MEMBERS = 8;
+    private static final int MAX_SUPERVISORS = 16;
+    private static final int MAX_GRACE_MILLISECONDS = 86_400_000;
     private static final int MAX_EXIT_CODE = 255;
     private static final int MAX_ERROR_LINES = 1_024;
     private static final int MAX_PROGRESS_BYTES = 16 * 1024;
@@ -116,6 +119,7 @@ public final class MessageCheck {
                         .flatMap(report -> progress(report).stream())
                         .findFirst()
                         .or(() -> refusedGroups(message.getIdle().getRefusedGroupsList()))
+                        .or(() -> supervisors(message.getIdle().getSupervisors()))
                         .or(() -> message.getIdle().hasFailure()
                                 ? failure(message.getIdle().getFailure())
                                 : Optional.empty());
@@ -132,11 +136,20 @@ public final class MessageCheck {
         if (!within(hello.getPeerPort(), 0, MAX_PORT)) {
             return Optional.of("peer_port must be 0 to " + MAX_PORT);
         }
-        Optional<String> fault = id(hello.getMember(), "member");
+        Optional<String> fault = id(hello.getMember(), "member").or(() -> supervisors(hello.getSupervisors()));
         for (GroupReport report : hello.getGroupsList()) {
             fault = fault.or(() -> group(report));
         }
         return fault;
+    }
+
+    private static Optional<String> supervisors(SupervisorReports supervisors) {
+        boolean inRange = supervisors.getReportsCount() <= MAX_SUPERVISORS
+                && supervisors.getReportsList().stream()
+                        .allMatch(report -> report.getGroup().length() <= MAX_GROUP
+                                && within(report.getGraceMilliseconds(), 0, MAX_GRACE_MILLISECONDS)
+                                && within(report.getFenceMilliseconds(), 0, 2L * MAX_GRACE_MILLISECONDS));
+        return inRange ? Optional.empty() : Optional.of("a field of supervisors is out of range");
     }
 
     private static Optional<String> refusedGroups(List<String> groups) {

@@ -1,5 +1,11 @@
 package dev.fusebox.operator.kubernetes;
 
+import java.util.regex.Pattern;
+import java.time.format.DateTimeParseException;
+import java.time.Instant;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.PodFact;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -15,6 +21,9 @@ import java.util.stream.Stream;
 final class ContainersReader {
     /** The annotation that names the application's container, as for kubectl. The default is the first container. */
     private static final String APPLICATION = "kubectl.kubernetes.io/default-container";
+
+    /** The program {@code fusebox-run}, as a word of a command line or of a script. */
+    private static final Pattern SUPERVISOR = Pattern.compile("(^|[\\s/\"'])fusebox-run($|[\\s\"'])");
 
     private final Pod pod;
     private final Optional<PodStatus> status;
@@ -32,10 +41,7 @@ final class ContainersReader {
 
     /** Returns the containers' state. The end or restart of another container is not attributed to the application. */
     PodFact.Containers fact() {
-        Optional<ContainerStatus> application = Optional.ofNullable(
-                        LabelsAndAnnotations.annotations(pod.getMetadata()).get(APPLICATION))
-                .or(() -> workers.stream().map(Container::getName).findFirst())
-                .flatMap(this::status);
+        Optional<ContainerStatus> application = application().flatMap(this::status);
         boolean comingBack = Stream.concat(
                         pod.getSpec().getContainers().stream(),
                         pod.getSpec().getInitContainers().stream().filter(c -> "Always".equals(c.getRestartPolicy())))
@@ -48,6 +54,39 @@ final class ContainersReader {
                         .orElse(0),
                 failure(),
                 workers.stream().anyMatch(c -> !comesBack(c, 0)));
+    }
+
+    /** Returns the state of the container that runs the pod's command. */
+    CommandFact command() {
+        Optional<String> supervised = workers.stream()
+                .filter(c -> Stream.concat(c.getCommand().stream(), c.getArgs().stream())
+                        .anyMatch(word -> word != null && SUPERVISOR.matcher(word).find()))
+                .map(Container::getName)
+                .findFirst();
+        Optional<ContainerStatus> container = supervised.or(this::application).flatMap(this::status);
+        ObjectMeta metadata = pod.getMetadata();
+        long graceSeconds = Objects.requireNonNullElse(metadata.getDeletionGracePeriodSeconds(), 0L);
+        return new CommandFact(
+                supervised.isPresent(),
+                container.map(ContainerStatus::getState).map(ContainerState::getRunning).isPresent(),
+                container.flatMap(ContainersReader::end).isPresent(),
+                Optional.ofNullable(metadata.getDeletionTimestamp())
+                        .flatMap(ContainersReader::instant)
+                        .map(deadline -> new CommandFact.Deletion(deadline, graceSeconds)));
+    }
+
+    private static Optional<Instant> instant(String text) {
+        try {
+            return Optional.of(Instant.parse(text));
+        } catch (DateTimeParseException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> application() {
+        return Optional.ofNullable(
+                        LabelsAndAnnotations.annotations(pod.getMetadata()).get(APPLICATION))
+                .or(() -> workers.stream().map(Container::getName).findFirst());
     }
 
     /** Returns whether the pod's work has ended. The phase shows this only after the sidecars have ended too. */

@@ -63,6 +63,7 @@ public final class PodReader {
                 status.map(PodStatus::getPhase).filter("Running"::equals).isPresent(),
                 status.map(PodReader::ready).orElse(ConditionStatus.UNKNOWN),
                 containers.fact(),
+                containers.command(),
                 owner(metadata),
                 LabelsAndAnnotations.excluded(metadata),
                 agent.filter(PodReader::restartsInPlace).isPresent(),

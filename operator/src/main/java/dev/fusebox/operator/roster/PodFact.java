@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param running whether its containers have been started
  * @param ready its condition Ready
  * @param containers the state of its containers
+ * @param command the state of the container that runs its command
  * @param owner the controller that replaces it
  * @param excluded whether it opted out of remediation
  * @param restartsInPlace whether its spec has the rule by which the agent restarts all containers
@@ -41,6 +42,7 @@ public record PodFact(
         boolean running,
         ConditionStatus ready,
         Containers containers,
+        CommandFact command,
         Owner owner,
         boolean excluded,
         boolean restartsInPlace,
@@ -119,6 +121,7 @@ public record PodFact(
                 running,
                 ready,
                 containers,
+                command,
                 owner,
                 excluded,
                 restartsInPlace,

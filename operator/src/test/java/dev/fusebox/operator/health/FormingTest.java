@@ -215,9 +215,40 @@ class FormingTest {
         assertThat(cluster.state().waitingFor()).isEqualTo("1 of 3 members (cart-2)");
     }
 
-    /** A member of the first revision is gone for good; its replacement counts towards minMembers. */
     @Test
-    void podThatJoinsAFormingGroupCountsTowardMinMembers() {
+    void formingEpochIsGivenUpWhenADeletedPodLeavesFewerThanMinMembers() {
+        VirtualCluster cluster = forming(3, 3);
+        report(cluster, FuseState.FORMING, 0, 1);
+        cluster.pushes.clear();
+        cluster.pod(2, true, true);
+        cluster.run(100);
+
+        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(1, Fuse.NONE));
+        assertThat(cluster.pushes).extracting(AgentPush::uid).containsOnly(uid(2));
+
+        cluster.pod(3, true, false);
+        cluster.attach(3);
+        cluster.run(100);
+        cluster.run(100);
+        assertThat(newestRoster(cluster).getGroupEpoch().getEpoch()).isEqualTo(2);
+        assertThat(newestRoster(cluster).getMembersList())
+                .extracting(RosterMember::getId)
+                .containsExactly(uid(0), uid(1), uid(3));
+        assertThat(cluster.state().incidents()).isEmpty();
+    }
+
+    @Test
+    void epochThatIsIntactAtAnAgentGoesOnWhenAPodFinishesBeforeTheOperatorKnows() {
+        VirtualCluster cluster = forming(3, 3);
+        report(cluster, FuseState.INTACT, 0, 1);
+        cluster.pods.remove(uid(2));
+
+        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(1, Fuse.INTACT));
+    }
+
+    /** A member of the first revision is gone for good, and a revision without it would have too few founders. */
+    @Test
+    void podThatJoinsAFormingGroupReplacesALostMemberInTheNextEpoch() {
         VirtualCluster cluster = forming(2, 2);
         report(cluster, FuseState.FORMING, 0);
         cluster.agentStates.detached(uid(1), cluster.nowNanos);
@@ -225,13 +256,14 @@ class FormingTest {
         assertThat(newestRoster(cluster).getRevision()).isEqualTo(1);
         cluster.pod(2, true, false);
         cluster.attach(2);
-        cluster.run(100);
-        cluster.run(100);
-        cluster.run(100);
+        for (int i = 0; i < 5; i++) {
+            cluster.run(1_000);
+        }
 
+        assertThat(newestRoster(cluster).getGroupEpoch().getEpoch()).isEqualTo(2);
         assertThat(newestRoster(cluster).getMembersList())
                 .extracting(RosterMember::getId, RosterMember::getJoinedRevision)
-                .containsExactly(tuple(uid(0), 1L), tuple(uid(1), 3L), tuple(uid(2), 2L));
+                .containsExactly(tuple(uid(0), 1L), tuple(uid(2), 1L));
     }
 
     @Test

@@ -21,6 +21,7 @@ public final class TestingPod {
     private boolean running = true;
     private ConditionStatus ready = ConditionStatus.TRUE;
     private PodFact.Containers containers = PodFact.Containers.RUNNING;
+    private CommandFact command = CommandFact.PLAIN;
     private Owner owner = new Owner("apps/v1", "Deployment", "cart", "o1");
     private boolean excluded;
     private boolean restartsInPlace = true;
@@ -53,6 +54,7 @@ public final class TestingPod {
         like.running = pod.running();
         like.ready = pod.ready();
         like.containers = pod.containers();
+        like.command = pod.command();
         like.owner = pod.owner();
         like.excluded = pod.excluded();
         like.restartsInPlace = pod.restartsInPlace();
@@ -137,6 +139,11 @@ public final class TestingPod {
         return this;
     }
 
+    public TestingPod command(CommandFact is) {
+        command = is;
+        return this;
+    }
+
     public TestingPod owner(Owner is) {
         owner = is;
         return this;
@@ -170,6 +177,7 @@ public final class TestingPod {
                 running,
                 ready,
                 containers,
+                command,
                 owner,
                 excluded,
                 restartsInPlace,

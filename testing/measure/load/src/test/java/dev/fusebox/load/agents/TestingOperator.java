@@ -1,5 +1,6 @@
 package dev.fusebox.load.agents;
 
+import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Moment;
@@ -167,6 +168,7 @@ final class TestingOperator implements AutoCloseable {
                 true,
                 ConditionStatus.TRUE,
                 PodFact.Containers.RUNNING,
+                CommandFact.PLAIN,
                 Owner.NONE,
                 false,
                 false,

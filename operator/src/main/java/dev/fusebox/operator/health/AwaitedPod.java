@@ -1,0 +1,43 @@
+package dev.fusebox.operator.health;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** A pod for which the next epoch waits. */
+record AwaitedPod(String name, Reason reason) {
+    /** Why a pod is awaited. */
+    enum Reason {
+        ENDING("the command of the last epoch is still ending", true),
+        SLOW_TO_END("the command has outlasted its --grace; see the pod's log", false),
+        TERMINATING("the pod terminates, and its command may save until the deletion deadline", true),
+        FENCED("the command may still run, until the fence time has passed", true),
+        NOT_STARTED("the application's container has not started", true),
+        NOT_REPORTED("fusebox-run has not reported to the agent", false),
+        PAUSED("fusebox-run pauses after repeated failures", true);
+
+        private final String text;
+        private final boolean exemptFromWait;
+
+        Reason(String text, boolean exemptFromWait) {
+            this.text = text;
+            this.exemptFromWait = exemptFromWait;
+        }
+    }
+
+    /** Returns whether the wait for these pods does not count against a supervisor's {@code --wait}. */
+    static boolean isExemptFromWait(List<AwaitedPod> pods) {
+        return pods.stream().anyMatch(pod -> pod.reason.exemptFromWait);
+    }
+
+    /** Names the pods, grouped by reason. */
+    static String describe(List<AwaitedPod> pods) {
+        Map<Reason, List<String>> byReason = pods.stream()
+                .collect(Collectors.groupingBy(
+                        AwaitedPod::reason, TreeMap::new, Collectors.mapping(AwaitedPod::name, Collectors.toList())));
+        return byReason.entrySet().stream()
+                .map(same -> NameList.of(same.getValue().stream().sorted().toList()) + " (" + same.getKey().text + ")")
+                .collect(Collectors.joining(" and "));
+    }
+}
