@@ -2,6 +2,9 @@ package main
 
 import (
 	"fmt"
+	"math"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -17,7 +20,6 @@ type command struct {
 	words       []string
 	environment []string
 	conventions ranks.Conventions
-	grace       time.Duration
 	// checkWarm is nil without --warm.
 	checkWarm func()
 }
@@ -30,6 +32,7 @@ func (c *command) keepWarm() func() {
 		return func() {}
 	}
 	c.OnOrphanExit(folder.Exited)
+	c.HasProxy = folder.HasProxy
 	c.environment = folder.Environment(c.environment)
 	c.checkWarm = sync.OnceFunc(func() {
 		if !folder.IsUsed() {
@@ -44,9 +47,21 @@ func (c *command) Start(world ranks.World) (<-chan int, error) {
 	return c.Host.Start(c.file, c.words, world.Environment(c.environment, c.conventions))
 }
 
-func (c *command) End() error {
+// DrainOutput is called after each run of the command.
+func (c *command) DrainOutput() {
+	c.Host.DrainOutput()
 	if c.checkWarm != nil {
 		c.checkWarm()
 	}
-	return c.Host.End(c.grace)
+}
+
+// withTorchrunGrace lets torchrun wait for its workers as long as fusebox-run waits for torchrun. It never shortens
+// torchrun's own timeout, which also applies when the kubelet ends the pod.
+func withTorchrunGrace(environment []string, grace time.Duration) []string {
+	const name, torchrunDefault = "TORCH_ELASTIC_SHUTDOWN_TIMEOUT=", 30 * time.Second
+	if slices.ContainsFunc(environment, func(variable string) bool { return strings.HasPrefix(variable, name) }) {
+		return environment
+	}
+	seconds := math.Ceil(max(grace, torchrunDefault).Seconds())
+	return append(environment, fmt.Sprintf("%s%.0f", name, seconds))
 }

@@ -85,7 +85,7 @@ func runInPod(o options.Options, file string) int {
 func runStandalone(o options.Options, file string) int {
 	o.Group = cmp.Or(o.Group, "job")
 	signals := process.ForwardedSignals()
-	ctx, release := supervise.UntilTold(signals)
+	ctx, release := supervise.SignalContext(signals)
 	job, err := standalone.Join(ctx, o.Members, o.Group, o.Wait, log)
 	release()
 	if err != nil {
@@ -99,7 +99,7 @@ func runStandalone(o options.Options, file string) int {
 	} else {
 		code = superviseCommand(o, file, job, &job.Client, signals)
 	}
-	ctx, release = supervise.UntilTold(signals)
+	ctx, release = supervise.SignalContext(signals)
 	defer release()
 	job.End(ctx, code)
 	return code
@@ -109,7 +109,7 @@ func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 	client, err := agent.NewClient(endpoint)
 	return &rendezvous.Group{
 		Client: client, Name: o.Group, Timeout: o.Wait, AgentTimeout: o.AgentWait, LogDelay: 5 * time.Second,
-		ContinueOnJoin: o.ContinueOnJoin, Log: log,
+		Grace: o.Grace, ContinueOnJoin: o.ContinueOnJoin, Log: log,
 	}, err
 }
 
@@ -118,11 +118,11 @@ func superviseCommand(
 	o options.Options, file string, group supervise.Group, client *agent.Client, signals <-chan os.Signal,
 ) int {
 	host := process.NewHost()
-	host.KeptErrorLines = o.ErrorLines
+	host.KeptErrorLines, host.TerminateAll = o.ErrorLines, o.SigtermAll
 	client.OnHang = (&diagnose.Reporter{Client: *client, Host: host, OnHang: o.OnHang, Log: log}).Report
 	cmd := &command{
-		Host: host, file: file, words: o.Command, environment: os.Environ(), conventions: o.Conventions,
-		grace: o.Grace,
+		Host: host, file: file, words: o.Command, conventions: o.Conventions,
+		environment: withTorchrunGrace(os.Environ(), o.Grace),
 	}
 	if o.Warm {
 		defer cmd.keepWarm()()
@@ -132,12 +132,12 @@ func superviseCommand(
 		Command:     cmd,
 		Signals:     signals,
 		Lifeline:    client.Hold(),
+		Grace:       o.Grace,
+		Wait:        o.Wait,
+		WaitForAll:  o.WaitForAll,
 		Restarts:    o.Restarts,
 		GiveUpAfter: o.GiveUpAfter,
 		Log:         log,
-	}
-	if o.WaitForAll {
-		supervisor.ExitBarrier = o.Wait
 	}
 	return supervisor.Run()
 }

@@ -54,7 +54,7 @@ func (c Client) send(ctx context.Context, method, path, body string, timeout tim
 	}}
 	conn.SetDeadline(deadline)
 	request := fmt.Sprintf("%s %s HTTP/1.1\r\nHost: %s\r\nFusebox-Client: run\r\nFusebox-Process: %s\r\n"+
-		"Connection: close\r\nContent-Length: %d\r\n\r\n%s",
+		"Fusebox-Supervisor: reports\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s",
 		method, path, c.address, c.process, len(body), body)
 	if _, err = io.WriteString(conn, request); err == nil {
 		err = resp.readHead(bufio.NewReaderSize(conn, maxLineBytes))

@@ -13,6 +13,9 @@ import (
 // streamIdleTimeout is longer than two of the agent's keep-alive intervals of 10 s.
 const streamIdleTimeout = 25 * time.Second
 
+// PodDeleted is the reason for the removal of a pod that was deleted by force.
+const PodDeleted = "PodDeleted"
+
 // EpochEnd says why an epoch is over for this member. The zero value means that it is not over.
 type EpochEnd struct {
 	Reason string
@@ -43,7 +46,7 @@ func (c Client) Watch(ctx context.Context, group string, epoch int64, log func(s
 		}
 		if !disconnected {
 			disconnected = true
-			log(fmt.Sprintf("lost the agent; the command keeps running while fusebox-run reconnects: %v", err))
+			log(fmt.Sprintf("lost the agent, and trying to reconnect: %v", err))
 		}
 	}
 }

@@ -28,11 +28,15 @@ type Agent struct {
 	calls    []string
 	old      atomic.Bool
 	first    agent.FirstError
+	// barrier is what the operator says about the next epoch, and timeout that of a command's lease.
+	barrier agent.Answer
+	timeout time.Duration
+	stalled bool
 }
 
 // Start listens on a free port of 127.0.0.1 until the test ends.
 func Start(t testing.TB, groups ...agent.Group) *Agent {
-	a := &Agent{changed: make(chan struct{}), groups: agent.Groups{Groups: groups}}
+	a := &Agent{changed: make(chan struct{}), groups: agent.Groups{Groups: groups}, timeout: testenv.Timeout}
 	server := httptest.NewServer(a.handler())
 	a.Endpoint = server.URL
 	t.Cleanup(func() {
@@ -76,7 +80,7 @@ func (a *Agent) Hang() {
 	})
 }
 
-// Downgrade makes the agent behave like a release without /v1/restarting and /v1/restarted.
+// Downgrade makes the agent behave like a release without /v1/restarting, /v1/restarted and /v1/supervisor.
 func (a *Agent) Downgrade() { a.old.Store(true) }
 
 // AutoAdvanceEpochs begins the next epoch whenever one has burnt, as the operator does.
@@ -161,6 +165,7 @@ func (a *Agent) handler() http.Handler {
 	})
 	routes.HandleFunc("GET /v1/groups/{name}/await", a.await)
 	routes.HandleFunc("GET /v1/events", a.events)
+	routes.HandleFunc("POST /v1/supervisor", a.supervisor)
 	routes.HandleFunc("GET /v1/lifeline", func(w http.ResponseWriter, r *http.Request) {
 		a.change("lifeline opened", func() {})
 		fmt.Fprintln(w, "held")

@@ -24,6 +24,7 @@ type Options struct {
 	AgentWait      time.Duration
 	WaitForAll     bool
 	Grace          time.Duration
+	SigtermAll     bool
 	Restarts       int
 	GiveUpAfter    int
 	ContinueOnJoin bool
@@ -61,6 +62,7 @@ in the next epoch.
   --restarts N       how often to start the command again after it has failed itself (5)
   --give-up-after N  end the job with exit code 123 after N failures in a row with one exit code at one step (never)
   --grace TIME       time between SIGTERM and SIGKILL when the fuse burns (5s)
+  --sigterm-all      send that SIGTERM to every process of the command, also to the workers of a program
   --wait TIME        how long to wait for the group to be intact, in each epoch (10m)
   --wait-for-all     when the command is done, wait up to --wait for all others, and start again with them if one fails
   --warm             keep a second Python process with the same libraries imported, which takes over after a burn
@@ -96,6 +98,7 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	flags.IntVar(&o.Restarts, "restarts", 5, "")
 	flags.IntVar(&o.GiveUpAfter, "give-up-after", 0, "")
 	durationVar(flags, &o.Grace, "grace", 5*time.Second)
+	flags.BoolVar(&o.SigtermAll, "sigterm-all", false, "")
 	durationVar(flags, &o.Wait, "wait", 10*time.Minute)
 	durationVar(flags, &o.AgentWait, "agent-wait", 5*time.Second)
 	flags.BoolVar(&o.WaitForAll, "wait-for-all", false, "")

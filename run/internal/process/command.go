@@ -2,7 +2,6 @@
 package process
 
 import (
-	"errors"
 	"os"
 	"os/signal"
 	"sync"
@@ -10,20 +9,17 @@ import (
 	"time"
 )
 
-const (
-	setChildSubreaper = 36
-	// killTimeout is how long a process may survive SIGKILL before it counts as stuck in the kernel.
-	killTimeout = 10 * time.Second
-)
-
-// ErrUnkillable means that a process has survived SIGKILL.
-var ErrUnkillable = errors.New("a process of the command hangs in the kernel and cannot be killed")
+const setChildSubreaper = 36
 
 // Host starts commands, and reaps every descendant that ends, as process 1 of a container must.
 type Host struct {
 	// KeptErrorLines is how many lines ErrorLines returns. With 0, or on a terminal, the command writes to standard
 	// error itself.
 	KeptErrorLines int
+	// TerminateAll is whether Terminate signals every process of the command, also the workers of a program.
+	TerminateAll bool
+	// HasProxy returns whether an orphan gets its signals through another process of the command.
+	HasProxy func(pid int) bool
 
 	mutex sync.Mutex
 	// onOrphanExit may be nil.
@@ -40,6 +36,11 @@ type Host struct {
 	terminal bool
 	// witness is nil without a terminal.
 	witness *witness
+	// terminated are the processes of the current command that have got SIGTERM.
+	terminated    map[identity]bool
+	allTerminated bool
+	// writersRan is whether the last call of Terminate found a process other than a filter.
+	writersRan bool
 	// tail is nil if standard error is not copied.
 	tail *tail
 }
@@ -48,6 +49,7 @@ type Host struct {
 func NewHost() *Host {
 	syscall.RawSyscall(syscall.SYS_PRCTL, setChildSubreaper, 1, 0)
 	h := &Host{reaped: make(chan struct{}, 1), preexisting: map[int]bool{}}
+	h.HasProxy = func(int) bool { return false }
 	h.terminal = isTerminal(0) || hasControllingTerminal()
 	if h.terminal {
 		h.witness = startWitness()
@@ -102,6 +104,7 @@ func (h *Host) Start(file string, arguments, environment []string) (<-chan int, 
 		return nil, startError(file, err)
 	}
 	h.pid, h.ended = pid, make(chan int, 1)
+	h.terminated, h.allTerminated, h.writersRan = map[identity]bool{}, false, true
 	return h.ended, nil
 }
 
@@ -123,45 +126,15 @@ func (h *Host) Signal(received os.Signal) {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
 	if h.pid > 0 {
+		if first, found := readProcess(h.pid); found && received == syscall.SIGTERM {
+			h.terminated[first.identity] = true
+		}
 		syscall.Kill(h.pid, received.(syscall.Signal))
 		if fromKeyboard || received == syscall.SIGTERM || received == syscall.SIGHUP {
 			// A stopped command would never act on it.
 			syscall.Kill(h.pid, syscall.SIGCONT)
 		}
 	}
-}
-
-// End sends SIGTERM to all remaining processes of the command, and SIGKILL after the grace period.
-func (h *Host) End(grace time.Duration) error {
-	if h.tail != nil {
-		defer h.tail.drain(drainTimeout)
-	}
-	h.signalAll(syscall.SIGTERM)
-	graceOver := time.After(grace)
-	for h.anyRunning() {
-		select {
-		case <-h.reaped:
-			continue
-		case <-graceOver:
-		}
-		return h.kill()
-	}
-	return nil
-}
-
-// kill repeats SIGKILL, because a process may start others while it is being killed.
-func (h *Host) kill() error {
-	for begun := time.Now(); h.anyRunning(); {
-		if time.Since(begun) > killTimeout {
-			return ErrUnkillable
-		}
-		h.signalAll(syscall.SIGKILL)
-		select {
-		case <-h.reaped:
-		case <-time.After(20 * time.Millisecond):
-		}
-	}
-	return nil
 }
 
 // Running returns the number of the command's processes that have not ended.
@@ -203,31 +176,17 @@ func (h *Host) AwaitOutput() {
 	}
 }
 
-func (h *Host) anyRunning() bool {
-	return len(h.running()) > 0
+// DrainOutput waits until the output of a command whose processes have all ended has been passed on.
+func (h *Host) DrainOutput() {
+	if h.tail != nil {
+		h.tail.drain(drainTimeout)
+	}
 }
 
 func (h *Host) running() []descendant {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
 	return descendants(os.Getpid(), h.preexisting)
-}
-
-// signalAll signals whole process groups where it can, so that a process cannot escape by forking.
-func (h *Host) signalAll(number syscall.Signal) {
-	signalled := map[int]bool{}
-	for _, child := range h.running() {
-		if child.proxy && number == syscall.SIGTERM {
-			// Its successor would get the signal twice.
-			continue
-		}
-		if child.group == syscall.Getpgrp() {
-			syscall.Kill(child.pid, number)
-		} else if !signalled[child.group] {
-			signalled[child.group] = true
-			syscall.Kill(-child.group, number)
-		}
-	}
 }
 
 // reap reaps all children that have ended. The lock keeps it from reaping a command before Start has stored its pid.

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"fusebox.dev/run/internal/testenv"
 )
@@ -37,8 +36,15 @@ func start(t *testing.T, script string) (exited <-chan int, out string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { host.End(0) })
+	t.Cleanup(func() { kill(t, host) })
 	return exited, out
+}
+
+func kill(t *testing.T, h *Host) {
+	testenv.Eventually(t, "no process of the command is left", func() bool {
+		h.Kill()
+		return h.Running() == 0
+	})
 }
 
 func awaitExit(t *testing.T, exited <-chan int) int {
@@ -68,7 +74,7 @@ func TestExitCodeIsTheCommandsOr128PlusTheSignalThatEndedIt(t *testing.T) {
 	}
 }
 
-func TestEndLeavesNoProcessOfACommand(t *testing.T) {
+func TestKillLeavesNoProcessOfACommand(t *testing.T) {
 	const ignoresTerm = `trap "" TERM; echo $$ >>$OUT; while :; do sleep 1000; done`
 	for name, script := range map[string]string{
 		"that exits on SIGTERM":               `echo $$ >>$OUT; exec sleep 1000`,
@@ -84,14 +90,10 @@ func TestEndLeavesNoProcessOfACommand(t *testing.T) {
 			exited, out := start(t, script)
 			pid := awaitLines(t, out, 1)[0]
 
-			if err := host.End(100 * time.Millisecond); err != nil {
-				t.Fatal(err)
-			}
+			host.Terminate()
+			kill(t, host)
 
 			awaitExit(t, exited)
-			if host.anyRunning() {
-				t.Errorf("%v are left", host.running())
-			}
 			// A zombie would still be in /proc.
 			testenv.Eventually(t, pid+" is gone", func() bool {
 				_, err := os.Stat("/proc/" + pid)
@@ -101,7 +103,7 @@ func TestEndLeavesNoProcessOfACommand(t *testing.T) {
 	}
 }
 
-func TestEndKillsAProcessWhoseMainThreadHasAlreadyExited(t *testing.T) {
+func TestKillEndsAProcessWhoseMainThreadHasAlreadyExited(t *testing.T) {
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Fatal("this test needs python3: install it, and put it on the PATH")
 	}
@@ -116,11 +118,9 @@ threading.Thread(target=say).start()
 ctypes.CDLL(None).syscall(`+strconv.Itoa(syscall.SYS_EXIT)+`, 0)'`)
 	awaitLines(t, out, 1)
 
-	if err := host.End(0); err != nil {
-		t.Error(err)
-	}
+	kill(t, host)
 
-	if code := awaitExit(t, exited); code != 143 && code != 137 {
+	if code := awaitExit(t, exited); code != 137 {
 		t.Error(code)
 	}
 }
@@ -136,16 +136,18 @@ func TestSignalIsForwardedToTheRunningCommand(t *testing.T) {
 	}
 }
 
-func TestEndSparesProcessesThatRanBeforeTheHostWasCreated(t *testing.T) {
+func TestTerminateAndKillSpareProcessesThatRanBeforeTheHostWasCreated(t *testing.T) {
 	exited, out := start(t, `echo $$ >>$OUT; exec sleep 1000`)
 	awaitLines(t, out, 1)
-	other := &Host{reaped: make(chan struct{}, 1), preexisting: map[int]bool{host.pid: true}}
+	other := &Host{preexisting: map[int]bool{host.pid: true}}
 
-	if err := other.End(0); err != nil || !host.anyRunning() {
-		t.Fatal(err)
+	other.Terminate()
+	other.Kill()
+
+	host.Signal(syscall.SIGUSR1)
+	if code := awaitExit(t, exited); code != 128+int(syscall.SIGUSR1) {
+		t.Error(code)
 	}
-	host.End(0)
-	awaitExit(t, exited)
 }
 
 func TestMissingCommandGives127AndNonExecutableCommandGives126(t *testing.T) {

@@ -16,9 +16,10 @@ const (
 
 // descendant is a process below this one in the process tree.
 type descendant struct {
-	pid, group int
-	proxy      bool
-	ended      bool
+	identity
+	parent, group int
+	name          string
+	ended         bool
 }
 
 // descendants returns the living descendants of root, except the preexisting ones and their descendants.
@@ -57,27 +58,11 @@ func scanDescendants(root int, preexisting map[int]bool) (living []descendant, c
 		if err != nil {
 			continue
 		}
-		stat, err := os.ReadFile("/proc/" + name + "/stat")
-		if err != nil {
-			continue
+		process, found := readProcess(pid)
+		seen[pid] = found
+		if found && !preexisting[pid] && process.name != successorName {
+			children[process.parent] = append(children[process.parent], process)
 		}
-		// The format is "pid (name) state parent group ...", and the name may contain any character.
-		nameEnd := strings.LastIndexByte(string(stat), ')')
-		fields := strings.Fields(string(stat[nameEnd+1:]))
-		if len(fields) < 18 {
-			continue
-		}
-		seen[pid] = true
-		_, program, _ := strings.Cut(string(stat[:nameEnd]), "(")
-		if preexisting[pid] || program == successorName {
-			continue
-		}
-		parent, _ := strconv.Atoi(fields[1])
-		group, _ := strconv.Atoi(fields[2])
-		// A process whose first thread has ended looks like a zombie while the others go on.
-		threads, _ := strconv.Atoi(fields[17])
-		ended := (fields[0] == "Z" || fields[0] == "X") && threads <= 1
-		children[parent] = append(children[parent], descendant{pid, group, program == proxyName, ended})
 	}
 	consistent = true
 	for parent := range children {
@@ -91,4 +76,23 @@ func scanDescendants(root int, preexisting map[int]bool) (living []descendant, c
 		}
 	}
 	return living, consistent
+}
+
+// readProcess reads /proc/PID/stat. Its format is "pid (name) state parent group ...", and the name may contain any
+// character.
+func readProcess(pid int) (process descendant, found bool) {
+	stat, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/stat")
+	nameEnd := strings.LastIndexByte(string(stat), ')')
+	fields := strings.Fields(string(stat[nameEnd+1:]))
+	if len(fields) < 20 {
+		return descendant{}, false
+	}
+	process.identity = identity{pid, fields[19]}
+	_, process.name, _ = strings.Cut(string(stat[:nameEnd]), "(")
+	process.parent, _ = strconv.Atoi(fields[1])
+	process.group, _ = strconv.Atoi(fields[2])
+	// A process whose first thread has ended looks like a zombie while the others go on.
+	threads, _ := strconv.Atoi(fields[17])
+	process.ended = (fields[0] == "Z" || fields[0] == "X") && threads <= 1
+	return process, true
 }

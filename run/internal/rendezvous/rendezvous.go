@@ -12,12 +12,7 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/backoff"
-	"fusebox.dev/run/internal/ranks"
 )
-
-// awaitTimeout is how long one call waits for the group. A restarted agent may miss a call that came before it knew its
-// groups.
-const awaitTimeout = 5 * time.Second
 
 // Group is this pod's group, as its agent reports it.
 type Group struct {
@@ -26,6 +21,8 @@ type Group struct {
 	Name string
 	// Timeout is how long to wait until the group is intact.
 	Timeout time.Duration
+	// Grace is the time between SIGTERM and SIGKILL, which is part of the group's fence time.
+	Grace time.Duration
 	// AgentTimeout is how long to wait for the agent's first answer.
 	AgentTimeout time.Duration
 	// LogDelay is how long to wait for a group before a log line says so.
@@ -49,10 +46,11 @@ func (e NoAgentError) Unwrap() error { return e.cause }
 
 // Begin waits for the agent's first answer. If Name is empty, it also waits for the pod's only group, and sets Name.
 func (g *Group) Begin(ctx context.Context) error {
-	pause := retryBackoff()
+	// The other members start their commands as soon as the first epoch is intact.
+	pause := backoff.Backoff{Initial: 20 * time.Millisecond, Max: 200 * time.Millisecond}
 	groupDeadline := time.Now().Add(g.Timeout)
 	agentDeadline := time.Now().Add(g.AgentTimeout)
-	logAfter, logged := time.Now().Add(g.LogDelay), false
+	logAfter, logged, askedAt := time.Now().Add(g.LogDelay), "", time.Now()
 	for {
 		known, err := g.Client.Groups(ctx)
 		switch {
@@ -69,13 +67,17 @@ func (g *Group) Begin(ctx context.Context) error {
 			if len(known.Groups) > 1 {
 				return fmt.Errorf("this pod is in several groups, name one with --group: %s", names(known.Groups))
 			}
-			if time.Now().After(groupDeadline) {
+			// The pod learns of its group with the first epoch, which waits for this report.
+			barrier, _ := g.Client.Report(ctx, g.state(agent.Waiting, 0))
+			if barrier.ExemptFromWait {
+				groupDeadline = groupDeadline.Add(time.Since(askedAt))
+			}
+			if askedAt = time.Now(); askedAt.After(groupDeadline) {
 				return fmt.Errorf("this pod was in no group for %v: does a FailureGroup select it?", g.Timeout)
 			}
-			if !logged && !time.Now().Before(logAfter) {
-				logged = true
-				g.Log(fmt.Sprintf("this pod is in no group yet, waiting up to %v: "+
-					"check that a FailureGroup selects it and has minMembers pods", g.Timeout))
+			if line := g.noGroupLine(barrier); line != logged && !askedAt.Before(logAfter) {
+				logged, logAfter = line, askedAt.Add(g.LogDelay)
+				g.Log(line)
 			}
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
@@ -90,58 +92,27 @@ func (g *Group) Begin(ctx context.Context) error {
 	}
 }
 
-// Meet returns when the group is intact in that epoch or a later one.
-func (g *Group) Meet(ctx context.Context, epoch int64) (ranks.World, error) {
-	state := "the agent did not say why"
-	deadline := time.Now().Add(g.Timeout)
-	pause := retryBackoff()
-	burntEpoch := int64(0)
-	for {
-		left := time.Until(deadline)
-		if left <= 0 {
-			return ranks.World{}, fmt.Errorf("the group was not whole within %v: %s", g.Timeout, state)
-		}
-		intact, err := g.Client.Await(ctx, g.Name, epoch, min(left, awaitTimeout))
-		var statusErr agent.StatusError
-		switch {
-		case ctx.Err() != nil:
-			return ranks.World{}, context.Cause(ctx)
-		case err == nil && intact.Epoch != burntEpoch && g.joinedLate(intact):
-			g.Log(fmt.Sprintf("epoch %d began without this pod: burning the fuse, "+
-				"so that all members start again with it", intact.Epoch))
-			if _, err := g.Burn(ctx, intact.Epoch, "a member joined"); err != nil {
-				return ranks.World{}, err
-			}
-			// Under fate None no later epoch comes.
-			epoch, burntEpoch = intact.Epoch, intact.Epoch
-			continue
-		case err == nil:
-			return ranks.WorldOf(intact)
-		case agent.IsFinal(err):
-			return ranks.World{}, err
-		case errors.As(err, &statusErr) && statusErr.Status == 504 && statusErr.Reason != state:
-			// The first part of the agent's message is about the timeout of this one call.
-			_, now, found := strings.Cut(statusErr.Reason, " in time: ")
-			if !found {
-				now = statusErr.Reason
-			}
-			g.Log("waiting for the group: " + now)
-		}
-		state = err.Error()
-		if !pause.Wait(ctx) {
-			return ranks.World{}, context.Cause(ctx)
-		}
+func (g *Group) noGroupLine(barrier agent.Answer) string {
+	if barrier.WaitingFor != "" {
+		return "waiting for " + barrier.WaitingFor
 	}
+	return fmt.Sprintf("this pod is in no group yet, waiting up to %v: "+
+		"check that a FailureGroup selects it and has minMembers pods", g.Timeout)
 }
 
-// joinedLate returns whether the other members have probably started their commands without this one.
-func (g *Group) joinedLate(intact agent.Group) bool {
-	late := g.hadLeft
-	g.hadLeft = false
-	for _, member := range intact.Members {
-		late = late || (member.Self && member.JoinedRevision > 1)
-	}
-	return late && !g.ContinueOnJoin
+// HoldLease reports that the command of that epoch runs, and passes on each renewal until the context ends.
+func (g *Group) HoldLease(ctx context.Context, epoch int64, renewed func(agent.Answer)) {
+	g.Client.HoldLease(ctx, g.state(agent.Running, epoch), renewed)
+}
+
+// Pause reports that the command of that epoch has ended, and that the supervisor does not wait for the next one yet.
+// If the report is lost, the group waits all the same, and only gives another reason.
+func (g *Group) Pause(ctx context.Context, epoch int64) {
+	g.Client.Report(ctx, g.state(agent.Paused, epoch))
+}
+
+func (g *Group) state(state string, epoch int64) agent.SupervisorState {
+	return agent.SupervisorState{Group: g.Name, State: state, Epoch: epoch, GraceMilliseconds: g.Grace.Milliseconds()}
 }
 
 // Burn burns the fuse of the epoch, unless the group's fate is None. first is false if the fuse had burnt before.

@@ -16,8 +16,12 @@ import (
 	"fusebox.dev/run/internal/process"
 )
 
-// agentStopTimeout is longer than the agent takes to deliver its leave.
-const agentStopTimeout = 5 * time.Second
+const (
+	// agentStopTimeout is longer than the agent takes to deliver its leave. An agent up to 0.2.0 is killed after it.
+	agentStopTimeout = 5 * time.Second
+	// ignoreSignals starts a program that outlives the signals which a scheduler sends to every process of a job.
+	ignoreSignals = `trap '' HUP INT QUIT TERM USR1 USR2 ALRM XCPU; exec "$0" "$@"`
+)
 
 // localAgent is the agent of this host, and the roster file that it reads.
 type localAgent struct {
@@ -25,7 +29,9 @@ type localAgent struct {
 	group, folder string
 	endpoint      string
 	process       *os.Process
-	ended         chan struct{}
+	// input is the agent's standard input. The agent ends when it closes.
+	input *os.File
+	ended chan struct{}
 }
 
 // findAgent returns the agent's program. The name is a command, a path, or the folder of an unpacked agent.
@@ -76,13 +82,20 @@ func (a *localAgent) start(ctx context.Context, program string, log func(string)
 	if err != nil {
 		return err
 	}
-	a.process, err = os.StartProcess(program, []string{
-		program, "--roster", a.rosterPath(), "--self", memberID(a.hosts.self), "--insecure",
+	input, held, err := os.Pipe()
+	if err != nil {
+		return err
+	}
+	defer input.Close()
+	a.input = held
+	a.process, err = os.StartProcess("/bin/sh", []string{
+		"sh", "-c", ignoreSignals, program, "--roster", a.rosterPath(), "--self", memberID(a.hosts.self), "--insecure",
 		"--local-port", "0", "--print-endpoint",
 		// With 0, the agent opens no health port. Agents up to 0.2.0 open a random one, but then refuse /prestop on it.
 		"--health-port", "0", "--local-prestop",
 	}, &os.ProcAttr{
-		Files: []*os.File{nil, pipe, pipe},
+		Env:   append(os.Environ(), "FUSEBOX_STOP_AT_END_OF_INPUT=1"),
+		Files: []*os.File{input, pipe, pipe},
 		Sys:   &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL},
 	})
 	pipe.Close()
@@ -122,7 +135,7 @@ func (a *localAgent) stop() {
 	if a.process == nil {
 		return
 	}
-	a.process.Signal(syscall.SIGTERM)
+	a.input.Close()
 	select {
 	case <-a.ended:
 	case <-time.After(agentStopTimeout):

@@ -14,7 +14,6 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/backoff"
-	"fusebox.dev/run/internal/ranks"
 	"fusebox.dev/run/internal/rendezvous"
 )
 
@@ -201,18 +200,18 @@ func (j *Job) whileAlive(ctx context.Context) (context.Context, func()) {
 func (j *Job) Endpoint() string { return j.agent.endpoint }
 
 // Meet asks the first host for an epoch after this host's last one, and returns when that is intact.
-func (j *Job) Meet(ctx context.Context, _ int64) (ranks.World, error) {
+func (j *Job) Meet(ctx context.Context, _ int64) (rendezvous.Start, error) {
 	if j.alive.Err() != nil {
-		return ranks.World{}, context.Cause(j.alive)
+		return rendezvous.Start{}, context.Cause(j.alive)
 	}
 	ctx, release := j.whileAlive(ctx)
 	defer release()
-	world, err := j.Group.Meet(ctx, j.update(func(s *hostState) { s.Waiting = true }).After+1)
+	start, err := j.Group.Meet(ctx, j.update(func(s *hostState) { s.Waiting = true }).After+1)
 	if err != nil {
-		return world, j.withAbsent(err)
+		return start, j.withAbsent(err)
 	}
-	j.update(func(s *hostState) { s.Waiting, s.After = false, world.Epoch })
-	return world, nil
+	j.update(func(s *hostState) { s.Waiting, s.After = false, start.Epoch })
+	return start, nil
 }
 
 // Watch returns when the epoch or the job is over, or when the context ends.

@@ -91,9 +91,17 @@ func (f *Folder) IsUsed() bool {
 	return len(sockets) > 0
 }
 
+// HasProxy returns whether the process is a successor that has taken over, and so gets its signals from its proxy.
+func (f *Folder) HasProxy(pid int) bool {
+	_, err := os.Stat(f.exitPipe(pid))
+	return err == nil
+}
+
+func (f *Folder) exitPipe(pid int) string { return filepath.Join(f.path, strconv.Itoa(pid)+".exit") }
+
 // Exited passes the wait status of an orphan to its proxy, if it was a successor that had taken over.
 func (f *Folder) Exited(pid int, status syscall.WaitStatus) {
-	path := filepath.Join(f.path, strconv.Itoa(pid)+".exit")
+	path := f.exitPipe(pid)
 	if pipe, err := os.OpenFile(path, os.O_WRONLY|syscall.O_NONBLOCK, 0); err == nil {
 		fmt.Fprint(pipe, int(status))
 		pipe.Close()

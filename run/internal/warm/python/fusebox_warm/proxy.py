@@ -8,7 +8,7 @@ import os
 import signal
 import struct
 
-# When fusebox-run ends the command, a process of this name gets no SIGTERM: its successor does.
+# With --sigterm-all, a process of this name gets no SIGTERM: its successor does.
 _PROXY_NAME = "fusebox-proxy"
 # A successor answers when its current import has ended.
 _ANSWER_SECONDS = 120

@@ -1,0 +1,114 @@
+package agent
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"time"
+)
+
+// The states that a supervisor reports. The next epoch begins when all supervisors of a group are Waiting.
+const (
+	// Waiting means that no command runs, and the supervisor waits for an epoch.
+	Waiting = "waiting"
+	// Running means that a process of the command may run.
+	Running = "running"
+	// Paused means that no command runs, and the supervisor does not wait for an epoch yet.
+	Paused = "paused"
+)
+
+// SupervisorState is what a supervisor tells its agent.
+type SupervisorState struct {
+	Group string `json:"group"`
+	State string `json:"state"`
+	// Epoch is that of the latest command.
+	Epoch             int64 `json:"epoch"`
+	GraceMilliseconds int64 `json:"graceMilliseconds"`
+}
+
+// Answer is the agent's answer to a SupervisorState. For a command that runs, it renews the lease.
+type Answer struct {
+	// Intact is whether the epoch is intact, and the agent cannot have missed its burn.
+	Intact bool `json:"intact"`
+	// Over is whether the epoch has ended, although the agent no longer has the group and so sends no event.
+	Over bool `json:"over"`
+	// TimeoutMilliseconds is the epoch's longest detection timeout. It is 0 if the command needs no lease, and negative
+	// if the agent knows nothing of the group and so renews nothing.
+	TimeoutMilliseconds int64 `json:"timeoutMilliseconds"`
+	// PeriodMilliseconds is the time until the next renewal.
+	PeriodMilliseconds int64 `json:"periodMilliseconds"`
+	// SilenceMilliseconds is how long the agent has heard too few of its peers.
+	SilenceMilliseconds int64 `json:"silenceMilliseconds"`
+	// Terminating is whether the kubelet has begun to end the pod.
+	Terminating bool `json:"terminating"`
+	// WaitingFor names the pods that the next epoch waits for, and why.
+	WaitingFor string `json:"waitingFor"`
+	// ExemptFromWait is whether that wait does not count against --wait.
+	ExemptFromWait bool `json:"exemptFromWait"`
+	// CannotBegin is whether so many members have finished that no epoch can have minMembers.
+	CannotBegin bool `json:"cannotBegin"`
+}
+
+// Report tells the agent the supervisor's state, and returns its first answer.
+func (c Client) Report(ctx context.Context, state SupervisorState) (first Answer, err error) {
+	err = c.readAnswers(ctx, state, func(answer Answer) bool {
+		first = answer
+		return false
+	})
+	return first, err
+}
+
+// HoldLease reports that the command runs, and passes on each renewal until the context ends. It tells an agent that
+// has restarted again.
+func (c Client) HoldLease(ctx context.Context, state SupervisorState, renewed func(Answer)) {
+	for pause := reconnectBackoff(); ; {
+		err := c.readAnswers(ctx, state, func(answer Answer) bool {
+			pause.Reset()
+			renewed(answer)
+			return true
+		})
+		if err == nil || !pause.Wait(ctx) {
+			return
+		}
+	}
+}
+
+// readAnswers returns nil when next returns false, or when the agent is of a release without leases.
+func (c Client) readAnswers(ctx context.Context, state SupervisorState, next func(Answer) bool) error {
+	body, err := json.Marshal(state)
+	if err != nil {
+		return err
+	}
+	resp, err := c.send(ctx, "POST", "/v1/supervisor", string(body), c.timeout)
+	if err != nil {
+		return err
+	}
+	defer resp.close()
+	if resp.status == 404 {
+		next(Answer{Intact: true})
+		return nil
+	}
+	if resp.status != 200 {
+		return fmt.Errorf("the agent answers the supervisor's report with status %d", resp.status)
+	}
+	var answer Answer
+	var last []byte
+	lines := bufio.NewScanner(resp.body)
+	for lines.Scan() {
+		// Nearly all renewals are the same, and decoding them would be most of this program's idle work.
+		if !bytes.Equal(lines.Bytes(), last) {
+			answer, last = Answer{}, bytes.Clone(lines.Bytes())
+			if err := json.Unmarshal(last, &answer); err != nil {
+				return err
+			}
+			// From here on, the lease is the deadline.
+			resp.conn.SetDeadline(time.Time{})
+		}
+		if !next(answer) {
+			return nil
+		}
+	}
+	return fmt.Errorf("the agent has closed the connection: %v", lines.Err())
+}

@@ -1,0 +1,46 @@
+package supervise
+
+import (
+	"context"
+	"os"
+	"time"
+
+	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/ranks"
+	"fusebox.dev/run/internal/rendezvous"
+)
+
+// Group is this pod's group.
+type Group interface {
+	Meet(ctx context.Context, epoch int64) (rendezvous.Start, error)
+	HoldLease(ctx context.Context, epoch int64, renewed func(agent.Answer))
+	Pause(ctx context.Context, epoch int64)
+	Watch(ctx context.Context, epoch int64) agent.EpochEnd
+	Burn(ctx context.Context, epoch int64, reason string) (first bool, err error)
+	Report(agent.Failure)
+	FirstError() agent.FirstError
+	Leave(ctx context.Context) error
+	AwaitOthers(ctx context.Context, epoch int64) (unfinished []string)
+	AwaitPlan(ctx context.Context)
+}
+
+// Lifeline is held for as long as the supervisor runs.
+type Lifeline interface {
+	Restarting()
+	Restarted()
+	Close()
+}
+
+// Command can run once at a time. process.Host describes its methods.
+type Command interface {
+	Start(world ranks.World) (exitCode <-chan int, err error)
+	Signal(os.Signal)
+	Terminate()
+	Kill()
+	Running() int
+	Reaped() <-chan struct{}
+	AwaitOutput()
+	DrainOutput()
+	ErrorLines() string
+	Traceback() (at time.Time, lines string)
+}

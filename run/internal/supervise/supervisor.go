@@ -1,0 +1,209 @@
+// Package supervise starts a command when its group is intact, ends it when the fuse burns, and starts it again in the
+// next epoch.
+//
+// Supervisor is the state machine across epochs. An execution is one run of the command, from its start until its last
+// process has ended. Its lease ends a command whose agent is lost, so that the group can go on without this pod.
+package supervise
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/backoff"
+	"fusebox.dev/run/internal/ranks"
+	"fusebox.dev/run/internal/rendezvous"
+)
+
+const (
+	// steadyTime is how long a command runs until its earlier failures are forgotten.
+	steadyTime = 10 * time.Minute
+	// leaveTimeout keeps an absent agent from holding up the end.
+	leaveTimeout = 2 * time.Second
+	// preStopTimeout is how long to wait for the preStop hook, which a busy kubelet runs some time after its SIGTERM.
+	preStopTimeout = time.Second
+)
+
+// state is what a Supervisor does.
+type state int
+
+const (
+	// waiting means that no command runs, and the supervisor waits for an epoch.
+	waiting state = iota
+	// running means that a process of the command runs.
+	running
+	// pausing means that the command has failed again, and the supervisor backs off.
+	pausing
+	// awaitingOthers means that the command is done, and the supervisor waits for the other members to finish.
+	awaitingOthers
+	// exited means that the exit code is known.
+	exited
+)
+
+// Supervisor runs a command for as long as its group does.
+type Supervisor struct {
+	Group    Group
+	Lifeline Lifeline
+	Command  Command
+	// Signals are those that the command shall get.
+	Signals <-chan os.Signal
+	// Grace is the time between SIGTERM and SIGKILL, unless the order to end came from outside.
+	Grace time.Duration
+	// Wait limits the wait for processes that survive SIGKILL, and for the other members with WaitForAll.
+	Wait time.Duration
+	// WaitForAll is whether a member whose command is done waits for the others.
+	WaitForAll bool
+	// Restarts is how many failures of the command itself are followed by another try.
+	Restarts int
+	// GiveUpAfter is how often the job may fail with one exit code at one step; 0 for any number.
+	GiveUpAfter int
+	Log         func(string)
+
+	// world and firstRenewal are those of the latest epoch.
+	world        ranks.World
+	firstRenewal agent.Answer
+	// nextEpoch is the lowest epoch in which the command may start.
+	nextEpoch int64
+	// code is the exit code if the supervisor ends now.
+	code int
+	// lastCode is the exit code of the latest command, also if the supervisor has ended it.
+	lastCode int
+	failures int
+	pause    backoff.Backoff
+}
+
+// Run returns the exit code. Call it from a thread that lives as long as the process.
+func (s *Supervisor) Run() int {
+	s.pause = backoff.Backoff{Initial: time.Second, Max: 30 * time.Second}
+	s.code = ExitOwn
+	for current := waiting; current != exited; {
+		switch current {
+		case waiting:
+			current = s.awaitEpoch()
+		case running:
+			current = s.runCommand()
+		case pausing:
+			current = s.backOff()
+		case awaitingOthers:
+			current = s.awaitOthers()
+		}
+	}
+	// The agent takes a closed lifeline as proof that no process of the command is left.
+	s.Lifeline.Close()
+	return s.code
+}
+
+func (s *Supervisor) awaitEpoch() state {
+	start, err := cancelOnSignal(s.Signals, func(ctx context.Context) (rendezvous.Start, error) {
+		return s.Group.Meet(ctx, s.nextEpoch)
+	})
+	if errors.Is(err, rendezvous.ErrTooManyFinished) && s.lastCode != 0 {
+		s.code = s.lastCode
+	}
+	if err != nil {
+		return s.exitOn(err)
+	}
+	s.world, s.firstRenewal = start.World, start.Renewal
+	if s.logFirstError() {
+		return s.giveUp()
+	}
+	s.Log(fmt.Sprintf("rank %d of %d in %s, epoch %d", s.world.Rank, len(s.world.Hosts), s.world.Group, s.world.Epoch))
+	return running
+}
+
+func (s *Supervisor) runCommand() state {
+	x, err := s.start()
+	if err == nil {
+		err = x.finish()
+	}
+	if err != nil {
+		s.code = ExitOwn
+		return s.exitOn(err)
+	}
+	s.code, s.lastCode, s.nextEpoch = ExitOwn, x.exitCode, s.world.Epoch+1
+	if x.endSignal != 0 {
+		return s.exitAfterSignal(x)
+	}
+	switch x.cause {
+	case succeeded:
+		s.code = 0
+		if s.WaitForAll {
+			return awaitingOthers
+		}
+		return exited
+	case failedForGood:
+		s.code = x.exitCode
+		return exited
+	case failed:
+		// Under fate None no later epoch comes.
+		s.code, s.nextEpoch = x.exitCode, s.world.Epoch
+	case leaseExpired:
+		s.nextEpoch = s.world.Epoch
+	case removed:
+		// The pod may rejoin the same epoch, and a new group of the same name counts from 1.
+		s.nextEpoch = 0
+	}
+	if x.report.err != nil {
+		return s.exitOn(x.report.err)
+	}
+	s.Lifeline.Restarted()
+	if x.report.burntFuse && s.failures > 1 {
+		return pausing
+	}
+	return waiting
+}
+
+func (s *Supervisor) backOff() state {
+	_, err := cancelOnSignal(s.Signals, func(ctx context.Context) (bool, error) {
+		s.Group.Pause(ctx, s.world.Epoch)
+		return s.pause.Wait(ctx), nil
+	})
+	if err != nil {
+		return s.exitOn(err)
+	}
+	return waiting
+}
+
+// exitAfterSignal ends a supervisor that was told to end while its command ran.
+func (s *Supervisor) exitAfterSignal(x *execution) state {
+	s.code = x.exitCode
+	if x.exitCode == 0 && x.cause != signalled && x.cause != succeeded {
+		// The command was interrupted, so its work is not done.
+		s.code = ExitCode(signalError{x.endSignal})
+	}
+	if x.gotSIGTERM {
+		ctx, cancel := context.WithTimeout(context.Background(), preStopTimeout)
+		defer cancel()
+		s.Group.AwaitPlan(ctx)
+	}
+	return exited
+}
+
+// exitOn logs why no command can run, and chooses the exit code.
+func (s *Supervisor) exitOn(err error) state {
+	if !errors.As(err, new(signalError)) {
+		s.Log(err.Error())
+	}
+	if code := ExitCode(err); code != ExitOwn {
+		s.code = code
+	}
+	return exited
+}
+
+func (s *Supervisor) resetFailuresAfter(ran time.Duration) {
+	if ran >= steadyTime {
+		s.failures = 0
+		s.pause.Reset()
+	}
+}
+
+func (s *Supervisor) leave() {
+	ctx, cancel := context.WithTimeout(context.Background(), leaveTimeout)
+	defer cancel()
+	if err := s.Group.Leave(ctx); err != nil {
+		s.Log(fmt.Sprintf("the work is done, but the leave failed, so the agent will report a failure: %v", err))
+	}
+}
