@@ -31,4 +31,4 @@ spec:
             - name: train
               image: pytorch/pytorch:2.7.1-cuda12.6-cudnn9-runtime
               # Put fusebox-run in front of your command.
-              command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --, python, train.py]
+              command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --wait-for-all, --, python, train.py]

@@ -26,7 +26,7 @@ spec:
           - name: pytorch
             image: pytorch/pytorch:2.7.1-cuda12.6-cudnn9-runtime
             # Put fusebox-run in front of your command.
-            command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --, python, train.py]
+            command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --wait-for-all, --, python, train.py]
     Worker:
       replicas: 3
       restartPolicy: OnFailure
@@ -35,4 +35,4 @@ spec:
           containers:
           - name: pytorch
             image: pytorch/pytorch:2.7.1-cuda12.6-cudnn9-runtime
-            command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --, python, train.py]
+            command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --wait-for-all, --, python, train.py]

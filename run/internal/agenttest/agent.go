@@ -28,15 +28,13 @@ type Agent struct {
 	calls    []string
 	old      atomic.Bool
 	first    agent.FirstError
-	// barrier is what the operator says about the next epoch, and timeout that of a command's lease.
+	// barrier is what the operator says about the next epoch.
 	barrier agent.Answer
-	timeout time.Duration
-	stalled bool
 }
 
 // Start listens on a free port of 127.0.0.1 until the test ends.
 func Start(t testing.TB, groups ...agent.Group) *Agent {
-	a := &Agent{changed: make(chan struct{}), groups: agent.Groups{Groups: groups}, timeout: testenv.Timeout}
+	a := &Agent{changed: make(chan struct{}), groups: agent.Groups{Groups: groups}}
 	server := httptest.NewServer(a.handler())
 	a.Endpoint = server.URL
 	t.Cleanup(func() {

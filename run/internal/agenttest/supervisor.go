@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/testenv"
 )
 
 // renewalPeriod is that of a real agent with the default settings.
@@ -15,12 +16,6 @@ const renewalPeriod = 500 * time.Millisecond
 // SetBarrier sets what the operator says about the next epoch.
 func (a *Agent) SetBarrier(status agent.Answer) { a.change("", func() { a.barrier = status }) }
 
-// SetLeaseTimeout shortens the lease, which by default never expires in a test.
-func (a *Agent) SetLeaseTimeout(timeout time.Duration) { a.change("", func() { a.timeout = timeout }) }
-
-// StallLeases makes the agent renew no lease after its first answer.
-func (a *Agent) StallLeases() { a.change("", func() { a.stalled = true }) }
-
 func (a *Agent) supervisor(w http.ResponseWriter, r *http.Request) {
 	var state agent.SupervisorState
 	if json.NewDecoder(r.Body).Decode(&state); a.old.Load() {
@@ -28,10 +23,8 @@ func (a *Agent) supervisor(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	for first := true; first || state.State == agent.Running; first = false {
-		if answer, stalled := a.answer(state); first || !stalled {
-			json.NewEncoder(w).Encode(answer)
-			w.(http.Flusher).Flush()
-		}
+		json.NewEncoder(w).Encode(a.answer(state))
+		w.(http.Flusher).Flush()
 		select {
 		case <-r.Context().Done():
 			return
@@ -40,13 +33,14 @@ func (a *Agent) supervisor(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func (a *Agent) answer(state agent.SupervisorState) (answer agent.Answer, stalled bool) {
+func (a *Agent) answer(state agent.SupervisorState) agent.Answer {
 	a.mutex.Lock()
 	defer a.mutex.Unlock()
-	answer = a.barrier
-	answer.TimeoutMilliseconds, answer.PeriodMilliseconds = a.timeout.Milliseconds(), renewalPeriod.Milliseconds()
+	answer := a.barrier
+	// The lease never expires in a test.
+	answer.TimeoutMilliseconds, answer.PeriodMilliseconds = testenv.Timeout.Milliseconds(), renewalPeriod.Milliseconds()
 	answer.Intact = slices.ContainsFunc(a.groups.Groups, func(group agent.Group) bool {
 		return group.Name == state.Group && group.Epoch == state.Epoch && group.Fuse == "Intact"
 	})
-	return answer, a.stalled
+	return answer
 }

@@ -158,7 +158,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         } else if (request.hasPath("v1", "restarted")) {
             post(request, responder, () -> application.restarted(caller(request)));
         } else if (request.hasPath("v1", "supervisor")) {
-            allow("POST", request, responder, () -> supervisors.answer(caller(request).process(), request, responder));
+            allow("POST", request, responder, () -> supervisors.answer(caller(request), request, responder));
         } else if (request.hasPath("v1", "progress")) {
             post(request, responder, () -> progress.report(request));
         } else if (request.hasPath("v1", "diagnosis")) {

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.local;
 
+import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.http.Request;
@@ -36,13 +37,15 @@ final class SupervisorRoute {
         this.scheduler = scheduler;
     }
 
-    void answer(String process, Request request, HttpResponder responder) {
+    void answer(Caller caller, Request request, HttpResponder responder) {
         Map<String, String> fields = Json.plainFields(request.body()).orElse(Map.of());
         String group = fields.getOrDefault("group", "").strip();
         State state = STATES.get(fields.getOrDefault("state", ""));
         OptionalLong epoch = WholeNumber.parse(fields.getOrDefault("epoch", "0"), 0, Long.MAX_VALUE);
         OptionalLong grace = WholeNumber.parse(fields.getOrDefault("graceMilliseconds", "0"), 0, Long.MAX_VALUE);
-        if (state == null) {
+        if (!caller.supervisor()) {
+            responder.error(403, "only fusebox-run reports here");
+        } else if (state == null) {
             responder.error(400, "state must be waiting, running or paused");
         } else if (epoch.isEmpty() || grace.isEmpty()) {
             responder.error(400, "epoch and graceMilliseconds must be whole numbers from 0");
@@ -53,7 +56,7 @@ final class SupervisorRoute {
         } else {
             int limitedGrace = (int) Math.min(grace.getAsLong(), PodCodec.MAX_GRACE_MILLISECONDS);
             SupervisorState reported = new SupervisorState(group, state, epoch.getAsLong(), limitedGrace);
-            supervision.report(process, reported);
+            supervision.report(caller.process(), reported);
             if (state == State.RUNNING) {
                 new Lease(reported).begin(responder);
             } else {

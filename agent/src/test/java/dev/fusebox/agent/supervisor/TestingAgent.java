@@ -14,7 +14,7 @@ public final class TestingAgent implements Supervision.Environment {
     int changes;
     private final List<Runnable> timers = new ArrayList<>();
 
-    void runTimers() {
+    public void runTimers() {
         List<Runnable> due = List.copyOf(timers);
         timers.clear();
         due.forEach(Runnable::run);

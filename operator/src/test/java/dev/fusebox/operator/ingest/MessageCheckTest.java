@@ -27,6 +27,15 @@ class MessageCheckTest {
     }
 
     @Test
+    void supervisorReportWithAGraceOfOverADayOrANegativeFenceTimeIsRefused() throws TextFormat.ParseException {
+        String hello = "hello { member: 'a' supervisors { reports { grace_milliseconds: ";
+        assertThat(fault(hello, 86_400_000, "}}}")).isEmpty();
+        assertThat(fault(hello, 86_400_001, "}}}")).isPresent();
+        assertThat(fault("idle { supervisors { reports { fence_milliseconds: ", 1L << 31, "}}}"))
+                .isPresent();
+    }
+
+    @Test
     void helloWithAnEpochOfTwoToThe53IsRefused() throws TextFormat.ParseException {
         String start = "hello { member: 'a' groups { fuse: INTACT group_epoch { group: 'g' epoch: ";
         assertThat(fault(start, (1L << 53) - 1, "}}}")).isEmpty();

@@ -2,6 +2,9 @@ package dev.fusebox.operator.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
+import java.time.Instant;
+import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
@@ -129,6 +132,34 @@ class PodReaderTest {
         assertThat(pod("", "", "", "{type: Ready, status: 'False'}").ready()).isEqualTo(ConditionStatus.FALSE);
         assertThat(pod("", "", "", "{type: Initialized, status: 'True'}").ready())
                 .isEqualTo(ConditionStatus.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            command: [/var/run/fusebox/bin/fusebox-run, --, python]  | true
+            args: [fusebox-run, python]                              | true
+            command: [sh, -c, "pip install x; exec fusebox-run x"]   | true
+            command: [python, --name=fusebox-run-1]                  | false
+            """)
+    void commandRunsInTheContainerThatNamesTheSupervisorOrElseInTheFirst(String second, boolean supervised) {
+        Pod pod = Serialization.unmarshal("""
+                metadata: {name: p, namespace: n, uid: u}
+                spec:
+                  containers: [{name: app}, {name: side, %s}]
+                status:
+                  containerStatuses: [{name: app, state: {waiting: {}}}, {name: side, state: {running: {}}}]
+                """.formatted(second), Pod.class);
+
+        assertThat(PodReader.fact(pod).command())
+                .isEqualTo(new CommandFact(supervised, supervised, false, Optional.empty()));
+    }
+
+    @Test
+    void podReaderReadsTheDeadlineAndGracePeriodOfADeletion() {
+        PodFact pod = of(", deletionTimestamp: '2026-01-01T00:01:00Z', deletionGracePeriodSeconds: 60");
+
+        assertThat(pod.command().deletion())
+                .contains(new CommandFact.Deletion(Instant.parse("2026-01-01T00:01:00Z"), 60));
     }
 
     @Test

@@ -1,0 +1,65 @@
+package rendezvous
+
+import (
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/testenv"
+)
+
+const pullsImage = "trainer-1 (the application's container has not started)"
+
+func groupInEpoch4(t *testing.T, barrier agent.Answer) (*Group, *agenttest.Agent) {
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	fake.SetBarrier(barrier)
+	g := group(t, fake.Endpoint)
+	g.Name, g.Timeout = "team/trainer", 10*time.Millisecond
+	return g, fake
+}
+
+func TestMeetLogsTheAwaitedPodAndOutlastsItsTimeoutWhileTheWaitIsExempt(t *testing.T) {
+	g, fake := groupInEpoch4(t, agent.Answer{WaitingFor: pullsImage, ExemptFromWait: true})
+	var log []string
+	// The line comes after a call that has used up the timeout.
+	g.Log = func(line string) {
+		log = append(log, line)
+		fake.SetGroup(agenttest.GroupOfThree(5))
+	}
+
+	start, err := g.Meet(testenv.Context(t), 5)
+
+	if err != nil || start.Epoch != 5 || !start.Renewal.Intact || strings.Join(log, "") != "waiting for "+pullsImage {
+		t.Errorf("%+v, %v, %q", start, err, log)
+	}
+}
+
+func TestMeetNamesTheAwaitedPodWhenItTimesOut(t *testing.T) {
+	g, _ := groupInEpoch4(t, agent.Answer{WaitingFor: "1 more pod"})
+
+	if _, err := g.Meet(testenv.Context(t), 5); err == nil || !strings.Contains(err.Error(), "waiting for 1 more pod") {
+		t.Error(err)
+	}
+}
+
+func TestMeetFailsAtOnceWhenFinishedMembersLeaveTooFew(t *testing.T) {
+	g, _ := groupInEpoch4(t, agent.Answer{CannotBegin: true})
+	g.Timeout = time.Hour
+
+	if _, err := g.Meet(testenv.Context(t), 5); !errors.Is(err, ErrTooManyFinished) {
+		t.Error(err)
+	}
+}
+
+func TestMeetStartsWithoutALeaseWhenTheAgentIsOfAnEarlierRelease(t *testing.T) {
+	g, fake := groupInEpoch4(t, agent.Answer{})
+	fake.Downgrade()
+	g.Timeout = testenv.Timeout
+
+	if start, err := g.Meet(testenv.Context(t), 4); err != nil || start.Renewal.TimeoutMilliseconds != 0 {
+		t.Errorf("%+v, %v", start, err)
+	}
+}
