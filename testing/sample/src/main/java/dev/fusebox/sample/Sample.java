@@ -29,16 +29,13 @@ import java.util.concurrent.TimeUnit;
 public final class Sample {
     private static final Duration STEP = Duration.ofSeconds(30);
 
-    /** Short, because the kubelet's grace period runs meanwhile. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
-
     private Sample() {}
 
     public static void main(String[] arguments) throws InterruptedException {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         Agent agent;
         try {
-            agent = Agent.local().withTimeout(TIMEOUT);
+            agent = Agent.local();
         } catch (IllegalArgumentException wrong) {
             System.err.println(wrong.getMessage());
             System.exit(2);
