@@ -170,10 +170,11 @@ final class Agent {
                                 pod,
                                 counts,
                                 credentials::isCertified),
-                        input -> pod.supervision().deliver(
-                                input instanceof Input.RosterReceived(Roster roster)
-                                        ? new Input.RosterReceived(TlsPinning.pin(roster, loop.rosters()))
-                                        : input),
+                        input -> pod.supervision()
+                                .deliver(
+                                        input instanceof Input.RosterReceived(Roster roster)
+                                                ? new Input.RosterReceived(TlsPinning.pin(roster, loop.rosters()))
+                                                : input),
                         pod,
                         System::nanoTime,
                         counts,

@@ -1,9 +1,9 @@
 package dev.fusebox.agent;
 
-import java.io.OutputStream;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.restart.RestartController;
 import java.io.IOException;
+import java.io.OutputStream;
 
 /** The agent's entry point. */
 public final class Main {

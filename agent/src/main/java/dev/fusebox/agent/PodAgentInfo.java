@@ -1,6 +1,5 @@
 package dev.fusebox.agent;
 
-import dev.fusebox.proto.v1.SupervisorReports;
 import com.google.common.net.InetAddresses;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.loop.ProtocolLoop;
@@ -19,6 +18,7 @@ import dev.fusebox.core.roster.Session;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.IdleSummary;
+import dev.fusebox.proto.v1.SupervisorReports;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,5 @@
 package dev.fusebox.agent;
 
-import dev.fusebox.proto.v1.BarrierStatus;
-import dev.fusebox.core.member.EpochStatus;
-import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.check.ApplicationChecks;
 import dev.fusebox.agent.check.CheckAttempt;
@@ -17,11 +14,14 @@ import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
 import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.restart.RestartStore;
+import dev.fusebox.agent.supervisor.Supervision;
+import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.ApplicationState;
+import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.OrderResult;

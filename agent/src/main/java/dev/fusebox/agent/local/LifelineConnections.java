@@ -1,10 +1,10 @@
 package dev.fusebox.agent.local;
 
-import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.StreamingBody;
+import dev.fusebox.agent.supervisor.Supervision;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,6 +1,5 @@
 package dev.fusebox.agent.local;
 
-import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.count.AgentCounters;
@@ -10,6 +9,7 @@ import dev.fusebox.agent.http.Request;
 import dev.fusebox.agent.http.RequestHandler;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.wire.HangCodec;
 import dev.fusebox.agent.wire.PrintableText;
 import dev.fusebox.core.fuse.FuseState;
@@ -133,7 +133,8 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             responder.error(403, refusal.get());
         } else {
             ignored.check(request);
-            if (caller(request).supervisor() && request.header("fusebox-supervisor").isEmpty()) {
+            if (caller(request).supervisor()
+                    && request.header("fusebox-supervisor").isEmpty()) {
                 supervision.earlierReleaseCalled();
             }
             answer(request, responder);

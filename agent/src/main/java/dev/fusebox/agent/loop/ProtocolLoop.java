@@ -1,8 +1,8 @@
 package dev.fusebox.agent.loop;
 
-import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.Effect;
+import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Member;

@@ -1,6 +1,5 @@
 package dev.fusebox.agent.operator;
 
-import dev.fusebox.proto.v1.SupervisorReports;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.message.Evidence;
@@ -10,6 +9,7 @@ import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.IdleSummary;
+import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.List;
 import java.util.Map;
 

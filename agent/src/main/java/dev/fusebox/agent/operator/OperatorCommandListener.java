@@ -1,9 +1,9 @@
 package dev.fusebox.agent.operator;
 
-import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
+import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.FirstError;
 import java.util.List;
 

@@ -1,13 +1,12 @@
 package dev.fusebox.agent.operator;
 
-import dev.fusebox.agent.wire.PodCodec;
-import dev.fusebox.proto.v1.SupervisorReports;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.wire.OperatorCodec;
+import dev.fusebox.agent.wire.PodCodec;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
@@ -24,6 +23,7 @@ import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.OperatorMessage;
 import dev.fusebox.proto.v1.OrderResult;
+import dev.fusebox.proto.v1.SupervisorReports;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import java.util.List;

@@ -187,9 +187,7 @@ public final class Supervision implements NoticeListener {
 
     /** Under fate None, a command outlives its agent. */
     private static long timeoutMilliseconds(EpochStatus status) {
-        return status.roster().fate() == Fate.NONE
-                ? 0
-                : Nanos.toMillis(status.longestTimeoutNanos());
+        return status.roster().fate() == Fate.NONE ? 0 : Nanos.toMillis(status.longestTimeoutNanos());
     }
 
     private Optional<EpochStatus> epochOf(SupervisorState supervisor) {

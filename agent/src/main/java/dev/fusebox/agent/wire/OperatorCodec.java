@@ -1,6 +1,5 @@
 package dev.fusebox.agent.wire;
 
-import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
@@ -9,6 +8,7 @@ import dev.fusebox.core.member.Input.FactReported.Fact;
 import dev.fusebox.core.member.RemovalReason;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.Roster;
+import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.CaseWatch;
 import dev.fusebox.proto.v1.GroupRemoved;
 import dev.fusebox.proto.v1.OperatorMessage;

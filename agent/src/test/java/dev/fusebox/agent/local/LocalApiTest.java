@@ -2,14 +2,14 @@ package dev.fusebox.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fusebox.agent.supervisor.TestingAgent;
-import dev.fusebox.agent.supervisor.Supervision;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.application.TestingEnvironment;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.http.HttpEndpoint;
 import dev.fusebox.agent.peer.LoopThread;
+import dev.fusebox.agent.supervisor.Supervision;
+import dev.fusebox.agent.supervisor.TestingAgent;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.hang.Hang;

@@ -1,9 +1,9 @@
 package dev.fusebox.core.member;
 
-import dev.fusebox.core.roster.DetectorKind;
-import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.cut.IsolationRule;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.roster.DetectionSettings;
+import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Roster;
 
 /**

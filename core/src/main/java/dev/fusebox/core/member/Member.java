@@ -1,7 +1,7 @@
 package dev.fusebox.core.member;
 
-import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.BurnCause;
+import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.fuse.FuseTable;
 import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.member.group.GroupProtocol;

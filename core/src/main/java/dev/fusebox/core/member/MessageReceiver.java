@@ -165,7 +165,8 @@ final class MessageReceiver {
         if (peers.receive(peer, reliable)) {
             switch (reliable.payload()) {
                 case Burn burn -> groups.onPeerBurn(peer, burn, nowNanos);
-                case Leave leave -> leave.epochs().forEach(epoch -> leaves(epoch).ifPresent(l -> l.left(peer.id())));
+                case Leave leave ->
+                    leave.epochs().forEach(epoch -> leaves(epoch).ifPresent(l -> l.left(peer.id())));
                 case Message.Return back ->
                     back.epochs().forEach(epoch -> leaves(epoch).ifPresent(l -> l.returned(peer.id(), nowNanos)));
                 case Message.LeaveTable table ->

@@ -57,7 +57,17 @@ class EpochStatusTest {
     void longestTimeoutIsThatOfAStallOfIsolationOrOfAFixedDetector(
             DetectorKind detector, int timeout, int suspicion, int unresponsive, long longest) {
         DetectionSettings settings = new DetectionSettings(
-                detector, timeout, 200, 8_000, 5, 3, suspicion, 30, false, unresponsive, DetectionSettings.DEFAULTS.hang());
+                detector,
+                timeout,
+                200,
+                8_000,
+                5,
+                3,
+                suspicion,
+                30,
+                false,
+                unresponsive,
+                DetectionSettings.DEFAULTS.hang());
         EpochStatus status = new EpochStatus(
                 group.roster(new GroupEpoch("g", 1), 1, settings, Fate.NOTIFY, 0), FuseState.INTACT, false, 0);
 

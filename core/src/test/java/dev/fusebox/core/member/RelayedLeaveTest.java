@@ -126,7 +126,8 @@ class RelayedLeaveTest {
         receive(roster);
         stateAsLeft(IntStream.of(SUBJECT));
         group.run(1_000);
-        assertThat(others().filter(i -> !group.notices(i, Notice.MemberLeft.class).isEmpty()))
+        assertThat(others().filter(
+                                i -> !group.notices(i, Notice.MemberLeft.class).isEmpty()))
                 .isNotEmpty();
         assertOthersSee(MemberState.HEALTHY);
     }

@@ -1,6 +1,5 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.proto.v1.SupervisorReports;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
@@ -10,6 +9,7 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.MemberReport;
+import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

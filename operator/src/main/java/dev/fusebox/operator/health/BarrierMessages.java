@@ -1,6 +1,5 @@
 package dev.fusebox.operator.health;
 
-import java.util.Set;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.OperatorMessage;
@@ -10,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Tells the supervisors of a group what its next epoch waits for. The message also says that the last epoch is over, so

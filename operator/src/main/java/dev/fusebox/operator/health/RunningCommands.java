@@ -168,8 +168,9 @@ final class RunningCommands {
     /** Counts on the operator's own clock. The deadline serves only a new leader, which did not see the deletion. */
     private static long deadlineNanos(CommandFact.Deletion deletion, Now now) {
         long graceSeconds = Math.clamp(deletion.graceSeconds(), 0, MAX_GRACE_SECONDS);
-        long secondsLeft =
-                Duration.between(now.wall(), deletion.deadline()).plus(CLOCK_ERROR).toSeconds();
+        long secondsLeft = Duration.between(now.wall(), deletion.deadline())
+                .plus(CLOCK_ERROR)
+                .toSeconds();
         return now.nanos()
                 + KUBELET_DELAY
                         .plusSeconds(Math.clamp(secondsLeft, -KUBELET_DELAY.toSeconds(), graceSeconds))

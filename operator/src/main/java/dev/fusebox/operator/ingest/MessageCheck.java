@@ -1,6 +1,5 @@
 package dev.fusebox.operator.ingest;
 
-import dev.fusebox.proto.v1.SupervisorReports;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.fusebox.proto.v1.AgentHello;
@@ -13,6 +12,7 @@ import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.MemberReport;
 import dev.fusebox.proto.v1.ProgressReport;
+import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,20 +1,20 @@
 package dev.fusebox.operator.kubernetes;
 
-import java.util.regex.Pattern;
-import java.time.format.DateTimeParseException;
-import java.time.Instant;
-import io.fabric8.kubernetes.api.model.ContainerState;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.PodFact;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads a pod's container statuses: which containers have ended, how, and whether the kubelet restarts them. Pure. */
@@ -60,7 +60,8 @@ final class ContainersReader {
     CommandFact command() {
         Optional<String> supervised = workers.stream()
                 .filter(c -> Stream.concat(c.getCommand().stream(), c.getArgs().stream())
-                        .anyMatch(word -> word != null && SUPERVISOR.matcher(word).find()))
+                        .anyMatch(
+                                word -> word != null && SUPERVISOR.matcher(word).find()))
                 .map(Container::getName)
                 .findFirst();
         Optional<ContainerStatus> container = supervised.or(this::application).flatMap(this::status);
@@ -68,7 +69,10 @@ final class ContainersReader {
         long graceSeconds = Objects.requireNonNullElse(metadata.getDeletionGracePeriodSeconds(), 0L);
         return new CommandFact(
                 supervised.isPresent(),
-                container.map(ContainerStatus::getState).map(ContainerState::getRunning).isPresent(),
+                container
+                        .map(ContainerStatus::getState)
+                        .map(ContainerState::getRunning)
+                        .isPresent(),
                 container.flatMap(ContainersReader::end).isPresent(),
                 Optional.ofNullable(metadata.getDeletionTimestamp())
                         .flatMap(ContainersReader::instant)

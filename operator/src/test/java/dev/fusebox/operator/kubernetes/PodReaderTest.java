@@ -2,14 +2,14 @@ package dev.fusebox.operator.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
-import java.time.Instant;
 import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

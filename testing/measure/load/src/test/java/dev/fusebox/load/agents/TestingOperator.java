@@ -1,6 +1,5 @@
 package dev.fusebox.load.agents;
 
-import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.Moment;
@@ -11,6 +10,7 @@ import dev.fusebox.operator.ingest.AgentGateway;
 import dev.fusebox.operator.ingest.TransportCredentials;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.LabelRequirement;
