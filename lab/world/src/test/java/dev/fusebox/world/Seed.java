@@ -28,7 +28,7 @@ record Seed(String faults, List<String> violations, int actions, double seconds,
             // Both begin within 45 s, which spans the patience and a Lease, and neither ends before the other begins.
             double[] starts = world.random.doubles(2, 0, 45).toArray();
             double[] ends = world.random
-                    .doubles(2, 1, pick(world, List.of(30, 120, 120, 240, 900)))
+                    .doubles(2, 1, world.pick(List.of(30, 120, 120, 240, 900)))
                     .map(more -> more + Math.max(starts[0], starts[1]))
                     .toArray();
             if (Fault.failures().contains(pair.get(0)) && world.random.nextInt(4) > 0) {
@@ -60,18 +60,13 @@ record Seed(String faults, List<String> violations, int actions, double seconds,
     private static SimGroup group(World world) {
         String settings = "'podAction':'%s','actOnPeersOnly':%s,%s"
                 .formatted(
-                        pick(world, List.of("Restart", "Evict", "Delete")),
+                        world.pick(List.of("Restart", "Evict", "Delete")),
                         world.random.nextBoolean(),
-                        pick(
-                                world,
-                                List.of(
-                                        "'nodeAction':'None'",
-                                        "'nodeAction':'Cordon'",
-                                        "'nodeAction':'Taint'",
-                                        World.FENCE)));
+                        world.pick(List.of(
+                                "'nodeAction':'None'", "'nodeAction':'Cordon'", "'nodeAction':'Taint'", World.FENCE)));
         SimGroup group = world.addGroup("job", world.random.nextInt(5, 7), settings);
         group.restartsInPlace = settings.contains("Restart") && world.random.nextBoolean();
-        group.tolerationSeconds = pick(world, List.of(300, Integer.MAX_VALUE));
+        group.tolerationSeconds = world.pick(List.of(300, Integer.MAX_VALUE));
         world.log(settings + (group.restartsInPlace ? ", in place" : ""));
         return group;
     }
@@ -85,10 +80,6 @@ record Seed(String faults, List<String> violations, int actions, double seconds,
                 .filter(node -> node.isHeld() || node.isUnschedulable())
                 .forEach(node -> found.add(node + " is not given back"));
         return found;
-    }
-
-    private static <T> T pick(World world, List<T> choices) {
-        return choices.get(world.random.nextInt(choices.size()));
     }
 
     private static String name(Fault fault) {

@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +24,7 @@ import java.util.function.Consumer;
  */
 public final class ApiServerModel implements ApiRequests {
     public static final String APPLY = "application/apply-patch+yaml";
+    private static final long DEFAULT_GRACE_SECONDS = 30;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, ObjectNode> objects = new TreeMap<>();
@@ -28,6 +32,7 @@ public final class ApiServerModel implements ApiRequests {
     private final Fields fields = new Fields();
     private final List<Consumer<Change>> watchers = new ArrayList<>();
     private final Map<String, Integer> disruptionsAllowed = new HashMap<>();
+    private InstantSource clock = InstantSource.fixed(Instant.parse("2026-01-01T00:00:00Z"));
     private long version = 1000;
     private long oldestVersion = 900;
     private int uids;
@@ -37,6 +42,11 @@ public final class ApiServerModel implements ApiRequests {
 
     public void watch(Consumer<Change> watcher) {
         watchers.add(watcher);
+    }
+
+    /** Sets the clock for deletion deadlines. The default one stands still. */
+    public void clock(InstantSource source) {
+        clock = source;
     }
 
     /** Allows this many evictions in the namespace, as a PodDisruptionBudget would. */
@@ -215,7 +225,13 @@ public final class ApiServerModel implements ApiRequests {
             end(path);
         } else if (!old.at("/metadata").has("deletionTimestamp")) {
             ObjectNode object = old.deepCopy();
-            ((ObjectNode) object.path("metadata")).put("deletionTimestamp", "2026-01-01T00:00:00Z");
+            long graceSeconds = path.contains("/pods/")
+                    ? old.at("/spec/terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS)
+                    : 0;
+            Instant deadline = clock.instant().plusSeconds(graceSeconds).truncatedTo(ChronoUnit.SECONDS);
+            ((ObjectNode) object.path("metadata"))
+                    .put("deletionTimestamp", deadline.toString())
+                    .put("deletionGracePeriodSeconds", graceSeconds);
             put(path, Optional.of(object));
         }
         return new Reply(200, stored(path).deepCopy());

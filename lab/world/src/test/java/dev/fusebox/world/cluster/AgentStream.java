@@ -72,6 +72,10 @@ final class AgentStream extends ClientCall<AgentMessage, OperatorMessage> {
     }
 
     void sendToAgent(OperatorMessage message) {
+        if (message.hasRoster()) {
+            long epoch = message.getRoster().getGroupEpoch().getEpoch();
+            pod.group.job.ifPresent(job -> job.referee.onRoster(epoch));
+        }
         OperatorMessage encoded = diffs.encode(message);
         assertThat(OperatorCodec.decode(encoded)).as(encoded::toString).isPresent();
         toAgent(() -> listener.onMessage(encoded));

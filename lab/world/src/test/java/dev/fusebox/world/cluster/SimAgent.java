@@ -19,6 +19,7 @@ import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.lab.sim.world.Hosts;
 import dev.fusebox.operator.roster.PodFact;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -32,10 +33,12 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
     private static final Logger AGENTS_LOG = Logger.getLogger("dev.fusebox.agent");
 
     final SimProcess process;
+    final SimLocalApi localApi;
     private final World world;
     private final SimPod pod;
     private final ProtocolLoop loop;
     private final PodLifecycle lifecycle;
+    private final List<Runnable> whenKilled = new ArrayList<>();
     private Optional<AgentStream> stream = Optional.empty();
 
     static {
@@ -77,6 +80,7 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
                         restarts,
                         (kind, timeout, healthy) -> {},
                         () -> pod.kill(true)));
+        localApi = new SimLocalApi(pod.name, process, loop, lifecycle);
         AgentCounters counts = new AgentCounters();
         PodAgentInfo info = new PodAgentInfo(
                 self,
@@ -103,7 +107,7 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
         loop.start(new EffectHandlers(
                 this,
                 state -> pod.state = state,
-                List.of(lifecycle.application(), lifecycle.supervision(), lifecycle.restarts(), link),
+                List.of(localApi, lifecycle.application(), lifecycle.supervision(), lifecycle.restarts(), link),
                 link::report,
                 counts::count));
         lifecycle.start(this, Optional.of(link));
@@ -131,11 +135,14 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
         }
     }
 
-    /** Runs the preStop hook, ends the application, and then signals the agent. */
-    void terminate(Runnable endApplication) {
-        process.after(0, lifecycle.application()::terminationBegins);
-        process.after(World.nanos(0.1), endApplication);
-        process.after(World.nanos(0.2), () -> {
+    /** Runs the preStop hook after that time. */
+    void runPrestop(double seconds) {
+        process.after(World.nanos(seconds), lifecycle.application()::terminationBegins);
+    }
+
+    /** Sends the agent SIGTERM after that time. */
+    void terminate(double seconds) {
+        process.after(World.nanos(seconds), () -> {
             lifecycle.application().terminated();
             loop.accept(new Input.Terminating());
         });
@@ -146,6 +153,13 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
             stream.ifPresent(open -> open.cancel("killed", null));
         }
         process.end();
+        whenKilled.forEach(Runnable::run);
+    }
+
+    /** Runs the action when the agent is killed, and returns what cancels that. */
+    Runnable onKilled(Runnable action) {
+        whenKilled.add(action);
+        return () -> whenKilled.remove(action);
     }
 
     @Override

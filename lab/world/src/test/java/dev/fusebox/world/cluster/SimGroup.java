@@ -8,6 +8,7 @@ import dev.fusebox.operator.roster.RemediationPolicy;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** A FailureGroup in a namespace of its name, with the ReplicaSet and the scheduler that provide its pods. */
 public final class SimGroup {
@@ -22,6 +23,9 @@ public final class SimGroup {
 
     /** How long Kubernetes leaves a pod on a node that does not answer. */
     public int tolerationSeconds = 300;
+
+    /** The job, if the pods run {@code fusebox-run}. */
+    public Optional<SimJob> job = Optional.empty();
 
     private final World world;
     private boolean evictionsRefused;

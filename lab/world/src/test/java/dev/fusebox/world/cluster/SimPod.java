@@ -14,9 +14,6 @@ import java.util.Optional;
 
 /** A pod with an application and an agent, as its kubelet runs it. Its name, UID and address are the same. */
 public final class SimPod {
-    private static final int FIRST_BACKOFF_SECONDS = 10;
-    private static final int LONGEST_BACKOFF_SECONDS = 300;
-
     public final SimGroup group;
     public final SimNode node;
     public final String name;
@@ -31,15 +28,16 @@ public final class SimPod {
     private final World world;
     private Optional<Path> files = Optional.empty();
     private Optional<SimAgent> agent = Optional.empty();
+    private final Application application;
 
-    /** Closes the lifeline of the running application. */
-    private Optional<Runnable> application = Optional.empty();
+    /** Whether the kubelet has started the pod's containers, and not ended them all. */
+    private boolean started;
 
     private boolean unhealthy;
     private boolean peersBlocked;
+    private boolean frozen;
+    private boolean agentStopped;
     private boolean terminating;
-    private int starts;
-    private int backoffSeconds = FIRST_BACKOFF_SECONDS;
     private String reportedStatus = "";
 
     SimPod(World world, SimGroup group, SimNode node) {
@@ -49,14 +47,21 @@ public final class SimPod {
         this.host = world.pods.size();
         this.name = "m" + host;
         this.path = "/api/v1/namespaces/" + group.name + "/pods/" + name;
+        this.application = group.job
+                .<Application>map(job -> new SupervisedApplication(world, this, job))
+                .orElseGet(() -> new PlainApplication(this));
+        String containers = group.job
+                .map(job -> "'containers':[{'name':'app','command':['/fusebox/bin/fusebox-run','--','train']}],"
+                        + "'terminationGracePeriodSeconds':" + job.settings.terminationGraceSeconds())
+                .orElse("'containers':[{'name':'app'}]");
+        String rules = group.restartsInPlace ? "{'action':'RestartAllContainers'}" : "";
         world.api.store(path, """
                 {'metadata':{'name':'%1$s','uid':'%1$s','namespace':'%2$s','labels':{'app':'%2$s'},'ownerReferences':
                   [{'apiVersion':'apps/v1','kind':'ReplicaSet','name':'%2$s','uid':'owner-%2$s','controller':true}]},
-                 'spec':{'nodeName':'%3$s','containers':[{'name':'app'}],
+                 'spec':{'nodeName':'%3$s',%5$s,
                   'initContainers':[{'name':'fusebox-agent','restartPolicy':'Always','restartPolicyRules':[%4$s]}]},
                  'status':{'phase':'Pending'}}
-                """.formatted(
-                        name, group.name, node.name, group.restartsInPlace ? "{'action':'RestartAllContainers'}" : ""));
+                """.formatted(name, group.name, node.name, rules, containers));
     }
 
     /** Returns whether the pod exists and its deletion has not begun. */
@@ -66,11 +71,20 @@ public final class SimPod {
     }
 
     boolean isGone() {
-        return agent.isEmpty() && !world.api.has(path);
+        return !started && !world.api.has(path);
     }
 
     boolean hasStarted() {
-        return starts > 0;
+        return application.starts() > 0;
+    }
+
+    /** Returns whether the kubelet has begun to end the pod. */
+    boolean isTerminating() {
+        return terminating;
+    }
+
+    Optional<SimAgent> agent() {
+        return agent;
     }
 
     boolean agentRuns() {
@@ -91,29 +105,55 @@ public final class SimPod {
     }
 
     boolean isWell() {
-        return isReachable() && application.isPresent() && !unhealthy;
+        return isReachable() && application.runs() && !unhealthy;
     }
 
     /** Makes the application's health check fail until its next start, or succeed again. */
     public void setUnhealthy(boolean now) {
-        unhealthy = now && application.isPresent();
+        unhealthy = now && application.runs();
         agent.ifPresent(running -> running.process.after(0, () -> running.setCheckFailed(unhealthy)));
     }
 
     /** Ends the application, which its kubelet starts again after a back-off. */
     public void crash() {
-        agent.ifPresent(running -> running.process.after(0, () -> {
-            if (application.isPresent()) {
-                endApplication();
-                running.process.after(World.nanos(backoffSeconds), () -> startApplication(running));
-                backoffSeconds = Math.min(LONGEST_BACKOFF_SECONDS, 2 * backoffSeconds);
-            }
-        }));
+        application.crash();
     }
 
     public void setFrozen(boolean now) {
-        world.hosts.setFrozen(host, now);
-        agent.ifPresent(running -> running.process.setFrozen(now));
+        frozen = now;
+        application.setFrozen(now);
+        updateAgentFrozen();
+    }
+
+    public void setAgentStopped(boolean now) {
+        agentStopped = now;
+        updateAgentFrozen();
+    }
+
+    private void updateAgentFrozen() {
+        world.hosts.setFrozen(host, frozen || agentStopped);
+        agent.ifPresent(running -> running.process.setFrozen(frozen || agentStopped));
+    }
+
+    /** Kills the agent alone. Its kubelet starts it again after that time, unless the pod terminates. */
+    public void killAgent(double seconds) {
+        if (agent.isPresent()) {
+            endAgent(true);
+            world.after(seconds, () -> {
+                if (started && agent.isEmpty() && !terminating) {
+                    agent = Optional.of(new SimAgent(world, this));
+                    updateAgentFrozen();
+                    setUnhealthy(unhealthy);
+                }
+            });
+        }
+    }
+
+    private void endAgent(boolean hostStaysUp) {
+        agent.ifPresent(running -> running.kill(hostStaysUp));
+        world.hosts.stop(host, hostStaysUp);
+        agent = Optional.empty();
+        agentStopped = false;
     }
 
     public void setPeersBlocked(boolean now) {
@@ -137,27 +177,30 @@ public final class SimPod {
 
     /** Ends all containers at once. */
     void kill(boolean hostStaysUp) {
-        agent.ifPresent(running -> running.kill(hostStaysUp));
-        world.hosts.stop(host, hostStaysUp);
-        agent = Optional.empty();
-        application = Optional.empty();
+        endAgent(hostStaysUp);
+        application.kill();
+        setFrozen(false);
+        started = false;
         unhealthy = false;
     }
 
     /** Does the kubelet's work. */
     void sync() {
         if (isLive()) {
-            if (agent.isEmpty()) {
+            if (!started) {
+                started = true;
                 agent = Optional.of(new SimAgent(world, this));
-                startApplication(agent.get());
+                application.start();
+                setFrozen(false);
             }
             reportStatus();
-        } else if (terminating) {
+        } else if (!terminating) {
+            terminating = true;
+            application.terminate();
+        } else if (application.hasTerminated()) {
+            group.job.ifPresent(job -> reportStatus());
             kill(false);
             world.api.remove(path);
-        } else {
-            terminating = true;
-            agent.ifPresent(running -> running.terminate(this::endApplication));
         }
     }
 
@@ -166,28 +209,12 @@ public final class SimPod {
         world.api.setCondition(path, "Ready", "False");
     }
 
-    private void startApplication(SimAgent running) {
-        if (terminating) {
-            return;
-        }
-        starts++;
-        application = Optional.of(running.openLifeline());
-        setUnhealthy(false);
-        if (node.crashesApplications) {
-            running.process.after(World.nanos(20), this::crash);
-        }
-    }
-
-    private void endApplication() {
-        application.ifPresent(Runnable::run);
-        application = Optional.empty();
-    }
-
     private void reportStatus() {
-        String status = "{'phase':'Running','podIP':'" + name + "','conditions':[{'type':'Ready','status':'"
-                + (application.isPresent() ? "True" : "False")
-                + "'}],'containerStatuses':[{'name':'app','restartCount':" + (starts - 1)
-                + ",'state':" + (application.isPresent() ? "{'running':{}}" : "{'terminated':{'exitCode':1}}") + "}]}";
+        String ended = hasStarted() ? "{'terminated':{'exitCode':1}}" : "{'waiting':{'reason':'PodInitializing'}}";
+        String status = "{'phase':'" + (hasStarted() ? "Running" : "Pending") + "','podIP':'" + name
+                + "','conditions':[{'type':'Ready','status':'" + (application.runs() ? "True" : "False")
+                + "'}],'containerStatuses':[{'name':'app','restartCount':" + Math.max(0, application.starts() - 1)
+                + ",'state':" + (application.runs() ? "{'running':{}}" : ended) + "}]}";
         if (!status.equals(reportedStatus)) {
             reportedStatus = status;
             world.api.mergeStatus(path, status);

@@ -41,6 +41,7 @@ public final class World implements AutoCloseable {
     public World(long seed, int nodeCount) {
         random = new SplittableRandom(seed);
         hosts = new Hosts(MAX_PODS, seed);
+        api.model.clock(this::wall);
         api.store(TEMPLATE, "{'metadata':{'name':'fence'},'spec':{'template':{'spec':{'how':'off'}}}}");
         for (int i = 0; i < nodeCount; i++) {
             nodes.add(new SimNode(this, "n" + i));
@@ -86,6 +87,11 @@ public final class World implements AutoCloseable {
         SimProcess controller = new SimProcess(this);
         after(random.nextDouble(), () -> controller.every(nanos(1), task));
         return controller::end;
+    }
+
+    /** Draws one of the choices. */
+    public <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
     }
 
     public double now() {

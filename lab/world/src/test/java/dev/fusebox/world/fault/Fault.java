@@ -14,7 +14,24 @@ public interface Fault {
         return all().subList(0, 4);
     }
 
-    /** Returns all kinds, the {@link #failures} first. */
+    /** Returns the kinds that most concern a job under {@code fusebox-run}. The first four need one. */
+    static List<Fault> ofJobs() {
+        return List.of(
+                new AgentKilled(),
+                new AgentStopped(),
+                new CommandFails(),
+                new ImagePullSlow(),
+                new ApplicationCrashes(),
+                new PodEvicted(),
+                new PodForceDeleted(),
+                new PodFrozen(),
+                new PodPartitioned(),
+                new NodeCutOff(),
+                new NodeLost(),
+                new LeaderLost());
+    }
+
+    /** Returns all kinds that need no job, the {@link #failures} first. */
     static List<Fault> all() {
         return List.of(
                 new NodeLost(),

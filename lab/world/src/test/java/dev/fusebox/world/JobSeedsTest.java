@@ -1,0 +1,48 @@
+package dev.fusebox.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Runs jobs through faults. {@code -Dfusebox.world.jobs=FIRST-LAST} chooses other seeds; one alone is printed. */
+class JobSeedsTest {
+    private static final int PROGRESS_SEEDS = 1_000;
+
+    @Test
+    void supervisedJobRunsOneEpochAtATimeAndGoesOnAfterItsFaults() {
+        String[] range = System.getProperty("fusebox.world.jobs", "0-149").split("-", -1);
+        int first = Integer.parseInt(range[0]);
+        int last = Integer.parseInt(range[range.length - 1]);
+        assertThat(first).as("the first seed").isLessThanOrEqualTo(last);
+        List<String> failures = IntStream.rangeClosed(first, last)
+                .parallel()
+                .mapToObj(seed -> failure(seed, first == last))
+                .flatMap(Optional::stream)
+                .toList();
+        assertThat(failures).as("%d failed seeds", failures.size()).isEmpty();
+    }
+
+    @Test
+    void simulatedJobRepeatsTheSameTimelineForTheSameSeed() {
+        assertThat(JobSeed.run(0).timeline())
+                .contains("the command of m0 in epoch 1 starts")
+                .isEqualTo(JobSeed.run(0).timeline());
+    }
+
+    private static Optional<String> failure(int seed, boolean printed) {
+        try {
+            JobSeed run = JobSeed.run(seed);
+            if (printed) {
+                System.out.println(run.timeline());
+            } else if (seed > 0 && seed % PROGRESS_SEEDS == 0) {
+                System.out.println("job seed " + seed + " is done");
+            }
+            return run.violations().isEmpty() ? Optional.empty() : Optional.of(run.toString());
+        } catch (RuntimeException | AssertionError thrown) {
+            throw new AssertionError("seed " + seed + " threw", thrown);
+        }
+    }
+}

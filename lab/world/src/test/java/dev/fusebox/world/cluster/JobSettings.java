@@ -1,0 +1,18 @@
+package dev.fusebox.world.cluster;
+
+/**
+ * The settings of a job under {@code fusebox-run}.
+ *
+ * @param graceSeconds the option {@code --grace}
+ * @param terminationGraceSeconds the pods' grace period
+ * @param burnsOnLeave whether the group has {@code onLeave: Burn}
+ * @param failsWithPeers whether a command fails soon after another of its epoch has ended, as in a collective
+ * @param defaultDetection whether the group has the product's detection settings, not the slower ones of other seeds
+ */
+public record JobSettings(
+        int minMembers,
+        int graceSeconds,
+        int terminationGraceSeconds,
+        boolean burnsOnLeave,
+        boolean failsWithPeers,
+        boolean defaultDetection) {}

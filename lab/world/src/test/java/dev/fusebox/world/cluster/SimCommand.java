@@ -1,0 +1,124 @@
+package dev.fusebox.world.cluster;
+
+/**
+ * One run of a job's command. On SIGTERM it saves for a drawn time, which may exceed every grace, or ignores the
+ * signal. After SIGKILL it runs no instruction, but the kernel may need long to end it.
+ */
+final class SimCommand {
+    private static final double SAVE_STEP_SECONDS = 0.5;
+
+    final SimPod pod;
+    final Ranks ranks;
+
+    private final World world;
+    private final SimJob job;
+    private final SimProcess process;
+    private final Runnable onChange;
+    private boolean terminated;
+    private boolean killed;
+    private boolean exited;
+    private boolean ended;
+
+    /** Starts the command. {@code onChange} runs when its first process exits, and when its last has ended. */
+    SimCommand(World world, SimPod pod, SimJob job, SimProcess process, Ranks ranks, Runnable onChange) {
+        this.world = world;
+        this.pod = pod;
+        this.job = job;
+        this.process = process;
+        this.ranks = ranks;
+        this.onChange = onChange;
+        world.log(this + " starts with " + ranks.members());
+        job.started(this);
+    }
+
+    int rank() {
+        return ranks.members().indexOf(pod.name);
+    }
+
+    boolean isUndisturbed() {
+        return !terminated && !exited && process.runs();
+    }
+
+    /** Returns whether the first process has exited. */
+    boolean hasExited() {
+        return exited;
+    }
+
+    /** Returns whether no process is left. */
+    boolean hasEnded() {
+        return ended;
+    }
+
+    /** Lets the first process exit with an error, unless it saves by then. It may leave workers behind. */
+    void failAfter(double seconds) {
+        process.after(World.nanos(seconds), () -> {
+            if (!terminated && !killed && !exited) {
+                world.log(this + " fails");
+                exited = true;
+                if (world.random.nextBoolean()) {
+                    end();
+                }
+                onChange.run();
+            }
+        });
+    }
+
+    /** Sends SIGTERM. Only the first one has an effect. */
+    void terminate() {
+        if (terminated || killed || ended) {
+            return;
+        }
+        terminated = true;
+        job.referee.onSigterm(this);
+        int grace = job.settings.graceSeconds();
+        double seconds =
+                switch (world.random.nextInt(6)) {
+                    case 0 -> 0.01;
+                    case 1, 2, 3 -> world.random.nextDouble(grace);
+                    case 4 -> grace + world.random.nextDouble(job.settings.terminationGraceSeconds());
+                    default -> Double.POSITIVE_INFINITY;
+                };
+        world.log(this + " gets SIGTERM, and " + (Double.isFinite(seconds) ? "saves" : "ignores it"));
+        save(seconds);
+    }
+
+    /** Saves in steps, so that a freeze interrupts the save. */
+    private void save(double secondsLeft) {
+        if (killed || ended) {
+            return;
+        }
+        if (secondsLeft > 0) {
+            double step = Math.min(secondsLeft, SAVE_STEP_SECONDS);
+            process.after(World.nanos(step), () -> save(secondsLeft - step));
+        } else {
+            end();
+            onChange.run();
+        }
+    }
+
+    /** Sends SIGKILL. */
+    void kill() {
+        world.log(this + " gets SIGKILL");
+        killed = true;
+        job.stopped(this);
+        process.after(World.nanos(world.random.nextInt(8) == 0 ? world.random.nextDouble(20) : 0.01), () -> {
+            end();
+            onChange.run();
+        });
+    }
+
+    /** Ends all processes at once, as the end of their container does. */
+    void end() {
+        if (!ended) {
+            world.log(this + " has ended");
+            exited = true;
+            ended = true;
+            job.stopped(this);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "the command of " + pod + " in epoch " + ranks.epoch();
+    }
+}

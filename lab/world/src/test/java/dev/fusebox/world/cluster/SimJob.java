@@ -1,0 +1,68 @@
+package dev.fusebox.world.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The job of a group whose pods run {@code fusebox-run}: its commands, and the referee that watches them. */
+public final class SimJob {
+    public final JobReferee referee;
+
+    /** A pod that is created before this time gets the application's image only then. */
+    public double imageReadyAt;
+
+    final JobSettings settings;
+
+    /** The commands of which a process can still run an instruction. */
+    final List<SimCommand> commands = new ArrayList<>();
+
+    private final World world;
+    private final SimGroup group;
+
+    /** Makes the group's pods run a job. None of them may exist yet. */
+    public SimJob(World world, SimGroup group, JobSettings settings) {
+        this.world = world;
+        this.group = group;
+        this.settings = settings;
+        this.referee = new JobReferee(world, this);
+        group.job = Optional.of(this);
+        group.edit("'minMembers':%d,'onLeave':'%s'"
+                .formatted(settings.minMembers(), settings.burnsOnLeave() ? "Burn" : "Continue"));
+        if (settings.defaultDetection()) {
+            group.edit("'detection':null");
+        }
+    }
+
+    /** Returns whether each pod, and no other, runs an undisturbed command in one epoch that has them all. */
+    public boolean goesOn() {
+        List<SimPod> pods = group.pods();
+        return pods.size() == group.replicas
+                && commands.size() == pods.size()
+                && commands.stream()
+                        .allMatch(command -> command.isUndisturbed()
+                                && pods.contains(command.pod)
+                                && command.ranks.equals(commands.getFirst().ranks)
+                                && command.ranks.members().size() == pods.size())
+                && group.isWhole()
+                && group.status().path("epoch").asLong()
+                        == commands.getFirst().ranks.epoch();
+    }
+
+    /** Lets the pod's command exit with an error, if it runs one. */
+    public void failCommand(SimPod pod) {
+        commands.stream().filter(command -> command.pod == pod).forEach(command -> command.failAfter(0));
+    }
+
+    void started(SimCommand command) {
+        referee.onStart(command);
+        commands.add(command);
+    }
+
+    void stopped(SimCommand command) {
+        if (commands.remove(command) && settings.failsWithPeers()) {
+            commands.stream()
+                    .filter(other -> other.ranks.epoch() == command.ranks.epoch())
+                    .forEach(other -> other.failAfter(world.random.nextDouble(3)));
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package dev.fusebox.world.cluster;
+
+import dev.fusebox.agent.PodLifecycle;
+import dev.fusebox.agent.application.ApplicationHealth;
+import dev.fusebox.agent.application.Caller;
+import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.agent.loop.ProtocolLoop;
+import dev.fusebox.agent.supervisor.SupervisorAnswer;
+import dev.fusebox.agent.supervisor.SupervisorState;
+import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.member.GroupView;
+import dev.fusebox.core.member.Input;
+import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.member.RemovalReason;
+import dev.fusebox.core.roster.RosterMember;
+import dev.fusebox.core.time.Nanos;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The routes of an agent's {@code LocalApi} that {@code fusebox-run} calls, without HTTP, for a pod in one group. A
+ * route that keeps its connection open returns the action to run when it closes.
+ */
+final class SimLocalApi implements NoticeListener {
+    private final String self;
+    private final SimProcess process;
+    private final ProtocolLoop loop;
+    private final PodLifecycle lifecycle;
+    private final List<Consumer<Notice>> subscribers = new ArrayList<>();
+    private Optional<RemovalReason> removal = Optional.empty();
+
+    /** An intact epoch, and whether this member joined it after it had begun. */
+    record Intact(Ranks ranks, boolean joinedLate) {}
+
+    /** Why an epoch is over for this member. */
+    enum EpochEnd {
+        BURNT,
+        REMOVED,
+        DELETED_BY_FORCE
+    }
+
+    SimLocalApi(String self, SimProcess process, ProtocolLoop loop, PodLifecycle lifecycle) {
+        this.self = self;
+        this.process = process;
+        this.loop = loop;
+        this.lifecycle = lifecycle;
+    }
+
+    @Override
+    public void onNotice(Notice notice, long nowNanos) {
+        if (notice instanceof Notice.RemovedFromGroup removed
+                && !removed.reason().planned()) {
+            removal = Optional.of(removed.reason());
+        } else if (notice instanceof Notice.RosterAcknowledged) {
+            removal = Optional.empty();
+        }
+        List.copyOf(subscribers).forEach(subscriber -> subscriber.accept(notice));
+    }
+
+    ApplicationHealth application() {
+        return lifecycle.application();
+    }
+
+    boolean hasGroup() {
+        return !loop.rosters().isEmpty();
+    }
+
+    Runnable holdLifeline(Caller caller) {
+        Runnable reportClosed = application().lifelineOpened(caller);
+        Runnable supervisorEnded = lifecycle.supervision().lifelineOpened(caller.process());
+        return () -> {
+            reportClosed.run();
+            supervisorEnded.run();
+        };
+    }
+
+    SupervisorAnswer report(Caller caller, SupervisorState state) {
+        lifecycle.supervision().report(caller.process(), state);
+        return lifecycle.supervision().answer(state);
+    }
+
+    Runnable holdLease(Caller caller, SupervisorState state, Consumer<SupervisorAnswer> send) {
+        lifecycle.supervision().report(caller.process(), state);
+        var renewals = new Runnable() {
+            Runnable cancel = () -> {};
+
+            @Override
+            public void run() {
+                SupervisorAnswer answer = lifecycle.supervision().answer(state);
+                send.accept(answer);
+                cancel = process.after(Nanos.ofMillis(answer.periodMilliseconds()), this);
+            }
+        };
+        renewals.run();
+        return () -> renewals.cancel.run();
+    }
+
+    /** Answers when the group is intact in that epoch or a later one, and with nothing after that time. */
+    Runnable await(long epoch, double seconds, Consumer<Optional<Intact>> send) {
+        application().awaitsGroup();
+        Runnable check = () -> view().filter(view -> view.groupEpoch().epoch() >= epoch)
+                .filter(view -> view.fuse() == FuseState.INTACT)
+                .ifPresent(view -> send.accept(Optional.of(intact(view))));
+        check.run();
+        process.after(World.nanos(seconds), () -> send.accept(Optional.empty()));
+        return subscribe(notice -> {
+            if (notice instanceof Notice.FuseIntact) {
+                check.run();
+            }
+        });
+    }
+
+    private Intact intact(GroupView view) {
+        List<RosterMember> members =
+                view.members().stream().map(GroupView.MemberView::member).toList();
+        boolean late = members.stream().anyMatch(member -> member.name().equals(self) && !member.isFounder());
+        List<String> names = members.stream()
+                .filter(member -> late || member.isFounder())
+                .map(RosterMember::name)
+                .sorted()
+                .toList();
+        return new Intact(new Ranks(view.groupEpoch().epoch(), names), late);
+    }
+
+    /** Sends the end of that epoch, from the snapshot or from an event. Its first message may be empty. */
+    Runnable watch(long epoch, Consumer<Optional<EpochEnd>> send) {
+        send.accept(removal.map(SimLocalApi::endBy)
+                .or(() -> view().filter(view -> isOver(epoch, view.groupEpoch().epoch(), view.fuse()))
+                        .map(view -> EpochEnd.BURNT)));
+        return subscribe(notice -> {
+            long current = notice.groupEpoch().epoch();
+            if (notice instanceof Notice.RemovedFromGroup removed
+                    && !removed.reason().planned()) {
+                send.accept(Optional.of(endBy(removed.reason())));
+            } else if ((notice instanceof Notice.FuseBurnt && isOver(epoch, current, FuseState.BURNT))
+                    || (notice instanceof Notice.FuseIntact && isOver(epoch, current, FuseState.INTACT))) {
+                send.accept(Optional.of(EpochEnd.BURNT));
+            }
+        });
+    }
+
+    private static boolean isOver(long epoch, long current, FuseState fuse) {
+        return current > epoch || (current == epoch && fuse == FuseState.BURNT);
+    }
+
+    private static EpochEnd endBy(RemovalReason reason) {
+        return reason == RemovalReason.POD_DELETED ? EpochEnd.DELETED_BY_FORCE : EpochEnd.REMOVED;
+    }
+
+    /** Burns the fuse of that epoch. Returns false if it had burnt for another reason. */
+    boolean burn(long epoch, String reason) {
+        view().filter(view -> view.groupEpoch().epoch() == epoch && view.fuse() == FuseState.INTACT)
+                .ifPresent(view ->
+                        loop.accept(new Input.Signalled(view.groupEpoch().group(), reason)));
+        return view().filter(view -> view.groupEpoch().epoch() == epoch)
+                .flatMap(GroupView::cause)
+                .map(cause -> cause.detail().equals(reason))
+                .orElse(true);
+    }
+
+    private Optional<GroupView> view() {
+        return loop.views().stream().findFirst();
+    }
+
+    private Runnable subscribe(Consumer<Notice> subscriber) {
+        subscribers.add(subscriber);
+        return () -> subscribers.remove(subscriber);
+    }
+}

@@ -1,0 +1,197 @@
+package dev.fusebox.world.cluster;
+
+import static dev.fusebox.world.cluster.AgentClient.TIMEOUT_SECONDS;
+
+import dev.fusebox.agent.application.Caller;
+import dev.fusebox.agent.supervisor.SupervisorAnswer;
+import dev.fusebox.agent.supervisor.SupervisorState;
+import dev.fusebox.proto.v1.SupervisorReport.State;
+import java.util.Optional;
+
+/**
+ * A model of one {@code fusebox-run} process with its default options. It follows {@code supervisor.go} in
+ * {@code run/internal/supervise}, and {@code run/internal/rendezvous}. No seed lasts as long as {@code --wait}.
+ */
+final class SimSupervisor {
+    private static final int RESTARTS = 5;
+    private static final double AWAIT_SECONDS = 1;
+    private static final double AGENT_WAIT_SECONDS = 5;
+    private static final double PRESTOP_SECONDS = 1;
+
+    final World world;
+    final SimPod pod;
+    final SimJob job;
+    final SimProcess process;
+    final AgentClient client;
+    final Caller caller;
+
+    private final Runnable onExit;
+    private final Backoff retry;
+    private final Backoff pause;
+    private Optional<Execution> execution = Optional.empty();
+    private double agentDeadline;
+
+    /** Empty until the agent has named the pod's group. */
+    private String group = "";
+
+    private boolean hadLeft;
+    private long nextEpoch;
+
+    /** The epoch that this supervisor has burnt because it joined late. */
+    private long burntEpoch;
+
+    private int failures;
+
+    SimSupervisor(World world, SimPod pod, SimJob job, int number, Runnable onExit) {
+        this.world = world;
+        this.pod = pod;
+        this.job = job;
+        this.onExit = onExit;
+        process = new SimProcess(world);
+        client = new AgentClient(world, pod, process);
+        caller = new Caller(pod.name + "-" + number, true);
+        retry = new Backoff(world, 0.05, 1);
+        pause = new Backoff(world, 1, 30);
+        agentDeadline = world.now() + AGENT_WAIT_SECONDS;
+        world.log("the supervisor of " + pod + " starts");
+        job.referee.setWaiting(pod, true);
+        process.after(0, this::awaitGroup);
+    }
+
+    private void awaitGroup() {
+        Runnable again = () -> process.after(World.nanos(world.random.nextDouble(0.16, 0.24)), this::awaitGroup);
+        record Groups(boolean any, boolean leaving) {}
+        client.call(api -> new Groups(api.hasGroup(), api.application().leaving()), TIMEOUT_SECONDS, answer -> {
+            if (answer.isPresent()) {
+                agentDeadline = Double.POSITIVE_INFINITY;
+                hadLeft = answer.get().leaving();
+                if (answer.get().any()) {
+                    holdLifeline();
+                } else {
+                    report(State.WAITING, 0, again);
+                }
+            } else if (world.now() > agentDeadline) {
+                exit("finds no agent");
+            } else {
+                again.run();
+            }
+        });
+    }
+
+    private void holdLifeline() {
+        group = pod.group.name + "/" + pod.group.name;
+        AgentClient.Route<String> lifeline = (api, send) -> {
+            send.accept("held");
+            return api.holdLifeline(caller);
+        };
+        client.hold(lifeline, held -> {});
+        meet();
+    }
+
+    private void meet() {
+        job.referee.setWaiting(pod, true);
+        burntEpoch = 0;
+        retry.reset();
+        reportAndAwait();
+    }
+
+    private void reportAndAwait() {
+        double begunAt = world.now();
+        Runnable again = () ->
+                process.after(world.now() - begunAt < AWAIT_SECONDS / 2 ? retry.nextNanos() : 0, this::reportAndAwait);
+        report(State.WAITING, 0, () -> awaitEpoch(again));
+    }
+
+    private void awaitEpoch(Runnable again) {
+        AgentClient.Route<Optional<SimLocalApi.Intact>> await =
+                (api, send) -> api.await(nextEpoch, AWAIT_SECONDS, send);
+        client.request(
+                await,
+                AWAIT_SECONDS + TIMEOUT_SECONDS,
+                answer -> answer.flatMap(intact -> intact).ifPresentOrElse(intact -> onIntact(intact, again), again));
+    }
+
+    private void onIntact(SimLocalApi.Intact intact, Runnable again) {
+        long epoch = intact.ranks().epoch();
+        if (epoch != burntEpoch && (intact.joinedLate() || hadLeft)) {
+            world.log(pod + " has joined epoch " + epoch + " late");
+            hadLeft = false;
+            nextEpoch = epoch;
+            burntEpoch = epoch;
+            client.insist(api -> api.burn(epoch, "a member joined"), first -> awaitEpoch(again));
+            return;
+        }
+        SupervisorState running = state(State.RUNNING, epoch);
+        client.call(api -> api.report(caller, running), TIMEOUT_SECONDS, answer -> answer.filter(
+                        renewal -> renewal.intact() || renewal.timeoutMilliseconds() == 0)
+                .ifPresentOrElse(renewal -> start(intact.ranks(), renewal), again));
+    }
+
+    private void start(Ranks ranks, SupervisorAnswer renewal) {
+        execution = Optional.of(new Execution(this, ranks, renewal, failures < RESTARTS));
+        job.referee.setWaiting(pod, false);
+    }
+
+    /** Goes on after all processes of the command in that epoch have ended. */
+    void onFinished(long epoch, Execution.Cause cause, boolean burntFuse, boolean gotSigterm) {
+        execution = Optional.empty();
+        if (gotSigterm) {
+            process.after(World.nanos(PRESTOP_SECONDS), () -> exit("has terminated"));
+            awaitPlan();
+            return;
+        }
+        if (cause == Execution.Cause.FAILED_FOR_GOOD) {
+            exit("gives up");
+            return;
+        }
+        nextEpoch = switch (cause) {
+            case FAILED, LEASE_EXPIRED -> epoch;
+            case REMOVED -> 0;
+            default -> epoch + 1;
+        };
+        failures += burntFuse ? 1 : 0;
+        Runnable backOff = () -> report(State.PAUSED, epoch, () -> process.after(pause.nextNanos(), this::meet));
+        client.post(
+                api -> api.application().restarted(caller),
+                TIMEOUT_SECONDS,
+                burntFuse && failures > 1 ? backOff : this::meet);
+    }
+
+    private void awaitPlan() {
+        client.call(api -> api.application().leaving(), TIMEOUT_SECONDS, leaving -> {
+            if (leaving.orElse(false)) {
+                exit("has terminated");
+            } else {
+                process.after(World.nanos(0.1), this::awaitPlan);
+            }
+        });
+    }
+
+    private void report(State state, long epoch, Runnable done) {
+        SupervisorState now = state(state, epoch);
+        client.post(api -> api.report(caller, now), TIMEOUT_SECONDS, done);
+    }
+
+    SupervisorState state(State state, long epoch) {
+        return new SupervisorState(group, state, epoch, 1_000 * job.settings.graceSeconds());
+    }
+
+    void onSigterm() {
+        process.after(0, () -> execution.ifPresentOrElse(Execution::onSigterm, () -> exit("has terminated")));
+    }
+
+    void setFrozen(boolean now) {
+        process.setFrozen(now);
+        job.referee.setFrozen(pod, now);
+    }
+
+    /** Ends the process, and with it the container and all that is left of the command. */
+    void exit(String how) {
+        world.log("the supervisor of " + pod + " " + how);
+        process.end();
+        client.close();
+        execution.ifPresent(running -> running.command.end());
+        job.referee.setWaiting(pod, false);
+        onExit.run();
+    }
+}
