@@ -1,6 +1,7 @@
 package dev.fusebox.agent;
 
 import dev.fusebox.agent.application.ApplicationHealth;
+import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.check.ApplicationChecks;
 import dev.fusebox.agent.check.CheckAttempt;
 import dev.fusebox.agent.local.CommandFailures;
@@ -41,6 +42,7 @@ public final class PodLifecycle
                 ApplicationChecks.Environment,
                 CaseProbeRunner.Environment,
                 Supervision.Environment {
+    private final MemberId self;
     private final Host host;
     private final ProtocolLoop loop;
     private final RestartController restarts;
@@ -70,6 +72,7 @@ public final class PodLifecycle
 
     /** Creates the parts; {@link #start} starts them. */
     public PodLifecycle(MemberId self, boolean restartInPlace, boolean localPrestop, ProtocolLoop loop, Host host) {
+        this.self = self;
         this.host = host;
         this.loop = loop;
         this.restarts = new RestartController(self, restartInPlace, host.store(), this);
@@ -152,6 +155,11 @@ public final class PodLifecycle
     }
 
     @Override
+    public MemberId self() {
+        return self;
+    }
+
+    @Override
     public List<EpochStatus> epochs() {
         return loop.epochs();
     }
@@ -164,6 +172,14 @@ public final class PodLifecycle
     @Override
     public boolean isAttached() {
         return operator.map(OperatorLink::attached).orElse(false);
+    }
+
+    /** Ends the failure of the previous container, because no epoch takes a pod whose application has failed. */
+    @Override
+    public void startedWithoutGroup(String process) {
+        if (application.everHeld()) {
+            application.restarted(new Caller(process, true));
+        }
     }
 
     @Override

@@ -8,7 +8,9 @@ import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.roster.RosterMember;
 import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.SupervisorReport;
@@ -17,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Keeps the commands of two epochs apart in this pod. The member acknowledges a new epoch only when each supervisor of
@@ -34,6 +38,8 @@ public final class Supervision implements NoticeListener {
 
     /** What the rest of the agent provides. */
     public interface Environment {
+        MemberId self();
+
         DelayScheduler scheduler();
 
         /** Passes an input to the member. */
@@ -46,6 +52,9 @@ public final class Supervision implements NoticeListener {
 
         boolean isAttached();
 
+        /** Called when a supervisor has started that opens no lifeline until the pod is in a group. */
+        void startedWithoutGroup(String process);
+
         /** Called when {@link #reports} may have changed. */
         void supervisorsChanged();
     }
@@ -55,6 +64,9 @@ public final class Supervision implements NoticeListener {
         private Optional<Roster> heldBack = Optional.empty();
         private BarrierStatus barrier = BarrierStatus.getDefaultInstance();
         private long endedEpoch;
+        /** The epoch whose founders are no longer those that it began with; 0 for none. */
+        private long epochWithOtherFounders;
+
         private int longestGraceMilliseconds;
         private boolean removed;
     }
@@ -75,6 +87,7 @@ public final class Supervision implements NoticeListener {
         }
         if (input instanceof Input.RosterReceived(Roster roster)) {
             group(roster.groupEpoch().group()).heldBack = Optional.empty();
+            compareFounders(roster);
         } else if (input instanceof Input.GroupRemoved removed) {
             group(removed.group()).heldBack = Optional.empty();
         }
@@ -95,7 +108,15 @@ public final class Supervision implements NoticeListener {
     /** Records what a supervisor says about itself. */
     public void report(String process, SupervisorState state) {
         earlierRelease = false;
+        boolean waited = supervisors.isWaiting(process);
+        if (!waited && state.group().isEmpty() && state.state() == SupervisorReport.State.WAITING) {
+            environment.startedWithoutGroup(process);
+        }
+        boolean starts = waited && state.state() == SupervisorReport.State.RUNNING;
         supervisors.reported(process, state);
+        if (starts && groupOf(state).epochWithOtherFounders == state.epoch()) {
+            epochOf(state).filter(now -> now.epoch() == state.epoch()).ifPresent(this::burnIfFounder);
+        }
     }
 
     /** Returns what a supervisor in that state needs to know now. */
@@ -158,6 +179,7 @@ public final class Supervision implements NoticeListener {
         if (notice instanceof Notice.RemovedFromGroup) {
             Group group = group(notice.groupEpoch().group());
             group.removed = true;
+            group.epochWithOtherFounders = 0;
             group.barrier = BarrierStatus.getDefaultInstance();
         } else if (notice instanceof Notice.RosterAcknowledged) {
             Group group = group(notice.groupEpoch().group());
@@ -173,6 +195,35 @@ public final class Supervision implements NoticeListener {
         List<Roster> held =
                 groups.values().stream().flatMap(g -> g.heldBack.stream()).toList();
         held.stream().filter(roster -> !isHeldUp(roster)).forEach(roster -> deliver(new Input.RosterReceived(roster)));
+    }
+
+    /** A founder's pod may end, and a new leader of the operator names all members as founders. */
+    private void compareFounders(Roster next) {
+        if (environment.epochs().stream()
+                .map(EpochStatus::roster)
+                .filter(known -> known.groupEpoch().equals(next.groupEpoch()))
+                .anyMatch(known -> !founders(known).equals(founders(next)))) {
+            group(next.groupEpoch().group()).epochWithOtherFounders =
+                    next.groupEpoch().epoch();
+        }
+    }
+
+    /**
+     * A founder's rank is its place among the founders, so a command that starts after they have changed may get the
+     * rank of one that runs. For a member that has joined, its supervisor decides by {@code --on-join}.
+     */
+    private void burnIfFounder(EpochStatus status) {
+        if (founders(status.roster()).contains(environment.self())) {
+            environment.accept(new Input.Signalled(
+                    status.roster().groupEpoch().group(), "the members changed before a command had started"));
+        }
+    }
+
+    private static Set<MemberId> founders(Roster roster) {
+        return roster.members().stream()
+                .filter(RosterMember::isFounder)
+                .map(RosterMember::id)
+                .collect(Collectors.toSet());
     }
 
     private boolean isHeldUp(Roster roster) {

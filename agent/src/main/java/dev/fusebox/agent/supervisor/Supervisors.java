@@ -35,6 +35,11 @@ final class Supervisors {
         return Collections.unmodifiableCollection(byProcess.values());
     }
 
+    boolean isWaiting(String process) {
+        SupervisorState last = byProcess.get(process);
+        return last != null && last.state() == State.WAITING;
+    }
+
     void reported(String process, SupervisorState now) {
         SupervisorState before = byProcess.putLast(process, now);
         if (before == null) {

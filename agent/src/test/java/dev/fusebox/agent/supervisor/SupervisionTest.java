@@ -18,8 +18,10 @@ import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class SupervisionTest {
@@ -112,6 +114,44 @@ class SupervisionTest {
         assertThat(supervision.answer(RUNS).intact()).isFalse();
         inEpoch1(FuseState.BURNT, false, 0);
         assertThat(supervision.answer(RUNS).intact()).isFalse();
+    }
+
+    /** Returns a roster of epoch 1 with members such as {@code a1}: a name, and the revision in which it joined. */
+    private static Roster rosterOf(long revision, String members) {
+        List<RosterMember> parsed = Stream.of(members.split(" ", -1))
+                .map(one -> new RosterMember(
+                        new MemberId(one.substring(0, 1)), one, one + ":1", "n", "", Long.parseLong(one.substring(1))))
+                .toList();
+        return new Roster(new GroupEpoch(GROUP, 1), revision, parsed, DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a founder has left,                 a1 b1 c1, a1 c1,    WAITING, true",
+        "a new leader calls it a founder,    a2 b1 c1, a1 b1 c1, WAITING, true",
+        "another member has joined,          a1 b1,    a1 b1 c3, WAITING, false",
+        "it has joined itself,               a2 b1 c1, a2 c1,    WAITING, false",
+        "its command had started by then,    a1 b1 c1, a1 c1,    RUNNING, false"
+    })
+    void startOfAFoundersCommandBurnsTheFuseIfTheFoundersHaveChanged(
+            String name, String before, String after, State state, boolean burns) {
+        agent.epochs = List.of(new EpochStatus(rosterOf(2, before), FuseState.INTACT, false, 0));
+        supervision.report("run", state(state, 1));
+        supervision.deliver(new Input.RosterReceived(rosterOf(3, after)));
+        agent.epochs = List.of(new EpochStatus(rosterOf(3, after), FuseState.INTACT, false, 0));
+
+        supervision.report("run", RUNS);
+
+        assertThat(agent.inputs).filteredOn(Input.Signalled.class::isInstance).hasSize(burns ? 1 : 0);
+    }
+
+    @Test
+    void supervisorThatKnowsNoGroupBeginsANewLifeOfTheApplicationOnce() {
+        supervision.report("named", WAITS);
+        supervision.report("run", new SupervisorState("", State.WAITING, 0, 5_000));
+        supervision.report("run", new SupervisorState("", State.WAITING, 0, 5_000));
+
+        assertThat(agent.startedWithoutGroup).containsExactly("run");
     }
 
     @Test

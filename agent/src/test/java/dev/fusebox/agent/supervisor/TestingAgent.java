@@ -3,12 +3,14 @@ package dev.fusebox.agent.supervisor;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
+import dev.fusebox.core.roster.MemberId;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The agent around {@link Supervision}. Timers run only in {@link #runTimers}. */
 public final class TestingAgent implements Supervision.Environment {
     final List<Input> inputs = new ArrayList<>();
+    final List<String> startedWithoutGroup = new ArrayList<>();
     List<EpochStatus> epochs = List.of();
     boolean attached = true;
     int changes;
@@ -18,6 +20,11 @@ public final class TestingAgent implements Supervision.Environment {
         List<Runnable> due = List.copyOf(timers);
         timers.clear();
         due.forEach(Runnable::run);
+    }
+
+    @Override
+    public MemberId self() {
+        return new MemberId("a");
     }
 
     @Override
@@ -46,6 +53,11 @@ public final class TestingAgent implements Supervision.Environment {
     @Override
     public boolean isAttached() {
         return attached;
+    }
+
+    @Override
+    public void startedWithoutGroup(String process) {
+        startedWithoutGroup.add(process);
     }
 
     @Override
