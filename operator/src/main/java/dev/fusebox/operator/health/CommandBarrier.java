@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Lets an epoch begin only when each member's {@code fusebox-run} waits for it, and no command of an earlier epoch can
@@ -37,11 +38,11 @@ final class CommandBarrier {
     private long fenceNanos;
     private long longestGraceNanos;
 
-    CommandBarrier(String group, Fuse stored, AgentStates agentStates, long nowNanos) {
+    CommandBarrier(String group, long storedEpoch, AgentStates agentStates, long nowNanos) {
         this.group = group;
         this.agentStates = agentStates;
         this.commands = new RunningCommands(agentStates);
-        this.takeoverNanos = stored == Fuse.NONE ? Optional.empty() : Optional.of(nowNanos);
+        this.takeoverNanos = storedEpoch == 0 ? Optional.empty() : Optional.of(nowNanos);
         this.now = new RunningCommands.Now(group, 0, Set.of(), 0, nowNanos, Instant.EPOCH);
     }
 
@@ -99,6 +100,13 @@ final class CommandBarrier {
     /** Returns whether any of these members may have started a command. */
     boolean tracksAnyOf(Set<String> members) {
         return members.stream().anyMatch(commands::contains);
+    }
+
+    /** Returns whether any of these members has lost its supervisor since it was admitted, as in a restart. */
+    boolean expectsAnyOf(List<String> members, GroupPods pods) {
+        return members.stream()
+                .flatMap(uid -> Stream.ofNullable(pods.byUid().get(uid)))
+                .anyMatch(pod -> isExpected(pod) && !admits(pod));
     }
 
     /** Returns whether the pod's supervisor waits for an epoch. */

@@ -72,7 +72,7 @@ public final class GroupController {
         this.epoch = stored.life().epoch();
         this.fuse = stored.life().fuse();
         this.members = new EpochMembers(epoch, spec);
-        this.barrier = new CommandBarrier(spec.key(), fuse, agentStates, nowNanos);
+        this.barrier = new CommandBarrier(spec.key(), epoch, agentStates, nowNanos);
         this.barrierMessages = new BarrierMessages(agentStates);
         this.persisted = new PersistedEpoch(stored.life(), nowNanos);
         this.incidents = new IncidentTracker(epoch, stored.incidents());
@@ -348,14 +348,15 @@ public final class GroupController {
 
     /**
      * Gives up a forming epoch that loses a member of its first revision, if fewer than minMembers would remain, or if
-     * that member may have started its command. An epoch that has formed at any agent goes on.
+     * that member may have started its command or has lost its supervisor. An epoch that has formed anywhere goes on.
      */
     private void giveUpIfIncomplete(GroupPods pods, long nowNanos) {
         if (phase() != GroupPhase.FORMING || members.uids().stream().anyMatch(reports()::hasFormed)) {
             return;
         }
         Set<String> gone = uids(members.firstMembers(), leaving(pods.byUid(), nowNanos)::contains);
-        if (members.firstMembers().size() - gone.size() < spec.minMembers() || barrier.tracksAnyOf(gone)) {
+        boolean tooFew = members.firstMembers().size() - gone.size() < spec.minMembers();
+        if (tooFew || barrier.tracksAnyOf(gone) || barrier.expectsAnyOf(members.firstMembers(), pods)) {
             fuse = Fuse.NONE;
         }
     }

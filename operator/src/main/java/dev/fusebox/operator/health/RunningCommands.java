@@ -91,7 +91,9 @@ final class RunningCommands {
         Command command = byUid.get(pod.uid());
         boolean begins = member
                 ? (command == null || command.overNanos.isPresent()) && mayStartCommand(supervisor, pod)
-                : command == null && supervisor == Supervisor.RUNNING && isHeard(pod.uid(), Long.MIN_VALUE, now);
+                : command == null
+                        && supervisor == Supervisor.RUNNING
+                        && (pod.command().running() || isHeard(pod.uid(), Long.MIN_VALUE, now));
         if (begins) {
             command = new Command(pod.name(), now.epoch());
             byUid.put(pod.uid(), command);

@@ -369,6 +369,29 @@ class CommandBarrierTest {
     }
 
     @Test
+    void groupThatWasCreatedAgainWaitsForTheFenceTimeBecauseItMayNotKnowADeletedPod() {
+        cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.NONE));
+        attached(3);
+        supervisors(WAITING, 0, 1, 2);
+
+        assertThat(epochAfter(6_900)).isEqualTo(1);
+        assertThat(epochAfter(100)).isEqualTo(2);
+    }
+
+    @Test
+    void newGroupWaitsForATerminatingPodWhoseAgentReportedARunningCommandLongAgo() {
+        attached(2);
+        supervisors(RUNNING, 2);
+        cluster.nowNanos += 60_000_000_000L;
+        delete(2, 30);
+        supervisors(WAITING, 0, 1);
+
+        assertThat(epochAfter(20_000)).isZero();
+        supervisors(ENDED, 2);
+        assertThat(epochAfter(100)).isEqualTo(1);
+    }
+
+    @Test
     void barrierOpensWhileTheApiServerIsDown() {
         training(3);
         cluster.apiServer = false;
@@ -389,6 +412,22 @@ class CommandBarrierTest {
         assertThat(cluster.run(100).fuse()).isEqualTo(Fuse.NONE);
         assertThat(epochAfter(6_800)).isEqualTo(1);
         assertThat(epochAfter(300)).isEqualTo(2);
+    }
+
+    @Test
+    void formingEpochIsGivenUpWhenAMemberRestartsAndTheNextWaitsForItsSupervisor() {
+        attached(3);
+        supervisors(WAITING, 0, 1, 2);
+        epochAfter(200);
+        agents(FuseState.FORMING, 0, 1);
+
+        attach(2);
+
+        assertThat(cluster.run(100).fuse()).isEqualTo(Fuse.NONE);
+        assertThat(epochAfter(20_000)).isEqualTo(1);
+        assertThat(cluster.state().waitingFor()).startsWith("cart-2 (");
+        supervisors(WAITING, 2);
+        assertThat(epochAfter(200)).isEqualTo(2);
     }
 
     @Test
