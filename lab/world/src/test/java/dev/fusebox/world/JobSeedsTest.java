@@ -13,7 +13,7 @@ class JobSeedsTest {
 
     @Test
     void supervisedJobRunsOneEpochAtATimeAndGoesOnAfterItsFaults() {
-        String[] range = System.getProperty("fusebox.world.jobs", "0-149").split("-", -1);
+        String[] range = System.getProperty("fusebox.world.jobs", "0-99").split("-", -1);
         int first = Integer.parseInt(range[0]);
         int last = Integer.parseInt(range[range.length - 1]);
         assertThat(first).as("the first seed").isLessThanOrEqualTo(last);

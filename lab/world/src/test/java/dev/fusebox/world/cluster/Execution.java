@@ -161,6 +161,8 @@ final class Execution {
             if (command.hasExited()) {
                 terminate();
             }
+        } else if (!terminated && world.now() >= status.fenceAt()) {
+            kill();
         } else if (!announcing || world.now() - endBegunAt >= REPORT_TIMEOUT || status.late()) {
             terminate();
             if (killAt == NEVER) {

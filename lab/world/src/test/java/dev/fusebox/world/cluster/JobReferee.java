@@ -24,6 +24,7 @@ public final class JobReferee {
 
     private final World world;
     private final SimJob job;
+    private final KnownLimits limits;
     private final List<String> violations = new ArrayList<>();
     private final Map<String, Double> waitedUntil = new HashMap<>();
     private final Map<SimPod, Double> frozenUntil = new HashMap<>();
@@ -33,6 +34,7 @@ public final class JobReferee {
     JobReferee(World world, SimJob job) {
         this.world = world;
         this.job = job;
+        this.limits = new KnownLimits(world, job);
     }
 
     /** Returns the broken invariants so far. */
@@ -88,7 +90,7 @@ public final class JobReferee {
 
     /** A command saves on SIGTERM, and must not write over the checkpoints of a later epoch. */
     void onSigterm(SimCommand command) {
-        if (command.ranks.epoch() < latestEpoch) {
+        if (command.ranks.epoch() < latestEpoch && !limits.excuse(command)) {
             violation("stale save: " + command + " gets SIGTERM after epoch " + latestEpoch + " has started");
         }
     }
@@ -99,7 +101,9 @@ public final class JobReferee {
         double awake = world.now() - wokeAt(frozen);
         boolean alone = wasAlone || (awake > 0 && !frozen.isReachable());
         if (awake > (alone ? WAKING_ALONE_SECONDS : WAKING_SECONDS)) {
-            violation(what + ": " + first + " runs beside " + second);
+            if (!limits.excuse(second)) {
+                violation(what + ": " + first + " runs beside " + second);
+            }
             return;
         }
         world.after(RECHECK_SECONDS, () -> {

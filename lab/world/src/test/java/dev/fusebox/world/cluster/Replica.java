@@ -122,13 +122,17 @@ public final class Replica implements LeadershipListener {
         Optional.ofNullable(streams.get(push.uid())).ifPresent(stream -> stream.sendToAgent(push.message()));
     }
 
+    boolean isAttached(AgentStream stream) {
+        return stream.equals(streams.get(stream.pod.name));
+    }
+
     void onMessage(AgentStream stream, AgentMessage message) {
         if (message.hasHello()) {
             redirects.onAttach().ifPresentOrElse(refusal -> refuse(stream, refusal), () -> {
                 Optional.ofNullable(streams.put(stream.pod.name, stream)).ifPresent(AgentStream::reset);
                 submit(new HubInput.AgentAttached(message.getHello()));
             });
-        } else if (stream.equals(streams.get(stream.pod.name))) {
+        } else if (isAttached(stream)) {
             submit(new HubInput.AgentReported(stream.pod.name, message));
         }
     }

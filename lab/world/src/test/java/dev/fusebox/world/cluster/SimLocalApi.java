@@ -67,6 +67,10 @@ final class SimLocalApi implements NoticeListener {
         return !loop.rosters().isEmpty();
     }
 
+    boolean knowsOfForcedDeletion() {
+        return removal.equals(Optional.of(RemovalReason.POD_DELETED));
+    }
+
     Runnable holdLifeline(Caller caller) {
         Runnable reportClosed = application().lifelineOpened(caller);
         Runnable supervisorEnded = lifecycle.supervision().lifelineOpened(caller.process());

@@ -99,6 +99,16 @@ public final class SimPod {
         return agentRuns() && !operatorBlocked && !node.isCutOff();
     }
 
+    /** Returns whether a message of the operator's leader would reach the agent now. */
+    boolean hearsLeader() {
+        Optional<AgentStream> stream = agent.flatMap(SimAgent::stream);
+        return reachesOperator()
+                && world.operators
+                        .leader()
+                        .flatMap(leader -> stream.filter(leader::isAttached))
+                        .isPresent();
+    }
+
     /** Returns whether the application has failed in a way that its kubelet does not mend. */
     boolean isBroken() {
         return unhealthy || node.crashesApplications;
