@@ -34,6 +34,9 @@ final class CommandBarrier {
     /** When this leader took over an epoch, of which it may not know all pods; empty once it has begun one itself. */
     private Optional<Long> takeoverNanos;
 
+    /** Whether this leader has restored the epoch's roster, which leaves out the pods that it does not know. */
+    private boolean rosterRestored;
+
     private RunningCommands.Now now;
     private long fenceNanos;
     private long longestGraceNanos;
@@ -61,6 +64,10 @@ final class CommandBarrier {
                 expectedSinceNanos.remove(pod.uid());
             }
         }
+        if (!members.isEmpty()) {
+            restartTakeoverFence(nowNanos);
+            rosterRestored = true;
+        }
         now = new RunningCommands.Now(group, epoch, members, fenceNanos, nowNanos, wall);
         commands.update(pods.byUid(), now);
     }
@@ -70,6 +77,7 @@ final class CommandBarrier {
      * detection timeout is the limit, because that member may have heard the burn, and then uses its whole grace.
      */
     void burnt(List<GroupReport> burns, long nowNanos) {
+        restartTakeoverFence(nowNanos);
         long limitNanos = (fenceNanos - longestGraceNanos) / 2;
         for (GroupReport burn : burns) {
             long silentNanos = Math.clamp(burn.getDetectionMilliseconds() * NANOS_PER_MILLISECOND, 0, limitNanos);
@@ -132,6 +140,13 @@ final class CommandBarrier {
             awaited.add(new AwaitedPod("any pod that only the operator's last leader knew", AwaitedPod.Reason.FENCED));
         }
         return awaited;
+    }
+
+    /** The lease of an unknown pod is renewed until the fuse burns, or the other members stop talking to it. */
+    private void restartTakeoverFence(long nowNanos) {
+        if (!rosterRestored) {
+            takeoverNanos = takeoverNanos.map(since -> nowNanos);
+        }
     }
 
     private AwaitedPod.Reason whyNotWaiting(PodFact pod) {

@@ -91,9 +91,7 @@ final class RunningCommands {
         Command command = byUid.get(pod.uid());
         boolean begins = member
                 ? (command == null || command.overNanos.isPresent()) && mayStartCommand(supervisor, pod)
-                : command == null
-                        && supervisor == Supervisor.RUNNING
-                        && (pod.command().running() || isHeard(pod.uid(), Long.MIN_VALUE, now));
+                : command == null && (isReportedRunning(supervisor, pod, now) || terminatesUnheard(pod));
         if (begins) {
             command = new Command(pod.name(), now.epoch());
             byUid.put(pod.uid(), command);
@@ -109,9 +107,22 @@ final class RunningCommands {
         if (hasEnded(pod, supervisor, command, now)) {
             byUid.remove(pod.uid());
         } else if (command.deletionDeadlineNanos.isEmpty()
-                && reason(pod.uid(), command, now).isPresent()) {
+                && (terminatesUnheard(pod) || reason(pod.uid(), command, now).isPresent())) {
             command.deletionDeadlineNanos = pod.command().deletion().map(deletion -> deadlineNanos(deletion, now));
         }
+    }
+
+    private boolean isReportedRunning(Supervisor supervisor, PodFact pod, Now now) {
+        return supervisor == Supervisor.RUNNING && (pod.command().running() || isHeard(pod.uid(), Long.MIN_VALUE, now));
+    }
+
+    /** Returns whether the pod's command may save, although its agent has never reached this leader. */
+    private boolean terminatesUnheard(PodFact pod) {
+        CommandFact command = pod.command();
+        return command.deletion().isPresent()
+                && command.supervised()
+                && command.running()
+                && agentStates.connection(pod.uid()).isEmpty();
     }
 
     private static boolean mayStartCommand(Supervisor supervisor, PodFact pod) {
@@ -125,7 +136,7 @@ final class RunningCommands {
     private boolean hasEnded(PodFact pod, Supervisor supervisor, Command command, Now now) {
         boolean idle = supervisor == Supervisor.WAITING || supervisor == Supervisor.PAUSED;
         return supervisor == Supervisor.ENDED
-                || supervisor == Supervisor.NONE
+                || (supervisor == Supervisor.NONE && !terminatesUnheard(pod))
                 || (idle && agentStates.burnt(pod.uid(), now.group(), command.epoch))
                 || pod.finished()
                 || (command.containerRan && pod.command().terminated());

@@ -392,6 +392,33 @@ class CommandBarrierTest {
     }
 
     @Test
+    void newLeaderCountsTheFenceTimeOfAnUnknownPodFromTheEndOfItsTakeover() {
+        cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.INTACT));
+        cluster.run(10_000);
+        attached(3);
+        agents(FuseState.INTACT, 0, 1, 2);
+        supervisors(RUNNING, 0, 1, 2);
+        cluster.run(100);
+        agents(FuseState.BURNT, 0, 1, 2);
+        supervisors(WAITING, 0, 1, 2);
+
+        assertThat(epochAfter(6_800)).isEqualTo(1);
+        assertThat(epochAfter(300)).isEqualTo(2);
+    }
+
+    @Test
+    void newLeaderWaitsForATerminatingPodWhoseAgentItHasNeverHeard() {
+        cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.BURNT));
+        attached(2);
+        cluster.agentStates.forget(uid(2));
+        delete(2, 30);
+        supervisors(WAITING, 0, 1);
+
+        assertThat(epochAfter(30_000)).isEqualTo(1);
+        assertThat(epochAfter(2_200)).isEqualTo(2);
+    }
+
+    @Test
     void barrierOpensWhileTheApiServerIsDown() {
         training(3);
         cluster.apiServer = false;
