@@ -10,26 +10,48 @@ final class KnownLimits {
     private final World world;
     private final SimJob job;
     private final Set<SimCommand> deletedUnheard = new HashSet<>();
+    private final Set<SimCommand> missedByKubelet = new HashSet<>();
+    private final Set<SimCommand> releasedByOperator = new HashSet<>();
+    private final Set<SimCommand> excused = new HashSet<>();
 
     KnownLimits(World world, SimJob job) {
         this.world = world;
         this.job = job;
-        world.api.model.watch(change -> {
-            if (change.after().isMissingNode()) {
-                job.commands.stream()
-                        .filter(command -> command.pod.path.equals(change.path()))
-                        .forEach(this::followForcedDeletion);
-            }
-        });
+        world.api.model.watch(change -> job.commands.stream()
+                .filter(command -> command.pod.path.equals(change.path()) && !command.pod.isLive())
+                .forEach(change.after().isMissingNode() ? this::followForcedDeletion : this::followDeletion));
     }
 
     /** Returns whether the command may run beside those of a later epoch, and says so in the timeline. */
     boolean excuse(SimCommand command) {
-        boolean excused = takesForcedDeletionForGraceful(command);
-        if (excused) {
+        if ((takesForcedDeletionForGraceful(command) || terminatesWithoutKubeletAndOperator(command))
+                && excused.add(command)) {
             world.log("a known limit excuses " + command);
         }
-        return excused;
+        return excused.contains(command);
+    }
+
+    /**
+     * A pod that knows of its deletion needs no peers and keeps its command, for the kubelet to end. A kubelet that
+     * learns late of the deletion misses the deadline, and only the operator could make up for that.
+     */
+    private boolean terminatesWithoutKubeletAndOperator(SimCommand command) {
+        return missedByKubelet.contains(command)
+                && (releasedByOperator.contains(command) || command.pod.isTerminating())
+                && !command.pod.hearsLeader();
+    }
+
+    private void followDeletion(SimCommand command) {
+        if (command.pod.isTerminating() || !job.commands.contains(command)) {
+            return;
+        }
+        if (!command.pod.node.reachesApi() || !world.api.isUp()) {
+            missedByKubelet.add(command);
+        }
+        if (command.pod.hearsLeader()) {
+            releasedByOperator.add(command);
+        }
+        world.after(SAMPLE_SECONDS, () -> followDeletion(command));
     }
 
     /**
