@@ -58,6 +58,9 @@ func (x *execution) signalProcesses(status leaseStatus) error {
 	case outside:
 		e.killAt = time.Time{}
 		x.awaitOutsideDeadline(left, now)
+	case e.terminatedAt.IsZero() && !status.fenceAt.IsZero() && !now.Before(status.fenceAt):
+		x.kill(fmt.Sprintf("the fence time has passed, and with it --grace (%v): sending SIGKILL to %s",
+			x.Grace, processes(left)), now)
 	case x.report.restarting == nil || now.Sub(e.begunAt) >= reportTimeout || status.late:
 		x.terminate(now)
 		x.planKill(status, now)

@@ -49,6 +49,16 @@ func TestCommandEndsByTheFenceTimeWhenItsLeaseExpires(t *testing.T) {
 				return answer, true
 			}),
 		},
+		"and gets no SIGTERM if the fence time has passed already": {
+			runs: ignoresSIGTERM, code: 143, story: "0 start 1; 10.5 SIGKILL; 10.5 start 2", logs: "the fence time has passed",
+			agent: func(at time.Duration) (agent.Answer, bool) {
+				answer := allIsWell
+				if at == 10500*ms {
+					answer.SilenceMilliseconds = 9000
+				}
+				return answer, true
+			},
+		},
 		"because the group goes on without a pod whose kubelet does not end it": {
 			runs: ignoresSIGTERM, agent: renewals(10*s, 15*s, saying(agent.Answer{Over: true})), code: 143,
 			story: "0 start 1; 10.5 SIGTERM; 15.5 SIGKILL; 15.5 start 2",

@@ -186,6 +186,7 @@ func (p *stage) Meet(ctx context.Context, epoch int64) (rendezvous.Start, error)
 		return rendezvous.Start{}, p.meetError
 	}
 	first, _ := p.renewal()
+	first.SilenceMilliseconds = 0
 	world := ranks.World{Group: "g", Epoch: max(epoch, p.burntEpoch+1), Hosts: make([]string, 512)}
 	return rendezvous.Start{World: world, Renewal: first}, nil
 }
