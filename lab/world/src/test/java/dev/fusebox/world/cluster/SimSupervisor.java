@@ -105,10 +105,8 @@ final class SimSupervisor {
     private void awaitEpoch(Runnable again) {
         AgentClient.Route<Optional<SimLocalApi.Intact>> await =
                 (api, send) -> api.await(nextEpoch, AWAIT_SECONDS, send);
-        client.request(
-                await,
-                AWAIT_SECONDS + TIMEOUT_SECONDS,
-                answer -> answer.flatMap(intact -> intact).ifPresentOrElse(intact -> onIntact(intact, again), again));
+        client.request(await, AWAIT_SECONDS + TIMEOUT_SECONDS, answer -> answer.flatMap(intact -> intact)
+                .ifPresentOrElse(intact -> onIntact(intact, again), again));
     }
 
     private void onIntact(SimLocalApi.Intact intact, Runnable again) {
