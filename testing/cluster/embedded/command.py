@@ -1,5 +1,6 @@
 """Runs short commands to their end, with a deadline, and turns a failure into one line."""
 
+import os
 import subprocess
 from pathlib import Path
 
@@ -7,8 +8,9 @@ from .failure import Failure
 
 DEADLINE_SECONDS = 60
 
-# Words before a command that must not go on writing when this process is killed.
-DIES_WITH_US = ("setpriv", "--pdeathsig", "KILL", "--")
+# Words before a command that must not go on writing when this process is killed. The shell covers a kill that
+# comes before setpriv has asked for the signal.
+DIES_WITH_US = ("setpriv", "--pdeathsig", "KILL", "--", "sh", "-c", f'[ $PPID = {os.getpid()} ] && exec "$@"', "sh")
 
 
 def run(*argv: object, stdin: str | None = None, deadline: float = DEADLINE_SECONDS, cwd: Path | None = None) -> str:
