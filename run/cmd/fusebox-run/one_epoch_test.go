@@ -43,7 +43,8 @@ func (g *realGroup) startSavers(grace string) (events string, ranks []*invocatio
 	events = filepath.Join(g.folder, "events")
 	script := writeFile(g.t, filepath.Join(g.folder, "saver"), saver)
 	for i := range g.agents {
-		ranks = append(ranks, prepare(g.t, g.endpoint(i), "--grace", grace, "sh", script, events, g.saveEnd(i)).start(g.t))
+		r := prepare(g.t, g.endpoint(i), "--grace", grace, "sh", script, events, g.saveEnd(i))
+		ranks = append(ranks, r.start(g.t))
 		awaitLines(g.t, events, i+1)
 	}
 	return events, ranks

@@ -13,7 +13,8 @@ func sigtermAt(at time.Duration) []signalAt { return []signalAt{{at, syscall.SIG
 func TestBurnGivesTheCommandItsGrace(t *testing.T) {
 	playAll(t, map[string]scene{
 		"a save within the grace completes before the next start": {
-			runs: []run{{saves: 4 * s}}, epochEnds: burnAt(10 * s), code: 143, story: "0 start 1; 10 SIGTERM; 14 start 2",
+			runs: []run{{saves: 4 * s}}, epochEnds: burnAt(10 * s), code: 143,
+			story: "0 start 1; 10 SIGTERM; 14 start 2",
 		},
 		"so does the save of a program behind a shell": {
 			runs: []run{{saves: 4 * s, behindShell: true}}, epochEnds: burnAt(10 * s), code: 143,
@@ -21,7 +22,8 @@ func TestBurnGivesTheCommandItsGrace(t *testing.T) {
 		},
 		"a longer save is killed, and the log names the option": {
 			runs: []run{{saves: 9 * s}}, epochEnds: burnAt(10 * s), code: 143,
-			story: "0 start 1; 10 SIGTERM; 15 SIGKILL; 15 start 2", logs: "did not end within --grace (5s): sending SIGKILL",
+			story: "0 start 1; 10 SIGTERM; 15 SIGKILL; 15 start 2",
+			logs:  "did not end within --grace (5s): sending SIGKILL",
 		},
 		"a slow teardown is waited for": {
 			runs: []run{{saves: forever, teardown: 26 * s}}, epochEnds: burnAt(10 * s), code: 143,
@@ -32,11 +34,13 @@ func TestBurnGivesTheCommandItsGrace(t *testing.T) {
 			story: "0 start 1; 10 SIGTERM; 15 SIGKILL; 75 close", logs: "may hang in the kernel",
 		},
 		"an absent agent delays the end of a failed command's workers by one second only": {
-			restarts: 1, runs: []run{{lasts: 10 * s, code: 1, behindShell: true, saves: forever}}, agentAwayUntil: 30 * s,
+			restarts: 1, runs: []run{{lasts: 10 * s,
+				code: 1, behindShell: true, saves: forever}}, agentAwayUntil: 30 * s,
 			code: 143, story: "0 start 1; 11 SIGTERM; 16 SIGKILL; 30 start 2",
 		},
 		"a program that goes on after SIGHUP is ended too, and not started again": {
-			runs: []run{{saves: forever}}, signals: []signalAt{{s, syscall.SIGHUP}}, epochEnds: burnAt(10 * s), code: 137,
+			runs: []run{{saves: forever}}, signals: []signalAt{{s, syscall.SIGHUP}}, epochEnds: burnAt(10 * s),
+			code:  137,
 			story: "0 start 1; 1 forward hangup; 10 SIGTERM; 15 SIGKILL; 15 close",
 		},
 	})

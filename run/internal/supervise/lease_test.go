@@ -50,7 +50,8 @@ func TestCommandEndsByTheFenceTimeWhenItsLeaseExpires(t *testing.T) {
 			}),
 		},
 		"and gets no SIGTERM if the fence time has passed already": {
-			runs: ignoresSIGTERM, code: 143, story: "0 start 1; 10.5 SIGKILL; 10.5 start 2", logs: "the fence time has passed",
+			runs: ignoresSIGTERM, code: 143, story: "0 start 1; 10.5 SIGKILL; 10.5 start 2",
+			logs: "the fence time has passed",
 			agent: func(at time.Duration) (agent.Answer, bool) {
 				answer := allIsWell
 				if at == 10500*ms {

@@ -41,7 +41,8 @@ func TestSupervisorStartsTheCommandAgainUntilItsWorkIsDone(t *testing.T) {
 			story: "0 start 1; 1 start 2; 2 close", logs: "after 1 restarts: giving up",
 		},
 		"a failure that follows another member's is not counted": {
-			restarts: 1, otherFailedFirst: true, runs: append(slices.Repeat([]run{{lasts: s, code: 1}}, 3), run{lasts: s}),
+			restarts: 1, otherFailedFirst: true, runs: append(slices.Repeat([]run{{lasts: s,
+				code: 1}}, 3), run{lasts: s}),
 			story: "0 start 1; 1 start 2; 2 start 3; 3 start 4; 4 leave; 4 close",
 		},
 		"ten minutes without a failure reset the count": {
@@ -84,7 +85,8 @@ func TestSupervisorEndsWhenFinishedMembersLeaveTooFewForAnEpoch(t *testing.T) {
 			logs: "no epoch can have minMembers",
 		},
 		"with the exit code of the command that it has ended": {
-			epochEnds: burnAt(s), meetError: rendezvous.ErrTooManyFinished, code: 143, story: "0 start 1; 1 SIGTERM; 1 close",
+			epochEnds: burnAt(s), meetError: rendezvous.ErrTooManyFinished, code: 143,
+			story: "0 start 1; 1 SIGTERM; 1 close",
 		},
 		"never with 0, because the work is not done": {
 			runs: []run{{exitsWith0AfterSave: true}}, epochEnds: burnAt(s), meetError: rendezvous.ErrTooManyFinished,
