@@ -55,7 +55,12 @@ func (g *realGroup) saveEnd(i int) string {
 }
 
 func TestNoCommandOfTheNextEpochStartsWhileAMemberStillSaves(t *testing.T) {
-	g := startRealGroup(t, "Notify")
+	for _, fate := range []string{"Notify", "None"} {
+		t.Run("under fate "+fate, func(t *testing.T) { checkNextEpochWaitsForASave(t, startRealGroup(t, fate)) })
+	}
+}
+
+func checkNextEpochWaitsForASave(t *testing.T, g *realGroup) {
 	events, _ := g.startSavers("1h")
 	writeFile(t, g.saveEnd(1), "")
 	writeFile(t, g.saveEnd(2), "")

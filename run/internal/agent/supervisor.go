@@ -32,7 +32,7 @@ type SupervisorState struct {
 type Answer struct {
 	// Intact is whether the epoch is intact, and the agent cannot have missed its burn.
 	Intact bool `json:"intact"`
-	// Over is whether the epoch has ended, although the agent no longer has the group and so sends no event.
+	// Over is whether the epoch has ended without an event, as after a dismissal or under fate None.
 	Over bool `json:"over"`
 	// TimeoutMilliseconds is the epoch's longest detection timeout. It is 0 if the command needs no lease, and negative
 	// if the agent knows nothing of the group and so renews nothing.

@@ -96,7 +96,7 @@ func (l *lease) status() leaseStatus {
 	}
 	switch {
 	case l.latest.Over:
-		status.expired = "the group goes on without this pod"
+		status.expired = "the group has moved on from this epoch"
 	case timeout > 0 && age >= l.period()+timeout:
 		status.expired = fmt.Sprintf("the agent has been silent for %v", timeout)
 		// The agent's container alone was ended, because in a pod that terminates it outlives the command.

@@ -124,10 +124,12 @@ public final class Supervision implements NoticeListener {
         Optional<EpochStatus> current = epochOf(state);
         Group group = groupOf(state);
         long timeout = current.map(Supervision::timeoutMilliseconds).orElse(group.removed ? 0L : -1L);
+        boolean toldByEvent = current.filter(now -> now.epoch() != state.epoch() || now.fuse() == FuseState.BURNT)
+                .isPresent();
         return new SupervisorAnswer(
                 current.filter(now -> now.epoch() == state.epoch() && now.fuse() == FuseState.INTACT && !now.inDoubt())
                         .isPresent(),
-                current.isEmpty() && group.endedEpoch >= Math.max(1, state.epoch()),
+                !toldByEvent && group.endedEpoch >= Math.max(1, state.epoch()),
                 timeout,
                 // A shorter silence is the time between two heartbeats.
                 current.map(now -> Nanos.toMillis(now.silenceNanos()))

@@ -6,7 +6,7 @@ import dev.fusebox.proto.v1.BarrierStatus;
  * The agent's answer to a supervisor's report. For a command that runs, it is the renewal of its lease.
  *
  * @param intact whether the supervisor's epoch is intact, and the agent cannot have missed its burn
- * @param over whether the supervisor's epoch has ended, although the agent no longer has the group and sends no event
+ * @param over whether the supervisor's epoch has ended without an event, as after a dismissal or under fate None
  * @param timeoutMilliseconds how long the command may run without a renewal; 0 for any time, -1 if the agent knows
  *     nothing of the group and so renews nothing
  * @param silenceMilliseconds how long this agent has heard too few of its peers

@@ -190,6 +190,17 @@ class SupervisionTest {
     }
 
     @Test
+    void leaseEndsTheCommandForAHeldRosterOnlyIfTheFuseCannotBurn() {
+        supervision.report("run", RUNS);
+        supervision.deliver(received(2, 1));
+
+        inEpoch1(FuseState.BURNT, false, 0);
+        assertThat(supervision.answer(RUNS).over()).isFalse();
+        agent.epochs = List.of(new EpochStatus(roster(1, 1, Fate.NONE), FuseState.INTACT, false, 0));
+        assertThat(supervision.answer(RUNS).over()).isTrue();
+    }
+
+    @Test
     void barrierEndsTheEpochAndIsShownOnlyWhileTheOperatorIsAttachedAndUntilTheNextRoster() {
         BarrierStatus status = BarrierStatus.newBuilder()
                 .setGroup(GROUP)
