@@ -35,7 +35,7 @@ type Answer struct {
 	// Over is whether the epoch has ended without an event, as after a dismissal or under fate None.
 	Over bool `json:"over"`
 	// TimeoutMilliseconds is the epoch's longest detection timeout. It is 0 if the command needs no lease, and negative
-	// if the agent knows nothing of the group and so renews nothing.
+	// if the agent is not sure of the epoch and so renews nothing.
 	TimeoutMilliseconds int64 `json:"timeoutMilliseconds"`
 	// PeriodMilliseconds is the time until the next renewal.
 	PeriodMilliseconds int64 `json:"periodMilliseconds"`

@@ -123,7 +123,7 @@ public final class Supervision implements NoticeListener {
     public SupervisorAnswer answer(SupervisorState state) {
         Optional<EpochStatus> current = epochOf(state);
         Group group = groupOf(state);
-        long timeout = current.map(Supervision::timeoutMilliseconds).orElse(group.removed ? 0L : -1L);
+        long timeout = current.map(Supervision::renewalMilliseconds).orElse(group.removed ? 0L : -1L);
         boolean toldByEvent = current.filter(now -> now.epoch() != state.epoch() || now.fuse() == FuseState.BURNT)
                 .isPresent();
         return new SupervisorAnswer(
@@ -236,6 +236,12 @@ public final class Supervision implements NoticeListener {
     private void endEpoch(String name, long epoch, String reason) {
         group(name).endedEpoch = epoch;
         environment.accept(new Input.EpochEnded(name, epoch, reason));
+    }
+
+    /** After a stall or a restart, the agent cannot tell how long it has been cut off, and so renews nothing. */
+    private static long renewalMilliseconds(EpochStatus status) {
+        long timeout = timeoutMilliseconds(status);
+        return timeout > 0 && status.inDoubt() ? -1 : timeout;
     }
 
     /** Under fate None, a command outlives its agent. */

@@ -173,6 +173,13 @@ class SupervisionTest {
     }
 
     @Test
+    void agentThatMayHaveMissedABurnRenewsNoLease() {
+        inEpoch1(FuseState.INTACT, true, 0);
+
+        assertThat(supervision.answer(RUNS).timeoutMilliseconds()).isNegative();
+    }
+
+    @Test
     void agentThatKnowsNothingOfTheGroupRenewsNoLease() {
         assertThat(supervision.answer(RUNS).timeoutMilliseconds()).isNegative();
     }
