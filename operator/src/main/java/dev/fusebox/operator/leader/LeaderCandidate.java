@@ -156,7 +156,7 @@ public final class LeaderCandidate implements AutoCloseable {
                 listener.suspended();
             }
         } else if (election.observed()) {
-            leadership.follows(election.leaderAddress(now));
+            leadership.follows(election.leaderAddress());
             if (before != LeaderElectionRole.FOLLOWING) {
                 listener.following();
             }

@@ -30,6 +30,7 @@ final class LeaseElection {
     private final String address;
     private Optional<LeaseRecord> seen = Optional.empty();
     private long changedNanos;
+    private long readNanos;
     private Optional<LeaseRecord> own = Optional.empty();
     private long validUntilNanos;
     private boolean observed;
@@ -53,6 +54,7 @@ final class LeaseElection {
             changedNanos = nowNanos;
         }
         seen = claim;
+        readNanos = nowNanos;
         observed = true;
         highestTerm = Math.max(highestTerm, claim.map(LeaseRecord::term).orElse(0L));
         // A replaced claim is over, even if the Lease is free now. A newer version of this replica's claim comes from a
@@ -119,10 +121,13 @@ final class LeaseElection {
         return new LeaseRecord("", "", mine.term(), DURATION_SECONDS, "");
     }
 
-    /** Returns the address of another replica that holds the Lease and renewed it recently. */
-    Optional<String> leaderAddress(long nowNanos) {
+    /**
+     * Returns the address of another replica that held the Lease at the last read, and had renewed it recently. Time
+     * without a read does not count: during an outage of the API server, that replica still serves the agents.
+     */
+    Optional<String> leaderAddress() {
         return seen.filter(c -> !c.released() && !c.holder().equals(self))
-                .filter(c -> nowNanos - changedNanos < ALIVE_NANOS)
+                .filter(c -> readNanos - changedNanos < ALIVE_NANOS)
                 .map(LeaseRecord::address)
                 .filter(a -> !a.isEmpty());
     }

@@ -114,6 +114,14 @@ class LeaderCandidateTest {
     }
 
     @Test
+    void followerStillSendsAgentsToTheLeaderDuringALongApiServerOutage() {
+        aLeads();
+        lease.away = true;
+        live(600);
+        assertThat(b.leadership.leaderAddress()).contains("a:7443");
+    }
+
+    @Test
     void leaderIsSuspendedDuringAnApiServerOutageAndResumesAfterIt() {
         aLeads();
         lease.away = true;
