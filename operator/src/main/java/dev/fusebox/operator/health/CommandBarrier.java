@@ -1,7 +1,6 @@
 package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.roster.PodFact;
-import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.SupervisorReport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,6 +35,13 @@ final class CommandBarrier {
 
     /** Whether this leader has restored the epoch's roster, which leaves out the pods that it does not know. */
     private boolean rosterRestored;
+
+    private Map<String, Long> suspectedSinceNanos = Map.of();
+    /**
+     * Half of the detection timeout before the burn; empty until then. No fence time begins earlier, because a silent
+     * member may have heard the burn, and then uses its whole grace.
+     */
+    private Optional<Long> earliestFenceNanos = Optional.empty();
 
     private RunningCommands.Now now;
     private long fenceNanos;
@@ -72,22 +78,30 @@ final class CommandBarrier {
         commands.update(pods.byUid(), now);
     }
 
-    /**
-     * Records a burn. The fence time of a member that has caused it began with the first suspicion. Half of the
-     * detection timeout is the limit, because that member may have heard the burn, and then uses its whole grace.
-     */
-    void burnt(List<GroupReport> burns, long nowNanos) {
+    void burnt(long nowNanos) {
         restartTakeoverFence(nowNanos);
-        long limitNanos = (fenceNanos - longestGraceNanos) / 2;
-        for (GroupReport burn : burns) {
-            long silentNanos = Math.clamp(burn.getDetectionMilliseconds() * NANOS_PER_MILLISECOND, 0, limitNanos);
-            burn.getCause().getSubjectsList().forEach(uid -> commands.silentSince(uid, nowNanos - silentNanos));
+        earliestFenceNanos = Optional.of(nowNanos - (fenceNanos - longestGraceNanos) / 2);
+    }
+
+    /** Records the epoch's suspicions. The fence time of an unreachable member began when it was first suspected. */
+    void suspected(List<Suspicion> suspicions, long nowNanos) {
+        Map<String, Long> before = suspectedSinceNanos;
+        suspectedSinceNanos = new HashMap<>();
+        for (Suspicion suspicion : suspicions) {
+            long sinceNanos = before.getOrDefault(suspicion.uid(), nowNanos);
+            suspectedSinceNanos.put(suspicion.uid(), sinceNanos);
+            if (suspicion.verdict().equals("Unreachable")) {
+                earliestFenceNanos.ifPresent(
+                        limit -> commands.silentSince(suspicion.uid(), Math.max(sinceNanos, limit)));
+            }
         }
     }
 
     /** Records that an epoch begins with these members, and returns the longest grace among them in milliseconds. */
     int begins(Collection<PodFact> members) {
         takeoverNanos = Optional.empty();
+        earliestFenceNanos = Optional.empty();
+        suspectedSinceNanos = Map.of();
         fenceNanos = 0;
         longestGraceNanos = 0;
         return members.stream()

@@ -240,6 +240,7 @@ public final class GroupController {
     }
 
     private void updateCases(SuspicionAggregator suspicions, Map<String, PodFact> byUid, long nowNanos, Instant wall) {
+        barrier.suspected(suspicions.all(), nowNanos);
         cases.discredit(epoch, suspicions.discredited());
         events.addAll(cases.update(epoch, suspicions.all(), recovered(), byUid, nowNanos, wall));
     }
@@ -319,7 +320,7 @@ public final class GroupController {
             fuse = Fuse.BURNT;
             replacements.begin(nowNanos);
             resumeAtBurn = spec.resume();
-            barrier.burnt(burns, nowNanos);
+            barrier.burnt(nowNanos);
             incidents.add(epoch, burns, byUid.values(), wall);
             timeLost.burnt(epoch, size(candidates), nowNanos, wall);
             burntNanos = nowNanos;

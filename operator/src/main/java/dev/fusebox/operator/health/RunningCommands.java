@@ -36,8 +36,13 @@ final class RunningCommands {
         private Optional<Long> overNanos = Optional.empty();
 
         private Optional<Long> deletionDeadlineNanos = Optional.empty();
-        /** A container that was never seen running may show the end of an earlier command. */
+        /**
+         * Whether the container ran when the epoch ended, or later. One that had terminated before may show the end of
+         * an earlier command, and may have restarted since on a node that is cut off.
+         */
         private boolean containerRan;
+
+        private boolean silent;
 
         Command(String podName, long epoch) {
             this.podName = podName;
@@ -67,9 +72,11 @@ final class RunningCommands {
 
     /** Records that the pod's agent has been silent since that time, so that its lease is that much older. */
     void silentSince(String uid, long nanos) {
-        Optional.ofNullable(byUid.get(uid))
-                .filter(command -> command.overNanos.isEmpty())
-                .ifPresent(command -> command.overNanos = Optional.of(nanos));
+        Command command = byUid.get(uid);
+        if (command != null && !command.silent) {
+            command.silent = true;
+            command.overNanos = command.overNanos.map(over -> Math.min(over, nanos));
+        }
     }
 
     /**
@@ -99,7 +106,7 @@ final class RunningCommands {
         if (command == null) {
             return;
         }
-        command.containerRan |= pod.command().running();
+        command.containerRan = pod.command().running() || (command.containerRan && !member);
         if (member) {
             return;
         }

@@ -62,6 +62,9 @@ class CommandBarrierTest {
 
     /** Pod 1 falls silent; the others burn the fuse 400 ms after they first suspected it, and end their commands. */
     private void losePod1() {
+        cluster.suspects(0, 1, 1);
+        cluster.run(0);
+        cluster.run(400);
         agents(FuseState.BURNT, 0, 2);
         cluster.accuse(0, 1, 1);
         cluster.accuse(2, 1, 1);
@@ -187,6 +190,37 @@ class CommandBarrierTest {
     }
 
     @Test
+    void fenceTimeOfASecondUnreachablePodBeginsWhenItWasFirstSuspectedAlthoughItsVerdictFollowsTheBurn() {
+        training(2);
+        cluster.suspects(0, 1, 1);
+        cluster.suspects(0, 2, 1);
+        cluster.run(0);
+        cluster.run(400);
+        agents(FuseState.BURNT, 0);
+        cluster.accuse(0, 1, 1);
+        supervisors(WAITING, 0);
+        cluster.run(0);
+        cluster.accuse(0, 2, 1);
+        cluster.pod(3, true, false);
+        attach(3);
+        supervisors(WAITING, 3);
+
+        assertThat(epochAfter(6_500)).isEqualTo(1);
+        assertThat(epochAfter(100)).isEqualTo(2);
+    }
+
+    @Test
+    void fenceTimeOfAPodThatWasSuspectedForLongBeginsHalfATimeoutBeforeTheBurn() {
+        training(2);
+        cluster.suspects(0, 1, 1);
+        epochAfter(30_000);
+        losePod1();
+
+        assertThat(epochAfter(5_900)).isEqualTo(1);
+        assertThat(epochAfter(100)).isEqualTo(2);
+    }
+
+    @Test
     void epochWithoutAPodDoesNotWaitForTheFenceTimeWhenItsContainerHasTerminated() {
         training(2);
         losePod1();
@@ -194,6 +228,16 @@ class CommandBarrierTest {
         change(1, pod -> pod.command(new CommandFact(true, false, true, Optional.empty())));
 
         assertThat(epochAfter(200)).isEqualTo(2);
+    }
+
+    @Test
+    void epochWithoutAPodWaitsForTheFenceTimeWhenItsContainerHadTerminatedBeforeTheBurnAndMayHaveRestarted() {
+        training(2);
+        change(1, pod -> pod.command(new CommandFact(true, false, true, Optional.empty())));
+        losePod1();
+
+        assertThat(epochAfter(6_500)).isEqualTo(1);
+        assertThat(epochAfter(100)).isEqualTo(2);
     }
 
     @Test
