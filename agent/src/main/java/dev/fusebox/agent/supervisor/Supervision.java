@@ -64,8 +64,12 @@ public final class Supervision implements NoticeListener {
         private Optional<Roster> heldBack = Optional.empty();
         private BarrierStatus barrier = BarrierStatus.getDefaultInstance();
         private long endedEpoch;
-        /** The epoch whose founders are no longer those that it began with; 0 for none. */
-        private long epochWithOtherFounders;
+        /**
+         * The epoch in which a founder's command may start; 0 for none. A founder's rank is its place among the
+         * founders, so it may be taken once they have changed. In an epoch from before this agent's restart, the
+         * command may have run already.
+         */
+        private long epochOpenToFounders;
 
         private int longestGraceMilliseconds;
         private boolean removed;
@@ -114,7 +118,7 @@ public final class Supervision implements NoticeListener {
         }
         boolean starts = waited && state.state() == SupervisorReport.State.RUNNING;
         supervisors.reported(process, state);
-        if (starts && groupOf(state).epochWithOtherFounders == state.epoch()) {
+        if (starts && groupOf(state).epochOpenToFounders != state.epoch()) {
             epochOf(state).filter(now -> now.epoch() == state.epoch()).ifPresent(this::burnIfFounder);
         }
     }
@@ -181,7 +185,6 @@ public final class Supervision implements NoticeListener {
         if (notice instanceof Notice.RemovedFromGroup) {
             Group group = group(notice.groupEpoch().group());
             group.removed = true;
-            group.epochWithOtherFounders = 0;
             group.barrier = BarrierStatus.getDefaultInstance();
         } else if (notice instanceof Notice.RosterAcknowledged) {
             Group group = group(notice.groupEpoch().group());
@@ -201,23 +204,26 @@ public final class Supervision implements NoticeListener {
 
     /** A founder's pod may end, and a new leader of the operator names all members as founders. */
     private void compareFounders(Roster next) {
-        if (environment.epochs().stream()
+        GroupEpoch nextEpoch = next.groupEpoch();
+        Optional<Roster> known = environment.epochs().stream()
                 .map(EpochStatus::roster)
-                .filter(known -> known.groupEpoch().equals(next.groupEpoch()))
-                .anyMatch(known -> !founders(known).equals(founders(next)))) {
-            group(next.groupEpoch().group()).epochWithOtherFounders =
-                    next.groupEpoch().epoch();
+                .filter(roster -> roster.groupEpoch().group().equals(nextEpoch.group()))
+                .filter(roster -> roster.groupEpoch().epoch() >= nextEpoch.epoch())
+                .findFirst();
+        if (known.isEmpty()) {
+            group(nextEpoch.group()).epochOpenToFounders = nextEpoch.epoch();
+        } else if (known.get().groupEpoch().equals(nextEpoch)
+                && !founders(known.get()).equals(founders(next))) {
+            group(nextEpoch.group()).epochOpenToFounders = 0;
         }
     }
 
-    /**
-     * A founder's rank is its place among the founders, so a command that starts after they have changed may get the
-     * rank of one that runs. For a member that has joined, its supervisor decides by {@code --on-join}.
-     */
+    /** For a member that has joined, its supervisor decides by {@code --on-join}. Under fate None no epoch follows. */
     private void burnIfFounder(EpochStatus status) {
-        if (founders(status.roster()).contains(environment.self())) {
+        if (status.roster().fate() != Fate.NONE && founders(status.roster()).contains(environment.self())) {
             environment.accept(new Input.Signalled(
-                    status.roster().groupEpoch().group(), "the members changed before a command had started"));
+                    status.roster().groupEpoch().group(),
+                    "the members changed, or the agent restarted, before a command had started"));
         }
     }
 

@@ -135,6 +135,7 @@ class SupervisionTest {
     })
     void startOfAFoundersCommandBurnsTheFuseIfTheFoundersHaveChanged(
             String name, String before, String after, State state, boolean burns) {
+        supervision.deliver(new Input.RosterReceived(rosterOf(2, before)));
         agent.epochs = List.of(new EpochStatus(rosterOf(2, before), FuseState.INTACT, false, 0));
         supervision.report("run", state(state, 1));
         supervision.deliver(new Input.RosterReceived(rosterOf(3, after)));
@@ -143,6 +144,29 @@ class SupervisionTest {
         supervision.report("run", RUNS);
 
         assertThat(agent.inputs).filteredOn(Input.Signalled.class::isInstance).hasSize(burns ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOTIFY, 1", "NONE, 0"})
+    void startOfAFoundersCommandInAnEpochFromBeforeTheAgentsRestartBurnsTheFuseExceptUnderFateNone(
+            Fate fate, int burns) {
+        agent.epochs = List.of(new EpochStatus(roster(1, 1, fate), FuseState.INTACT, false, 0));
+        supervision.deliver(new Input.RosterReceived(roster(1, 1, fate)));
+        supervision.report("run", WAITS);
+
+        supervision.report("run", RUNS);
+
+        assertThat(agent.inputs).filteredOn(Input.Signalled.class::isInstance).hasSize(burns);
+    }
+
+    @Test
+    void commandThatOutlivesTheAgentsRestartBurnsNoFuse() {
+        inEpoch1(FuseState.INTACT, false, 0);
+
+        supervision.report("run", RUNS);
+        supervision.report("run", RUNS);
+
+        assertThat(agent.inputs).isEmpty();
     }
 
     @Test
