@@ -19,6 +19,9 @@ def group(kube, busybox, monkeypatch):
     kube.install()
     with Group("check", ["server"], supervisor=["--on-hang", 'echo "stack of $(cat /proc/$FUSEBOX_PID/comm)"']) as job:
         job.until_progressing()
+        # The condition needs only half of the ranks to have steady traffic, and the test needs all of them.
+        steps = max(int(step) for _, _, step in job.log("step")) + 50
+        job.until("50 more steps", lambda: any(int(step) >= steps for _, _, step in job.log("step")))
         yield job
 
 
