@@ -90,7 +90,7 @@ final class CommandBarrier {
         for (Suspicion suspicion : suspicions) {
             long sinceNanos = before.getOrDefault(suspicion.uid(), nowNanos);
             suspectedSinceNanos.put(suspicion.uid(), sinceNanos);
-            if (suspicion.verdict().equals("Unreachable")) {
+            if (suspicion.verdict().equals(Suspicion.UNREACHABLE)) {
                 earliestFenceNanos.ifPresent(
                         limit -> commands.silentSince(suspicion.uid(), Math.max(sinceNanos, limit)));
             }

@@ -85,7 +85,7 @@ record MemberEligibility(
 
     private boolean isUnreachable(PodFact pod) {
         return cases.stream()
-                .anyMatch(c -> c.uid().equals(pod.uid()) && c.verdict().equals("Unreachable"));
+                .anyMatch(c -> c.uid().equals(pod.uid()) && c.verdict().equals(Suspicion.UNREACHABLE));
     }
 
     /**

@@ -49,7 +49,7 @@ record NextEpoch(
      */
     boolean isTooSoon() {
         boolean unreachable = eligibility.cases().stream()
-                .anyMatch(c -> c.epoch() == eligibility.epoch() && c.verdict().equals("Unreachable"));
+                .anyMatch(c -> c.epoch() == eligibility.epoch() && c.verdict().equals(Suspicion.UNREACHABLE));
         boolean skipped =
                 spec.fate() == Fate.NOTIFY && (unreachable || ready.stream().allMatch(barrier::isWaiting));
         return !skipped && eligibility.nowNanos() - eligibility.burntNanos() < REFORM_DELAY_NANOS;

@@ -23,6 +23,9 @@ public record Suspicion(
     /** The value of {@code verdict} while there is no verdict. */
     public static final String SUSPECTED = "Suspected";
 
+    /** The verdict on a member that answers nothing. */
+    static final String UNREACHABLE = "Unreachable";
+
     /** Returns whether there is a verdict. */
     public boolean hasVerdict() {
         return !verdict.equals(SUSPECTED);
