@@ -79,7 +79,7 @@ func runInPod(o options.Options, file string) int {
 	if err != nil {
 		return logFailure(err)
 	}
-	return superviseCommand(o, file, group, &group.Client, process.ForwardedSignals())
+	return superviseCommand(o, file, group, group, process.ForwardedSignals())
 }
 
 func runStandalone(o options.Options, file string) int {
@@ -97,7 +97,7 @@ func runStandalone(o options.Options, file string) int {
 	if job.Group, err = groupAt(job.Endpoint(), o); err != nil {
 		code = logFailure(err)
 	} else {
-		code = superviseCommand(o, file, job, &job.Client, signals)
+		code = superviseCommand(o, file, job, job.Group, signals)
 	}
 	ctx, release = supervise.SignalContext(signals)
 	defer release()
@@ -113,13 +113,13 @@ func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 	}, err
 }
 
-// superviseCommand returns the exit code. client is the one that the group uses.
+// superviseCommand returns the exit code. local is the part of the group that talks to the agent.
 func superviseCommand(
-	o options.Options, file string, group supervise.Group, client *agent.Client, signals <-chan os.Signal,
+	o options.Options, file string, group supervise.Group, local *rendezvous.Group, signals <-chan os.Signal,
 ) int {
 	host := process.NewHost()
 	host.KeptErrorLines, host.TerminateAll = o.ErrorLines, o.SigtermAll
-	client.OnHang = (&diagnose.Reporter{Client: *client, Host: host, OnHang: o.OnHang, Log: log}).Report
+	local.Client.OnHang = (&diagnose.Reporter{Client: local.Client, Host: host, OnHang: o.OnHang, Log: log}).Report
 	cmd := &command{
 		Host: host, file: file, words: o.Command, conventions: o.Conventions,
 		environment: withTorchrunGrace(os.Environ(), o.Grace),
@@ -131,7 +131,7 @@ func superviseCommand(
 		Group:       group,
 		Command:     cmd,
 		Signals:     signals,
-		Lifeline:    client.Hold(),
+		Lifeline:    local.Lifeline(),
 		Grace:       o.Grace,
 		Wait:        o.Wait,
 		WaitForAll:  o.WaitForAll,

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"math"
 	"strings"
 	"time"
 )
@@ -15,6 +16,9 @@ const streamIdleTimeout = 25 * time.Second
 
 // PodDeleted is the reason for the removal of a pod that was deleted by force.
 const PodDeleted = "PodDeleted"
+
+// UntilPodDeleted is an epoch for Watch that only a forced deletion of the pod ends.
+const UntilPodDeleted = math.MaxInt64
 
 // EpochEnd says why an epoch is over for this member. The zero value means that it is not over.
 type EpochEnd struct {
@@ -89,7 +93,7 @@ func (c Client) readEvents(ctx context.Context, group string, epoch int64, onEve
 
 func findEpochEnd(state Groups, group string, epoch int64) EpochEnd {
 	for _, removal := range state.Removed {
-		if removal.Group == group {
+		if removal.Group == group && (epoch != UntilPodDeleted || removal.Reason == PodDeleted) {
 			return EpochEnd{Reason: removal.Reason, Removed: true}
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
 	"fusebox.dev/run/internal/testenv"
 )
@@ -43,6 +44,19 @@ func TestWatchReturnsWhyTheEpochEnded(t *testing.T) {
 				t.Fatal(end.Reason)
 			}
 		})
+	}
+}
+
+func TestWatchUntilPodDeletedIgnoresAnEarlierRemoval(t *testing.T) {
+	stream := "HTTP/1.1 200 OK\r\nContent-Length: 4000\r\n\r\n" +
+		"event: snapshot\n" + `data: {"removed":[{"group":"team/g","reason":"GroupDeleted"}]}` + "\n\n" +
+		"event: group-removed\n" + `data: {"group":"team/g","reason":"PodDeleted"}` + "\n\n"
+	log := func(line string) { t.Error(line) }
+
+	end := client(t, serveRaw(t, stream)).Watch(testenv.Context(t), "team/g", agent.UntilPodDeleted, log)
+
+	if end.Reason != agent.PodDeleted {
+		t.Fatal(end.Reason)
 	}
 }
 

@@ -32,7 +32,8 @@ type Group struct {
 	Log            func(string)
 
 	// hadLeft is whether this member had left before this program started.
-	hadLeft bool
+	hadLeft  bool
+	lifeline *agent.Lifeline
 }
 
 // NoAgentError means that no agent answers at the endpoint.
@@ -67,7 +68,9 @@ func (g *Group) Begin(ctx context.Context) error {
 			if len(known.Groups) > 1 {
 				return fmt.Errorf("this pod is in several groups, name one with --group: %s", names(known.Groups))
 			}
-			// The pod learns of its group with the first epoch, which waits for this report.
+			// The pod learns of its group with the first epoch, which waits for this report. The lifeline revokes the
+			// report if this process dies.
+			g.Lifeline()
 			barrier, _ := g.Client.Report(ctx, g.state(agent.Waiting, 0))
 			if barrier.ExemptFromWait {
 				groupDeadline = groupDeadline.Add(time.Since(askedAt))
@@ -90,6 +93,14 @@ func (g *Group) Begin(ctx context.Context) error {
 			return context.Cause(ctx)
 		}
 	}
+}
+
+// Lifeline returns this process's lifeline, and opens it at the first call.
+func (g *Group) Lifeline() *agent.Lifeline {
+	if g.lifeline == nil {
+		g.lifeline = g.Client.Hold()
+	}
+	return g.lifeline
 }
 
 func (g *Group) noGroupLine(barrier agent.Answer) string {

@@ -23,10 +23,16 @@ func group(t *testing.T, endpoint string) *Group {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &Group{
+	g := &Group{
 		Client: client, Timeout: testenv.Timeout, AgentTimeout: testenv.Timeout, LogDelay: testenv.Timeout,
 		Log: func(line string) { t.Log(line) },
 	}
+	t.Cleanup(func() {
+		if g.lifeline != nil {
+			g.lifeline.Close()
+		}
+	})
+	return g
 }
 
 func TestPodJoinsItsOnlyGroupWhenNoGroupIsNamed(t *testing.T) {
@@ -55,6 +61,18 @@ func TestBeginFailsForAPodInSeveralGroupsUnlessOneIsNamed(t *testing.T) {
 	if err := g.Begin(testenv.Context(t)); err != nil {
 		t.Fatal(err)
 	}
+}
+
+func TestBeginHoldsALifelineWhileThePodIsInNoGroup(t *testing.T) {
+	fake := agenttest.Start(t)
+	g := group(t, fake.Endpoint)
+	g.Timeout = time.Millisecond
+
+	if err := g.Begin(testenv.Context(t)); err == nil {
+		t.Fatal("a group was found")
+	}
+
+	fake.AwaitCall(t, "lifeline opened")
 }
 
 func TestWaitForTheGroupFailsAtTheTimeout(t *testing.T) {

@@ -82,6 +82,11 @@ func TestSenderOfSIGTERMOwnsTheDeadline(t *testing.T) {
 		runs: saves, signals: sigtermAt(10 * s), epochEnds: removal(agent.PodDeleted), code: 137,
 		story: "0 start 1; 10 forward terminated; 16 SIGKILL; 17 close",
 	}
+	scenes["unless the pod is deleted by force after its group"] = scene{
+		runs: saves, signals: sigtermAt(12 * s), code: 137,
+		epochEnds: append(removal("GroupDeleted"), epochEndAt{13 * s, removal(agent.PodDeleted)[0].end}),
+		story:     "0 start 1; 11 SIGTERM; 18 SIGKILL; 19 close",
+	}
 	playAll(t, scenes)
 }
 

@@ -3,7 +3,6 @@ package supervise
 import (
 	"context"
 	"fmt"
-	"math"
 	"os"
 	"sync"
 	"syscall"
@@ -83,11 +82,9 @@ func (s *Supervisor) start() (*execution, error) {
 	x.ctx, x.cancel = context.WithCancel(context.Background())
 	x.background.Go(func() { s.Group.HoldLease(x.ctx, s.world.Epoch, x.lease.renew) })
 	x.background.Go(func() {
-		end := s.Group.Watch(x.ctx, s.world.Epoch)
-		if x.epochEnds <- end; !end.Removed {
-			// Only a removal ends this epoch, and one may follow while the command ends.
-			x.epochEnds <- s.Group.Watch(x.ctx, math.MaxInt64)
-		}
+		x.epochEnds <- s.Group.Watch(x.ctx, s.world.Epoch)
+		// A forced deletion may follow while the command ends.
+		x.epochEnds <- s.Group.Watch(x.ctx, agent.UntilPodDeleted)
 	})
 	return x, nil
 }

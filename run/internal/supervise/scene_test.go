@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"math"
 	"os"
 	"strings"
 	"sync"
@@ -204,7 +203,7 @@ func (p *stage) HoldLease(ctx context.Context, _ int64, renewed func(agent.Answe
 func (p *stage) Pause(context.Context, int64) { p.say("pause") }
 
 func (p *stage) Watch(ctx context.Context, epoch int64) agent.EpochEnd {
-	if len(p.epochEnds) == 0 || (epoch == math.MaxInt64 && !p.epochEnds[0].end.Removed) {
+	if len(p.epochEnds) == 0 || (epoch == agent.UntilPodDeleted && p.epochEnds[0].end.Reason != agent.PodDeleted) {
 		<-ctx.Done()
 	} else if next := p.epochEnds[0]; p.sleepUntil(ctx, next.at) {
 		p.epochEnds = p.epochEnds[1:]

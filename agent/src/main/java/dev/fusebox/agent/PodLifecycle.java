@@ -1,7 +1,6 @@
 package dev.fusebox.agent;
 
 import dev.fusebox.agent.application.ApplicationHealth;
-import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.check.ApplicationChecks;
 import dev.fusebox.agent.check.CheckAttempt;
 import dev.fusebox.agent.local.CommandFailures;
@@ -172,14 +171,6 @@ public final class PodLifecycle
     @Override
     public boolean isAttached() {
         return operator.map(OperatorLink::attached).orElse(false);
-    }
-
-    /** Ends the failure of the previous container, because no epoch takes a pod whose application has failed. */
-    @Override
-    public void startedWithoutGroup(String process) {
-        if (application.everHeld()) {
-            application.restarted(new Caller(process, true));
-        }
     }
 
     @Override

@@ -52,9 +52,6 @@ public final class Supervision implements NoticeListener {
 
         boolean isAttached();
 
-        /** Called when a supervisor has started that opens no lifeline until the pod is in a group. */
-        void startedWithoutGroup(String process);
-
         /** Called when {@link #reports} may have changed. */
         void supervisorsChanged();
     }
@@ -112,11 +109,7 @@ public final class Supervision implements NoticeListener {
     /** Records what a supervisor says about itself. */
     public void report(String process, SupervisorState state) {
         earlierRelease = false;
-        boolean waited = supervisors.isWaiting(process);
-        if (!waited && state.group().isEmpty() && state.state() == SupervisorReport.State.WAITING) {
-            environment.startedWithoutGroup(process);
-        }
-        boolean starts = waited && state.state() == SupervisorReport.State.RUNNING;
+        boolean starts = supervisors.isWaiting(process) && state.state() == SupervisorReport.State.RUNNING;
         supervisors.reported(process, state);
         if (starts && groupOf(state).epochOpenToFounders != state.epoch()) {
             epochOf(state).filter(now -> now.epoch() == state.epoch()).ifPresent(this::burnIfFounder);

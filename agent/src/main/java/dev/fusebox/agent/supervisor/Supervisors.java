@@ -18,7 +18,7 @@ final class Supervisors {
     /** As many as there can be lifelines. */
     static final int MAX_SUPERVISORS = 16;
 
-    /** A supervisor reports every second, and opens its lifeline only when it knows its group. */
+    /** A supervisor reports every second. After a restart of the agent, its lifeline may be back later than that. */
     private static final long SILENT_NANOS = Nanos.ofMillis(10_000);
 
     private final DelayScheduler scheduler;

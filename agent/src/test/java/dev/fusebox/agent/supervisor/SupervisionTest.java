@@ -170,15 +170,6 @@ class SupervisionTest {
     }
 
     @Test
-    void supervisorThatKnowsNoGroupBeginsANewLifeOfTheApplicationOnce() {
-        supervision.report("named", WAITS);
-        supervision.report("run", new SupervisorState("", State.WAITING, 0, 5_000));
-        supervision.report("run", new SupervisorState("", State.WAITING, 0, 5_000));
-
-        assertThat(agent.startedWithoutGroup).containsExactly("run");
-    }
-
-    @Test
     void leaseLastsTheLongestDetectionTimeoutAndForEverUnderFateNone() {
         inEpoch1(FuseState.INTACT, false, 0);
         assertThat(supervision.answer(RUNS).timeoutMilliseconds()).isEqualTo(2_000);

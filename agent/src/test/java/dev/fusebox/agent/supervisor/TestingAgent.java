@@ -10,7 +10,6 @@ import java.util.List;
 /** The agent around {@link Supervision}. Timers run only in {@link #runTimers}. */
 public final class TestingAgent implements Supervision.Environment {
     final List<Input> inputs = new ArrayList<>();
-    final List<String> startedWithoutGroup = new ArrayList<>();
     List<EpochStatus> epochs = List.of();
     boolean attached = true;
     int changes;
@@ -53,11 +52,6 @@ public final class TestingAgent implements Supervision.Environment {
     @Override
     public boolean isAttached() {
         return attached;
-    }
-
-    @Override
-    public void startedWithoutGroup(String process) {
-        startedWithoutGroup.add(process);
     }
 
     @Override

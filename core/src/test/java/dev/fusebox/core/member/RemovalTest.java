@@ -75,6 +75,14 @@ class RemovalTest {
     }
 
     @Test
+    void removedPodGetsASecondRemovalNoticeWhenItIsForceDeleted() {
+        dismiss();
+        dismiss(Fact.POD_GONE);
+        dismiss(Fact.POD_GONE);
+        assertThat(reasons()).hasSize(2).endsWith(RemovalReason.POD_DELETED);
+    }
+
+    @Test
     void failedPodGetsTheRemovalReasonPodEndingRatherThanPodDeleted() {
         dismiss(Fact.POD_GONE, Fact.POD_FAILED);
         assertThat(reasons()).containsExactly(RemovalReason.POD_ENDING);

@@ -26,6 +26,20 @@ class JobSeedsTest {
     }
 
     @Test
+    void commandOfAPodThatIsDeletedByForceJustAfterItsGroupEndsBeforeTheNextEpoch() {
+        JobSeed run = JobSeed.run(5832);
+        assertThat(run.timeline()).containsSubsequence("GroupRecreated at m1", "PodForceDeleted at m1");
+        assertThat(run.violations()).isEmpty();
+    }
+
+    @Test
+    void firstEpochDoesNotCountOnASupervisorThatWasKilledBeforeItKnewItsGroup() {
+        JobSeed run = JobSeed.run(9259);
+        assertThat(run.timeline()).containsSubsequence("the supervisor of m2 is killed", "epoch 1 Forming");
+        assertThat(run.violations()).isEmpty();
+    }
+
+    @Test
     void simulatedJobRepeatsTheSameTimelineForTheSameSeed() {
         assertThat(JobSeed.run(0).timeline())
                 .contains("the command of m0 in epoch 1 starts")

@@ -233,7 +233,7 @@ public final class Hub {
             case HubInput.PodDeleted(String uid) ->
                 facts.podGone(uid).ifPresent(pod -> {
                     agentPods.remove(pod);
-                    groups.podGone(uid);
+                    send(groups.podGone(uid));
                     forgetAgent(uid);
                 });
             case HubInput.NodeChanged(NodeFact node) -> markGroupsOf(facts.node(node));

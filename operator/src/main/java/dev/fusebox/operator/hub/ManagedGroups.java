@@ -12,6 +12,7 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.GroupRemoved;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -44,6 +45,9 @@ final class ManagedGroups {
 
     /** The keys of {@code floors} that were deleted in this term. Another leader may have seen the others recreated. */
     private final Set<String> deleted = new HashSet<>();
+
+    /** The last deleted group of each pod that still exists. The pod's command may not have ended yet. */
+    private final Map<String, String> deletedGroupByPod = new HashMap<>();
 
     private final AgentStates agentStates;
     private final ClusterFacts facts;
@@ -101,7 +105,12 @@ final class ManagedGroups {
             floors.remove(floors.keySet().iterator().next());
             deleted.retainAll(floors.keySet());
         }
-        return group.controller().removed();
+        List<AgentPush> dismissals = group.controller().removed();
+        dismissals.stream()
+                .map(AgentPush::uid)
+                .filter(uid -> facts.pod(uid).isPresent())
+                .forEach(uid -> deletedGroupByPod.put(uid, key));
+        return dismissals;
     }
 
     /** Returns the dismissals for an agent that was detached when groups in its hello were deleted. */
@@ -118,6 +127,7 @@ final class ManagedGroups {
     void clear() {
         groups.clear();
         deleted.clear();
+        deletedGroupByPod.clear();
         byNamespace.clear();
         byPod.clear();
         dirtyAtTick.clear();
@@ -144,13 +154,15 @@ final class ManagedGroups {
         }
     }
 
-    /** Removes a deleted pod from its groups, and marks them. */
-    void podGone(String uid) {
+    /** Removes a deleted pod from its groups, and marks them. Returns the messages that no group is left to send. */
+    List<AgentPush> podGone(String uid) {
         for (ManagedGroup group : List.copyOf(of(uid))) {
             group.podGone(uid);
             byPod.remove(uid, group);
             dirty.add(group);
         }
+        String deletedGroup = deletedGroupByPod.remove(uid);
+        return deletedGroup == null ? List.of() : AgentPush.podGone(uid, deletedGroup);
     }
 
     /** Marks the groups that are due on this tick. */

@@ -54,7 +54,7 @@ public final class GroupRegistry implements GroupCallbacks {
     private final Map<String, GroupProtocol> inForce = new TreeMap<>();
     private final Map<String, Retired> retired = new TreeMap<>();
 
-    /** The groups that removed this member because its pod is ending, in case the pod is then deleted by force. */
+    /** The groups that have removed this member, in case its pod is then deleted by force. */
     private final Map<String, GroupEpoch> endedIn = new HashMap<>();
 
     private boolean changed = true;
@@ -158,7 +158,7 @@ public final class GroupRegistry implements GroupCallbacks {
     public void removed(String group, RemovalReason reason, long nowNanos) {
         Optional<GroupEpoch> from = find(group).map(GroupProtocol::groupEpoch);
         if (self.podDeleted()) {
-            from = from.or(() -> Optional.ofNullable(endedIn.remove(group)));
+            from = from.or(() -> Optional.ofNullable(endedIn.get(group)));
         }
         carryOut(fuseTable.groupRemoved(group), nowNanos);
         from.ifPresent(groupEpoch -> notifyRemoval(groupEpoch, reason));
@@ -166,7 +166,9 @@ public final class GroupRegistry implements GroupCallbacks {
 
     private void notifyRemoval(GroupEpoch groupEpoch, RemovalReason given) {
         RemovalReason reason = self.removalReason(given);
-        if (reason.planned() && endedIn.size() < FuseTable.MAX_ADVERTISED) {
+        if (self.podDeleted()) {
+            endedIn.remove(groupEpoch.group());
+        } else if (endedIn.size() < FuseTable.MAX_ADVERTISED) {
             endedIn.put(groupEpoch.group(), groupEpoch);
         }
         out.publish(new Notice.RemovedFromGroup(groupEpoch, reason));

@@ -137,9 +137,9 @@ final class Execution {
 
     private void onEpochEnd(EpochEnd end) {
         events.close();
-        if (end == EpochEnd.BURNT) {
-            // A removal may follow while the command ends.
-            events = watch(Long.MAX_VALUE);
+        if (end != EpochEnd.DELETED_BY_FORCE) {
+            // A forced deletion may follow while the command ends.
+            events = watch(SimLocalApi.UNTIL_POD_DELETED);
         }
         deletedByForce |= end == EpochEnd.DELETED_BY_FORCE;
         epochIsOver = true;

@@ -24,6 +24,9 @@ import java.util.function.Consumer;
  * route that keeps its connection open returns the action to run when it closes.
  */
 final class SimLocalApi implements NoticeListener {
+    /** An epoch for {@link #watch} that only a forced deletion of the pod ends. */
+    static final long UNTIL_POD_DELETED = Long.MAX_VALUE;
+
     private final String self;
     private final SimProcess process;
     private final ProtocolLoop loop;
@@ -129,7 +132,9 @@ final class SimLocalApi implements NoticeListener {
     }
 
     /** Sends the end of that epoch, from the snapshot or from an event. Its first message may be empty. */
-    Runnable watch(long epoch, Consumer<Optional<EpochEnd>> send) {
+    Runnable watch(long epoch, Consumer<Optional<EpochEnd>> receiver) {
+        Consumer<Optional<EpochEnd>> send = end ->
+                receiver.accept(end.filter(why -> epoch != UNTIL_POD_DELETED || why == EpochEnd.DELETED_BY_FORCE));
         send.accept(removal.map(SimLocalApi::endBy)
                 .or(() -> view().filter(view -> isOver(epoch, view.groupEpoch().epoch(), view.fuse()))
                         .map(view -> EpochEnd.BURNT)));

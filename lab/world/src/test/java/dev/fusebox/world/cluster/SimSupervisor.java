@@ -34,6 +34,7 @@ final class SimSupervisor {
     /** Empty until the agent has named the pod's group. */
     private String group = "";
 
+    private boolean holdsLifeline;
     private boolean hadLeft;
     private long nextEpoch;
 
@@ -65,8 +66,10 @@ final class SimSupervisor {
             if (answer.isPresent()) {
                 agentDeadline = Double.POSITIVE_INFINITY;
                 hadLeft = answer.get().leaving();
+                holdLifeline();
                 if (answer.get().any()) {
-                    holdLifeline();
+                    group = pod.group.name + "/" + pod.group.name;
+                    meet();
                 } else {
                     report(State.WAITING, 0, again);
                 }
@@ -79,13 +82,15 @@ final class SimSupervisor {
     }
 
     private void holdLifeline() {
-        group = pod.group.name + "/" + pod.group.name;
+        if (holdsLifeline) {
+            return;
+        }
+        holdsLifeline = true;
         AgentClient.Route<String> lifeline = (api, send) -> {
             send.accept("held");
             return api.holdLifeline(caller);
         };
         client.hold(lifeline, held -> {});
-        meet();
     }
 
     private void meet() {
