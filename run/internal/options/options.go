@@ -57,6 +57,7 @@ in the next epoch.
 
   --group NAME       the group, if this pod is in several (also: FUSEBOX_GROUP)
   --torchrun         set RANK, WORLD_SIZE, MASTER_ADDR, MASTER_PORT too, and what torchrun itself reads
+  --lightning        set NODE_RANK, MASTER_ADDR, MASTER_PORT too, for Lightning with several devices in a pod
   --master-port N    the MASTER_PORT (29500)
   --openmpi          set OMPI_COMM_WORLD_RANK, _SIZE and so on too
   --restarts N       how often to start the command again after it has failed itself (5)
@@ -93,6 +94,7 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	flags.SetOutput(io.Discard)
 	flags.StringVar(&o.Group, "group", environment("FUSEBOX_GROUP"), "")
 	flags.BoolVar(&o.Conventions.Torch, "torchrun", false, "")
+	flags.BoolVar(&o.Conventions.Lightning, "lightning", false, "")
 	flags.IntVar(&o.Conventions.MasterPort, "master-port", 29500, "")
 	flags.BoolVar(&o.Conventions.OpenMPI, "openmpi", false, "")
 	flags.IntVar(&o.Restarts, "restarts", 5, "")
@@ -135,6 +137,9 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 		return o, errors.New("a command is missing (see --help)")
 	case *onJoin != "burn" && *onJoin != "continue":
 		return o, fmt.Errorf("--on-join must be burn or continue, not %q", *onJoin)
+	case o.Conventions.Lightning && o.Conventions.Torch:
+		return o, errors.New("--torchrun sets LOCAL_RANK, which keeps Lightning from starting its processes: " +
+			"use --lightning alone, or --torchrun alone if the command is torchrun")
 	case o.Conventions.MasterPort < 1 || o.Conventions.MasterPort > 65535:
 		return o, fmt.Errorf("--master-port must be from 1 to 65535, not %d", o.Conventions.MasterPort)
 	case o.Restarts < 0:

@@ -26,6 +26,15 @@ func TestWordsAfterTheOptionsAreTheCommandWithOrWithoutDoubleDash(t *testing.T) 
 	}
 }
 
+func TestLightningIsAcceptedAloneAndRefusedWithTorchrun(t *testing.T) {
+	if o, err := parse("--lightning", "true"); err != nil || !o.Conventions.Lightning || o.Conventions.Torch {
+		t.Errorf("%+v, %v", o, err)
+	}
+	if _, err := parse("--lightning", "--torchrun", "true"); err == nil || !strings.Contains(err.Error(), "LOCAL_RANK") {
+		t.Error(err)
+	}
+}
+
 func TestPrestopIsAcceptedAloneAndRefusedWithACommand(t *testing.T) {
 	if o, err := parse("--prestop"); err != nil || !o.PreStop {
 		t.Errorf("%+v, %v", o, err)

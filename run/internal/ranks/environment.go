@@ -10,7 +10,9 @@ import (
 type Conventions struct {
 	// Torch is for torch.distributed's env:// and for torchrun.
 	Torch bool
-	// MasterPort is the port on which rank 0 listens, with Torch.
+	// Lightning is for PyTorch Lightning, which starts a process for each device of the pod by itself.
+	Lightning bool
+	// MasterPort is the port on which rank 0 listens, with Torch or Lightning.
 	MasterPort int
 	// OpenMPI is for programs that read what Open MPI's mpirun sets.
 	OpenMPI bool
@@ -27,8 +29,14 @@ func (w World) Environment(given []string, conventions Conventions) []string {
 		"FUSEBOX_MEMBERS=" + strings.Join(w.Hosts, ","),
 		"FUSEBOX_LEADER_ADDRESS=" + leader,
 	}
+	port := strconv.Itoa(conventions.MasterPort)
+	var unset []string
+	if conventions.Lightning {
+		set = append(set, "NODE_RANK="+rank, "MASTER_ADDR="+leader, "MASTER_PORT="+port)
+		// With LOCAL_RANK, Lightning starts no processes. Those that it starts would all inherit one RANK.
+		unset = []string{"LOCAL_RANK", "RANK"}
+	}
 	if conventions.Torch {
-		port := strconv.Itoa(conventions.MasterPort)
 		set = append(set,
 			"RANK="+rank, "WORLD_SIZE="+size, "MASTER_ADDR="+leader, "MASTER_PORT="+port,
 			"LOCAL_RANK=0", "LOCAL_WORLD_SIZE=1",
@@ -46,6 +54,7 @@ func (w World) Environment(given []string, conventions Conventions) []string {
 	}
 	return slices.Concat(slices.DeleteFunc(slices.Clone(given), func(inherited string) bool {
 		name, _, _ := strings.Cut(inherited, "=")
-		return slices.ContainsFunc(set, func(own string) bool { return strings.HasPrefix(own, name+"=") })
+		return slices.Contains(unset, name) ||
+			slices.ContainsFunc(set, func(own string) bool { return strings.HasPrefix(own, name+"=") })
 	}), set)
 }

@@ -2,6 +2,7 @@ package ranks
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"fusebox.dev/run/internal/agent"
@@ -85,5 +86,17 @@ func TestEnvironmentSetsRankVariablesAndReplacesInheritedOnesOfTheSameName(t *te
 	}
 	if slices.Contains(both, "RANK=9") {
 		t.Error("two ranks")
+	}
+}
+
+func TestEnvironmentForLightningHasThePodsRankAndNoRankOfAProcess(t *testing.T) {
+	world := World{Group: "team/trainer", Epoch: 7, Rank: 1, Hosts: []string{"10.0.0.1", "10.0.0.2"}}
+	given := []string{"LOCAL_RANK=0", "RANK=9", "NODE_RANK=9", "RANKING=1"}
+
+	all := world.Environment(given, Conventions{Lightning: true, MasterPort: 1234})
+
+	others := slices.DeleteFunc(all, func(variable string) bool { return strings.HasPrefix(variable, "FUSEBOX_") })
+	if !slices.Equal(others, []string{"RANKING=1", "NODE_RANK=1", "MASTER_ADDR=10.0.0.1", "MASTER_PORT=1234"}) {
+		t.Errorf("%q", others)
 	}
 }

@@ -8,6 +8,7 @@ from lightning.pytorch.callbacks import ModelCheckpoint
 
 CHECKPOINT = "model.ckpt"
 STEPS = 2000
+DEVICES = 2
 
 
 class Line(lightning.LightningModule):
@@ -30,18 +31,18 @@ class Line(lightning.LightningModule):
 
 
 def main() -> None:
-    members = int(os.environ["WORLD_SIZE"])
+    members = int(os.environ["FUSEBOX_WORLD_SIZE"])
     trainer = lightning.Trainer(
         accelerator="cpu",
         strategy="ddp",
         num_nodes=members,
-        devices=1,
+        devices=DEVICES,
         max_steps=STEPS,
         logger=False,
         callbacks=[ModelCheckpoint(".", "model", enable_version_counter=False)],
         enable_progress_bar=False,
     )
-    hundred_steps = torch.utils.data.DataLoader(torch.randn(100 * 32 * members, 16), batch_size=32)
+    hundred_steps = torch.utils.data.DataLoader(torch.randn(100 * 32 * members * DEVICES, 16), batch_size=32)
     trainer.fit(Line(), hundred_steps, ckpt_path=CHECKPOINT if os.path.exists(CHECKPOINT) else None)
 
 
