@@ -91,6 +91,8 @@ func TestClientReturnsARetryableErrorWhenTheConnectionCloses(t *testing.T) {
 		"before the response": "",
 		"within the headers":  "HTTP/1.1 200 OK\r\nContent-",
 		"within the body":     "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n9\r\n{",
+		"within a sized body": "HTTP/1.1 200 OK\r\nContent-Length: 16\r\n\r\n{\"leaving",
+		"before a sized body": "HTTP/1.1 504 Timeout\r\nContent-Length: 16\r\n\r\n",
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := client(t, serveRaw(t, answer)).Groups(testenv.Context(t))

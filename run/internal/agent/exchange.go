@@ -83,7 +83,7 @@ func (resp *response) readHead(in *bufio.Reader) error {
 			return err
 		}
 		if header == "" {
-			resp.body = io.LimitReader(in, length)
+			resp.body = &sizedReader{io.LimitedReader{R: in, N: length}}
 			if chunked {
 				resp.body = &chunkedReader{in: in}
 			}
@@ -113,6 +113,17 @@ func readLine(in *bufio.Reader) (string, error) {
 		return "", unexpectedEOF(err)
 	}
 	return strings.TrimRight(string(text), "\r\n"), nil
+}
+
+// sizedReader reads a body with a Content-Length. A body that ends early is an error, as when the agent dies.
+type sizedReader struct{ rest io.LimitedReader }
+
+func (s *sizedReader) Read(into []byte) (int, error) {
+	n, err := s.rest.Read(into)
+	if s.rest.N > 0 {
+		err = unexpectedEOF(err)
+	}
+	return n, err
 }
 
 // chunkedReader decodes a body with chunked transfer encoding.
