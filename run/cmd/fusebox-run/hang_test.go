@@ -72,7 +72,7 @@ func TestEndlessOutputOfOnHangIsCutTo2KiBInTheDiagnosis(t *testing.T) {
 
 func TestOversizedDiagnosisIsShortenedUntilTheAgentAcceptsIt(t *testing.T) {
 	client, _ := agent.NewClient(agenttest.Start(t).Endpoint)
-	escaped := strings.Repeat("<", 2000)
+	escaped := strings.Repeat("\x01", 2000)
 	if err := client.Diagnose(testenv.Context(t), agent.Diagnosis{ErrorLines: escaped, Output: escaped}); err != nil {
 		t.Error(err)
 	}

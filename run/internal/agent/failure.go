@@ -2,7 +2,6 @@ package agent
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/url"
 	"strings"
@@ -48,7 +47,7 @@ func (e FirstError) String() string {
 // ReportFailure passes the failure on to the operator. It is shortened until it fits into a request.
 func (c Client) ReportFailure(ctx context.Context, group string, failure Failure) error {
 	for {
-		body, err := json.Marshal(failure)
+		body, err := marshalText(failure)
 		if err != nil {
 			return err
 		}

@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"slices"
@@ -32,14 +33,26 @@ type Diagnosis struct {
 func (c Client) Diagnose(ctx context.Context, found Diagnosis) error {
 	found.Output = found.Output[:min(len(found.Output), maxOutputBytes)]
 	for {
-		body, err := json.Marshal(found)
+		body, err := marshalText(found)
 		if err != nil {
 			return err
 		}
 		if len(body) <= maxRequestBytes {
 			return c.call(ctx, "POST", "/v1/diagnosis", string(body), c.timeout, nil)
 		}
+		// The output is also in the log, so it is shortened first.
+		if found.Output == "" {
+			found.ErrorLines = found.ErrorLines[len(found.ErrorLines)/4:]
+		}
 		found.Output = found.Output[:len(found.Output)*3/4]
-		found.ErrorLines = found.ErrorLines[len(found.ErrorLines)/4:]
 	}
+}
+
+// marshalText is json.Marshal without six bytes for each of <, > and &, so that 1 KiB of error lines always fits.
+func marshalText(value any) ([]byte, error) {
+	var body bytes.Buffer
+	encoder := json.NewEncoder(&body)
+	encoder.SetEscapeHTML(false)
+	err := encoder.Encode(value)
+	return body.Bytes(), err
 }

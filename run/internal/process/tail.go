@@ -1,46 +1,29 @@
 package process
 
 import (
-	"bytes"
 	"errors"
+	"math"
 	"os"
-	"regexp"
-	"strings"
 	"sync"
 	"syscall"
 	"time"
 )
 
 const (
-	tailBytes = 1024
 	// drainTimeout limits the wait for a reader of standard error, or for a process that still holds the pipe.
 	drainTimeout = 5 * time.Second
 	// lastOutputTimeout is enough to read what an ended command has written, while its other processes hold the pipe.
 	lastOutputTimeout = 50 * time.Millisecond
-	// tracebackPrintTime is the time within which a traceback is printed.
-	tracebackPrintTime = 250 * time.Millisecond
-	// tracebackMaxAge is how long a process, or its launcher, may take to end after its traceback.
-	tracebackMaxAge = 10 * time.Second
 )
 
-var tracebackHeader = []byte("Traceback (most recent call last)")
-
-var colours = regexp.MustCompile("\x1b\\[[0-9;?]*[A-Za-z]")
-
-// tail copies a command's standard error to this process's own, unchanged, and keeps its end.
+// tail copies a command's standard error to this process's own, unchanged, and keeps its end as a terminal shows it.
+// Its memory is bounded, whatever the command prints.
 type tail struct {
-	mutex   sync.Mutex
-	end     []byte
-	drained chan struct{}
-	// tracebacks are those of the last tracebackMaxAge, oldest first.
-	tracebacks []traceback
-}
-
-// traceback is a Python error in the output.
-type traceback struct {
-	at time.Time
-	// end is the end of the output when the traceback was complete.
-	end string
+	mutex      sync.Mutex
+	screen     screen
+	tracebacks tracebacks
+	lastOutput time.Time
+	drained    chan struct{}
 }
 
 // startTail returns a tail, and the pipe that feeds it. The caller closes the pipe.
@@ -72,6 +55,8 @@ func (t *tail) copy(from, to *os.File) {
 	for {
 		n, err := from.Read(buffer)
 		if err != nil {
+			// The last line may lack its line break.
+			t.add([]byte("\n"), t.lastOutput)
 			return
 		}
 		t.add(buffer[:n], time.Now())
@@ -93,41 +78,30 @@ func (t *tail) drain(timeout time.Duration) {
 func (t *tail) add(output []byte, now time.Time) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	t.end = append(t.end, output[max(0, len(output)-tailBytes):]...)
-	t.end = t.end[:copy(t.end, t.end[max(0, len(t.end)-tailBytes):])]
-	t.dropOldTracebacks(now)
-	if last := len(t.tracebacks) - 1; last >= 0 && now.Sub(t.tracebacks[last].at) < tracebackPrintTime {
-		t.tracebacks[last].end = string(t.end)
-	} else if bytes.Contains(output, tracebackHeader) {
-		t.tracebacks = append(t.tracebacks, traceback{now, string(t.end)})
-	}
-}
-
-func (t *tail) dropOldTracebacks(now time.Time) {
-	for len(t.tracebacks) > 0 && now.Sub(t.tracebacks[0].at) > tracebackMaxAge {
-		t.tracebacks = t.tracebacks[1:]
-	}
+	t.lastOutput = now
+	t.screen.write(output, func(row int64, text, ending []byte) { t.tracebacks.onRow(&t.screen, row, text, ending, now) })
 }
 
 // traceback returns the first recent traceback, since a launcher adds one of its own. at is zero if there is none.
 func (t *tail) traceback(count int, now time.Time) (at time.Time, lines string) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	if t.dropOldTracebacks(now); len(t.tracebacks) == 0 {
+	at, found := t.tracebacks.firstRecent(now)
+	if found == nil {
 		return time.Time{}, ""
 	}
-	return t.tracebacks[0].at, lastLines(t.tracebacks[0].end, count)
+	important := []line{found.exception, found.message}
+	if found.isLaunchers() {
+		important = t.tracebacks.explaining(found.at)
+	}
+	return at, excerpt(important, found.last, count)
 }
 
+// lines returns the last lines, and before them the exception that they follow.
 func (t *tail) lines(count int) string {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	return lastLines(string(t.end), count)
-}
-
-func lastLines(text string, count int) string {
-	lines := strings.FieldsFunc(colours.ReplaceAllString(text, ""), func(r rune) bool { return r == '\n' || r == '\r' })
-	return strings.Join(lines[max(0, len(lines)-count):], "\n")
+	return excerpt(t.tracebacks.explaining(t.lastOutput), t.screen.lines(screenRows, math.MaxInt64), count)
 }
 
 // outputIsMerged is whether standard output and standard error are one file, as after 2>&1.

@@ -1,0 +1,22 @@
+package agent_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/agenttest"
+	"fusebox.dev/run/internal/testenv"
+)
+
+func TestDiagnosisThatIsTooLargeKeepsItsErrorLinesAndLosesOutput(t *testing.T) {
+	fake := agenttest.Start(t)
+	found := agent.Diagnosis{ErrorLines: "KeyError: " + strings.Repeat("<", 1000), Output: strings.Repeat(`"`, 2000)}
+
+	if err := client(t, fake.Endpoint).Diagnose(testenv.Context(t), found); err != nil {
+		t.Fatal(err)
+	}
+
+	fake.AwaitCall(t, fmt.Sprintf("diagnosis %q %q", found.ErrorLines, found.Output[:1500]))
+}

@@ -1,0 +1,170 @@
+package process
+
+import (
+	"bytes"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+)
+
+const (
+	// tracebackPrintTime is the time within which an exception's message, or a chain of tracebacks, is printed.
+	tracebackPrintTime = 250 * time.Millisecond
+	// tracebackMaxAge is how long a process, or its launcher, may take to end after its traceback.
+	tracebackMaxAge = 10 * time.Second
+	// exceptionMaxAge is how long other output may follow an exception that still explains it. torchrun gives its
+	// workers 30 s to end, and then prints its summary.
+	exceptionMaxAge = 45 * time.Second
+
+	maxTracebacks     = 32
+	maxTracebackLines = 64
+)
+
+var (
+	tracebackHeader = []byte("Traceback (most recent call last)")
+	// crashHeaders name the error of a program in C++, Java or Go, or of the Python interpreter, before its stack.
+	crashHeaders = [][]byte{
+		[]byte("terminate called after throwing"), []byte(`Exception in thread "`), []byte("panic: "),
+		[]byte("Fatal Python error: "),
+	}
+
+	rankPrefix = regexp.MustCompile(`\[rank\d+\]: ?`)
+	// exceptionName needs a small letter, which a log level such as INFO lacks.
+	exceptionName = regexp.MustCompile(`^([A-Za-z_][\w.<>]*[a-z][\w.<>]*)(: |:?$)`)
+	usualName     = regexp.MustCompile(`(Error|Exception|Interrupt|Exit|Group)$`)
+)
+
+// traceback is an error in the output.
+type traceback struct {
+	at time.Time
+	// rank is the prefix that torch.distributed gives each line, if any.
+	rank string
+	// crash is whether this is another report than a Python traceback.
+	crash bool
+	// margin is the width of all prefixes, such as a launcher's or a logger's. It is -1 before the first frame.
+	margin int
+	// name is that of the exception, which was printed at namedAt.
+	name    string
+	namedAt time.Time
+	// exception is the line with the name, and message is the line after it.
+	exception, message line
+	// last is the end of the output when the traceback was complete.
+	last []line
+}
+
+// isLaunchers returns whether this is torchrun's own traceback, which only says that a worker has failed.
+func (b *traceback) isLaunchers() bool { return strings.HasSuffix(b.name, "ChildFailedError") }
+
+func (b *traceback) isComplete(now time.Time) bool {
+	if b.exception.row == 0 {
+		return now.Sub(b.at) > tracebackMaxAge
+	}
+	return now.Sub(b.namedAt) >= tracebackPrintTime
+}
+
+func (b *traceback) add(next line, now time.Time) {
+	// A progress bar writes a row again and again.
+	b.last = slices.DeleteFunc(b.last, func(old line) bool { return old.row >= next.row })
+	b.last = append(b.last[max(0, len(b.last)-maxTracebackLines+1):], next)
+	if b.margin < 0 {
+		b.margin = strings.Index(next.text, `  File "`)
+	}
+	// Another process may have printed "loss: 0.3" between the frames, so a usual name replaces an unusual one.
+	name := b.nameIn(next.text)
+	if name != "" && !b.crash && (b.name == "" || usualName.MatchString(name) && !usualName.MatchString(b.name)) {
+		b.name, b.namedAt, b.exception, b.message = name, now, next, line{}
+	} else if b.exception.row != 0 && b.message.row == 0 && next.row > b.exception.row {
+		b.message = next
+	}
+}
+
+func (b *traceback) nameIn(text string) string {
+	margin := max(0, b.margin)
+	if rank := rankPrefix.FindStringIndex(text); rank != nil && b.margin < 0 {
+		margin = rank[1]
+	}
+	if match := exceptionName.FindStringSubmatch(text[min(margin, len(text)):]); match != nil {
+		return match[1]
+	}
+	return ""
+}
+
+// tracebacks are the latest errors in the output, oldest first. Not thread-safe.
+type tracebacks []*traceback
+
+// onRow passes a finished row to the traceback that it begins or belongs to.
+func (all *tracebacks) onRow(shown *screen, row int64, text, ending []byte, now time.Time) {
+	python := bytes.Contains(text, tracebackHeader) || bytes.Contains(ending, tracebackHeader)
+	if python || slices.ContainsFunc(crashHeaders, func(header []byte) bool { return startsLine(text, header) }) {
+		begun := &traceback{at: now, rank: string(rankPrefix.Find(text)), crash: !python, margin: -1}
+		if python {
+			begun.last = shown.lines(maxTracebackLines, row)
+		} else {
+			begun.exception, begun.namedAt = line{row, string(text)}, now
+		}
+		all.add(begun)
+		return
+	}
+	for _, open := range slices.Backward(*all) {
+		if open.isComplete(now) {
+			return
+		}
+		// The ranks of a pod share the pipe, so their lines may alternate.
+		if rank := rankPrefix.Find(text); rank == nil || strings.TrimSpace(string(rank)) == strings.TrimSpace(open.rank) {
+			if len(bytes.TrimSpace(text[len(rank):])) > 0 {
+				open.add(line{row, string(text)}, now)
+			}
+			return
+		}
+	}
+}
+
+// startsLine returns whether the text begins with the header, or has it behind a launcher's prefix.
+func startsLine(text, header []byte) bool {
+	at := bytes.Index(text, header)
+	return at == 0 || at > 0 && bytes.ContainsAny(text[max(0, at-2):at], ":]")
+}
+
+// add keeps the first recent tracebacks and the latest one, however many are printed.
+func (all *tracebacks) add(begun *traceback) {
+	if len(*all) == maxTracebacks {
+		drop := maxTracebacks - 1
+		if begun.at.Sub((*all)[0].at) > tracebackMaxAge {
+			drop = 0
+		}
+		*all = slices.Delete(*all, drop, drop+1)
+	}
+	*all = append(*all, begun)
+}
+
+// firstRecent returns when the first recent Python traceback began, and the last traceback of its chain, or nil.
+func (all tracebacks) firstRecent(now time.Time) (began time.Time, found *traceback) {
+	for _, next := range all {
+		switch {
+		case next.crash || now.Sub(next.at) > tracebackMaxAge:
+		case found == nil:
+			began, found = next.at, next
+		case next.at.Sub(began) < tracebackPrintTime && next.rank == found.rank && next.name != "" &&
+			!next.isLaunchers():
+			found = next
+		}
+	}
+	return began, found
+}
+
+// explaining returns the lines of the latest exception that may explain the output of that time, the most important
+// first. A launcher's exception comes after that of its worker.
+func (all tracebacks) explaining(output time.Time) []line {
+	var launchers []line
+	for _, past := range slices.Backward(all) {
+		switch {
+		case past.exception.row == 0 || past.at.After(output) || output.Sub(past.at) > exceptionMaxAge:
+		case past.isLaunchers():
+			launchers = []line{past.exception}
+		default:
+			return append([]line{past.exception, past.message}, launchers...)
+		}
+	}
+	return launchers
+}
