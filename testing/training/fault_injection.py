@@ -6,13 +6,15 @@ import os
 import signal
 import time
 
+import blame
 import checker
 from cluster_job import NAMESPACE
 from running_job import processes_where
 
 
 def run_faults(job, faults, warm, report):
-    """Checks the log after each fault, and reports one line about it."""
+    """Checks the log after each fault, and reports one line about it. Returns the blame for each fault."""
+    blames = []
     for number, fault in enumerate(faults, 1):
         job.until_training(warm=warm)
         time.sleep(fault.delay_seconds)  # Moves the fault to a random place among the steps and saves.
@@ -31,6 +33,11 @@ def run_faults(job, faults, warm, report):
             raise
         step = next(line.value for line in job.events(next_epoch) if line.what == "loaded")
         report(f"{title}: epoch {next_epoch} trains from step {step} after {time.monotonic() - began:.1f} s")
+        incidents = job.get("failuregroup", "train")["status"].get("incidents", [])
+        logs = {name: job.output(name) for name in job.pods}
+        blames.append(blame.Blame.of(fault.kind, title, pod, epoch, incidents, logs))
+        report(f"  {blames[-1].summary()}")
+    return blames
 
 
 def inject(job, fault, epoch):

@@ -1,5 +1,9 @@
-"""The demanding job goes through faults on the embedded cluster, and ends with the weights of an undisturbed run."""
+"""The demanding job goes through faults on the embedded cluster, and ends with the weights of an undisturbed run.
 
+The incident of each fault names the pod that was hit.
+"""
+
+import blame
 import pytest
 from cluster_job import MOUNTED_SOURCES
 from fault_injection import run_faults
@@ -10,8 +14,10 @@ from running_job import under_torchrun
 def run(job, faults, warm, report):
     job.kube.install()
     job.start(under_torchrun(MOUNTED_SOURCES), 2, ["--wait-for-all", *(["--warm"] if warm else [])])
-    run_faults(job, faults, warm, report)
+    blames = run_faults(job, faults, warm, report)
+    report(blame.table(blames))
     report(f"finished after {job.finish()} steps with the weights of an undisturbed run")
+    job.assert_none([f"{one.title}: {mistake}" for one in blames for mistake in one.mistakes()])
 
 
 # The first run on a machine installs PyTorch.

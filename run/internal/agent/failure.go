@@ -7,18 +7,47 @@ import (
 	"strings"
 )
 
+// Symptom is what a supervisor has seen of a failure. The empty value means that it has seen none.
+type Symptom string
+
+const (
+	// Killed means that a process was killed by a signal that the failure of a peer does not cause.
+	Killed Symptom = "Killed"
+	// Raised means that a process has ended with an exception of its own.
+	Raised Symptom = "Raised"
+	// Exited means that a process has ended, and gave no known reason.
+	Exited Symptom = "Exited"
+	// LostPeer means that the error says only that a peer's connection closed, or that a collective timed out.
+	LostPeer Symptom = "LostPeer"
+	// Printed means that the command has printed an exception of its own, but went on and had to be ended.
+	Printed Symptom = "Printed"
+)
+
 // Failure is how this pod's command failed.
 type Failure struct {
 	Epoch int64 `json:"epoch"`
 	// ExitCode is 0 if the command has printed its error, but not ended yet.
-	ExitCode        int    `json:"exitCode"`
-	ErrorLines      string `json:"errorLines"`
-	AgeMilliseconds int64  `json:"ageMilliseconds"`
-	BurntFuse       bool   `json:"burntFuse"`
-	GiveUpAfter     int    `json:"giveUpAfter"`
+	ExitCode        int     `json:"exitCode"`
+	ErrorLines      string  `json:"errorLines"`
+	AgeMilliseconds int64   `json:"ageMilliseconds"`
+	BurntFuse       bool    `json:"burntFuse"`
+	GiveUpAfter     int     `json:"giveUpAfter"`
+	Symptom         Symptom `json:"symptom"`
 }
 
-// FirstError is the failure that began first in an epoch. The zero value means that none is known.
+// Blame is the operator's finding about an epoch that commands have ended. The zero value means that there is none.
+type Blame struct {
+	Epoch int64  `json:"epoch"`
+	Cause string `json:"cause"`
+	// Charged is whether this pod's command is the cause.
+	Charged bool `json:"charged"`
+	// Unsettled is whether the failure may repeat without any pod being charged.
+	Unsettled bool `json:"unsettled"`
+	// Unclear is whether the evidence fits more than one cause.
+	Unclear bool `json:"unclear"`
+}
+
+// FirstError is the failure that caused the end of an epoch. The zero value means that none is known.
 type FirstError struct {
 	Epoch      int64  `json:"epoch"`
 	Pod        string `json:"pod"`
@@ -29,9 +58,13 @@ type FirstError struct {
 	GivenUp    bool   `json:"givenUp"`
 }
 
-// String describes the error for a log.
-func (e FirstError) String() string {
-	text := fmt.Sprintf("epoch %d ended because %s failed first", e.Epoch, e.Pod)
+// Describe describes the error for a log.
+func (e FirstError) Describe(unclear bool) string {
+	ended := "ended"
+	if unclear {
+		ended = "may have ended"
+	}
+	text := fmt.Sprintf("epoch %d %s because %s failed first", e.Epoch, ended, e.Pod)
 	if e.ExitCode != 0 {
 		text += fmt.Sprintf(", with exit code %d", e.ExitCode)
 	}
@@ -56,6 +89,12 @@ func (c Client) ReportFailure(ctx context.Context, group string, failure Failure
 		}
 		failure.ErrorLines = failure.ErrorLines[len(failure.ErrorLines)/4:]
 	}
+}
+
+// Blame returns the operator's finding about the group's latest burnt epoch.
+func (c Client) Blame(ctx context.Context, group string) (blame Blame, err error) {
+	err = c.call(ctx, "GET", "/v1/groups/"+url.PathEscape(group)+"/blame", "", shortTimeout, &blame)
+	return blame, err
 }
 
 // FirstError returns the error that ended the group's previous epoch.

@@ -163,6 +163,12 @@ func (g *Group) FirstError() agent.FirstError {
 	return first
 }
 
+// Blame returns the operator's finding about the latest burnt epoch, if there is one.
+func (g *Group) Blame() agent.Blame {
+	blame, _ := g.Client.Blame(context.Background(), g.Name)
+	return blame
+}
+
 // Leave tells the agent that this pod's work is done.
 func (g *Group) Leave(ctx context.Context) error { return g.Client.Leave(ctx) }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -32,10 +33,8 @@ const (
 	leaseExpired
 	// succeeded means that the command has exited with 0 by itself.
 	succeeded
-	// failed means that it has exited with another code by itself, and starts again.
+	// failed means that it has exited with another code by itself.
 	failed
-	// failedForGood means that it has failed, and has no restart left.
-	failedForGood
 	// signalled means that it has exited after a signal from outside.
 	signalled
 )
@@ -51,6 +50,8 @@ type execution struct {
 	exitCode  int
 	epochEnds chan agent.EpochEnd
 	cause     cause
+	// burntByVictim is whether the fuse was burnt by a command that had only lost a peer.
+	burntByVictim bool
 
 	// endSignal is the latest signal from outside that asked for the end; 0 for none.
 	endSignal syscall.Signal
@@ -188,10 +189,8 @@ func (x *execution) onExit(code int) {
 		x.end(signalled)
 	case code == 0:
 		x.end(succeeded)
-	case x.failures < x.Restarts:
-		x.end(failed)
 	default:
-		x.end(failedForGood)
+		x.end(failed)
 	}
 }
 
@@ -203,6 +202,7 @@ func (x *execution) onEpochEnd(end agent.EpochEnd) {
 	}
 	x.deletedByForce = x.deletedByForce || (end.Removed && end.Reason == agent.PodDeleted)
 	x.ending.epochIsOver = true
+	x.burntByVictim = x.burntByVictim || strings.HasSuffix(end.Reason, afterLostPeer)
 	switch {
 	case x.cause != none:
 	case x.senderOwnsDeadline && !x.deletedByForce:

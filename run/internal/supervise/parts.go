@@ -19,6 +19,7 @@ type Group interface {
 	Burn(ctx context.Context, epoch int64, reason string) (first bool, err error)
 	Report(agent.Failure)
 	FirstError() agent.FirstError
+	Blame() agent.Blame
 	Leave(ctx context.Context) error
 	AwaitOthers(ctx context.Context, epoch int64) (unfinished []string)
 	AwaitPlan(ctx context.Context)

@@ -4,7 +4,12 @@ import (
 	"context"
 	"fmt"
 	"time"
+
+	"fusebox.dev/run/internal/agent"
 )
+
+// afterLostPeer ends the reason of a burn by a victim. The other supervisors read it.
+const afterLostPeer = " after it lost a peer"
 
 // report is the progress of telling the agent why a command ends.
 type report struct {
@@ -12,9 +17,12 @@ type report struct {
 	restarting chan struct{}
 	// pending receives the result, and is nil when no report is under way.
 	pending chan report
-	// burntFuse is whether the command's own failure has burnt the fuse.
+	symptom agent.Symptom
+	// burntFuse is whether the command's exit has burnt the fuse.
 	burntFuse bool
-	err       error
+	// givesUp is whether the command has failed itself, and has no restart left.
+	givesUp bool
+	err     error
 }
 
 func (x *execution) startReport() {
@@ -46,50 +54,76 @@ func (x *execution) tellAgent(why cause, code int) (result report) {
 				"for a service, keep the command in the foreground", left))
 		}
 		return result
-	case failedForGood:
-		x.reportLastFailure(code)
-		return result
 	case failed:
-		result.burntFuse, result.err = x.reportFailure(code)
+		if result = x.reportFailure(code); result.givesUp {
+			return result
+		}
 	case epochOver:
-		x.reportIfFailing()
+		result.symptom = x.reportIfFailing()
 	}
 	x.Lifeline.Restarting()
 	return result
 }
 
-// reportFailure burns the fuse. burntFuse is false if another member had failed first.
-func (x *execution) reportFailure(code int) (burntFuse bool, err error) {
-	exitedAt := time.Now()
-	if burntFuse, err = x.burnForExit(x.ctx, code); err != nil {
-		return false, err
-	}
-	x.reportExit(code, exitedAt, burntFuse)
-	if burntFuse {
-		x.failures++
-		x.Log(fmt.Sprintf("the command ended with exit code %d: restart %d of %d, with the group",
-			code, x.failures, x.Restarts))
-	} else {
-		x.Log(fmt.Sprintf("the command ended with exit code %d after the fuse had burnt: "+
-			"it starts again with the group", code))
-	}
-	return burntFuse, nil
-}
-
-func (x *execution) reportLastFailure(code int) {
-	exitedAt := time.Now()
-	if x.Restarts > 0 {
-		x.Log(fmt.Sprintf("the command ended with exit code %d, after %d restarts: giving up", code, x.Restarts))
-	}
-	if x.Command.Running() > 0 {
-		// The closed lifeline would notify the other members only when these processes have ended.
-		ctx, cancel := context.WithTimeout(x.ctx, reportTimeout)
+// reportFailure burns the fuse for a command that has exited by itself.
+func (x *execution) reportFailure(code int) (result report) {
+	exitedAt, ctx := time.Now(), x.ctx
+	isLast := x.failures >= x.Restarts
+	if isLast {
+		// An absent agent must not hold up the end.
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, reportTimeout)
 		defer cancel()
-		x.burnForExit(ctx, code)
 	}
-	x.reportExit(code, exitedAt, true)
+	reason := fmt.Sprintf("rank %d ended with exit code %d", x.world.Rank, code)
+	if x.diagnose(code, exitedAt).symptom == agent.LostPeer {
+		reason += afterLostPeer
+	}
+	first, err := x.Group.Burn(ctx, x.world.Epoch, reason)
+	if err != nil && !isLast {
+		return report{err: err}
+	}
+	// The burn does not wait for the last output, which may change the diagnosis.
+	x.Command.AwaitOutput()
+	found := x.diagnose(code, exitedAt)
+	result = report{symptom: found.symptom, burntFuse: first || err != nil}
+	x.sendFailure(found, code, result.burntFuse)
+	ended := fmt.Sprintf("the command ended with exit code %d", code)
+	switch {
+	case found.symptom == agent.LostPeer:
+		x.Log(ended + afterLostPeer + ": it starts again with the group")
+	case !result.burntFuse:
+		x.Log(ended + " after the fuse had burnt: it starts again with the group")
+	case !isLast:
+		x.Log(fmt.Sprintf("%s: restart %d of %d, with the group", ended, x.failures+1, x.Restarts))
+	default:
+		result.givesUp = true
+		if x.Restarts > 0 {
+			x.Log(fmt.Sprintf("%s, after %d restarts: giving up", ended, x.Restarts))
+		}
+	}
+	return result
 }
 
-func (x *execution) burnForExit(ctx context.Context, code int) (first bool, err error) {
-	return x.Group.Burn(ctx, x.world.Epoch, fmt.Sprintf("rank %d ended with exit code %d", x.world.Rank, code))
+// reportIfFailing reports the symptom of a command that still runs at a burn. The members that it took down may have
+// ended sooner.
+func (x *execution) reportIfFailing() agent.Symptom {
+	found := x.diagnose(0, time.Now())
+	if found.symptom != "" {
+		x.sendFailure(found, 0, false)
+	}
+	return found.symptom
+}
+
+func (x *execution) diagnose(code int, at time.Time) diagnosis {
+	seen := output{lastLines: x.Command.ErrorLines()}
+	seen.tracebackAt, seen.traceback = x.Command.Traceback()
+	return diagnose(code, at, seen)
+}
+
+func (x *execution) sendFailure(found diagnosis, code int, burntFuse bool) {
+	x.Group.Report(agent.Failure{
+		Epoch: x.world.Epoch, ExitCode: code, ErrorLines: found.lines, Symptom: found.symptom,
+		AgeMilliseconds: time.Since(found.beganAt).Milliseconds(), BurntFuse: burntFuse, GiveUpAfter: x.GiveUpAfter,
+	})
 }

@@ -43,8 +43,12 @@ type scene struct {
 	// fateNone is whether the fuse never burns, and otherFailedFirst whether it has always burnt already.
 	fateNone, otherFailedFirst bool
 	tracebackAt                time.Duration
-	firstError                 agent.FirstError
-	othersDoneAt               time.Duration
+	// traceback and lastLines are the command's error output.
+	traceback, lastLines string
+	firstError           agent.FirstError
+	// blame is the operator's finding about every epoch; nil without an operator.
+	blame        *agent.Blame
+	othersDoneAt time.Duration
 
 	restarts, giveUpAfter int
 	wait                  time.Duration
@@ -98,7 +102,8 @@ type stage struct {
 	mutex               sync.Mutex
 	told, log           []string
 	reports             []agent.Failure
-	burntEpoch          int64
+	burntEpoch, epoch   int64
+	burnReason          string
 	frozenUntil         time.Duration
 	current             run
 	starts              int
@@ -212,10 +217,11 @@ func (p *stage) Watch(ctx context.Context, epoch int64) agent.EpochEnd {
 	return agent.EpochEnd{}
 }
 
-func (p *stage) Burn(ctx context.Context, epoch int64, _ string) (bool, error) {
+func (p *stage) Burn(ctx context.Context, epoch int64, reason string) (bool, error) {
 	if !p.sleepUntil(ctx, p.agentAwayUntil) {
 		return false, context.Cause(ctx)
 	}
+	p.burnReason = reason
 	if !p.fateNone {
 		p.burntEpoch = epoch
 	}
@@ -225,6 +231,14 @@ func (p *stage) Burn(ctx context.Context, epoch int64, _ string) (bool, error) {
 func (p *stage) Report(failure agent.Failure) { p.reports = append(p.reports, failure) }
 
 func (p *stage) FirstError() agent.FirstError { return p.firstError }
+
+func (p *stage) Blame() (blame agent.Blame) {
+	if p.blame != nil {
+		blame = *p.blame
+		blame.Epoch = p.epoch
+	}
+	return blame
+}
 
 func (p *stage) Leave(context.Context) error {
 	p.say("leave")
@@ -250,7 +264,7 @@ func (p *stage) Start(world ranks.World) (<-chan int, error) {
 	if p.current = (run{}); p.starts < len(p.runs) {
 		p.current = p.runs[p.starts]
 	}
-	p.starts++
+	p.starts, p.epoch = p.starts+1, world.Epoch
 	p.exitCodes, p.gotSIGTERM, p.killed = make(chan int, 1), false, false
 	p.firstRuns, p.lastRuns = true, p.current.behindShell
 	if p.current.lasts > 0 {
@@ -354,11 +368,11 @@ func (p *stage) AwaitOutput() {}
 
 func (p *stage) DrainOutput() {}
 
-func (p *stage) ErrorLines() string { return "last lines" }
+func (p *stage) ErrorLines() string { return cmp.Or(p.lastLines, "last lines") }
 
 func (p *stage) Traceback() (time.Time, string) {
 	if p.tracebackAt == 0 {
 		return time.Time{}, ""
 	}
-	return p.begunAt.Add(p.tracebackAt), "traceback"
+	return p.begunAt.Add(p.tracebackAt), cmp.Or(p.traceback, "traceback")
 }

@@ -71,8 +71,11 @@ type Supervisor struct {
 	code int
 	// lastCode is the exit code of the latest command, also if the supervisor has ended it.
 	lastCode int
-	failures int
-	pause    backoff.Backoff
+	// failures counts those that were charged to this pod, and unsettled the epochs whose failure was charged to none.
+	failures, unsettled int
+	// lastCharge is that of the latest command, until the next epoch confirms or corrects it.
+	lastCharge *charge
+	pause      backoff.Backoff
 }
 
 // Run returns the exit code. Call it from a thread that lives as long as the process.
@@ -107,8 +110,8 @@ func (s *Supervisor) awaitEpoch() state {
 		return s.exitOn(err)
 	}
 	s.world, s.firstRenewal = start.World, start.Renewal
-	if s.logFirstError() {
-		return s.giveUp()
+	if !s.reviewLastEpoch() {
+		return exited
 	}
 	s.Log(fmt.Sprintf("rank %d of %d in %s, epoch %d", s.world.Rank, len(s.world.Hosts), s.world.Group, s.world.Epoch))
 	return running
@@ -134,10 +137,11 @@ func (s *Supervisor) runCommand() state {
 			return awaitingOthers
 		}
 		return exited
-	case failedForGood:
-		s.code = x.exitCode
-		return exited
 	case failed:
+		if x.report.givesUp {
+			s.code = x.exitCode
+			return exited
+		}
 		// Under fate None no later epoch comes.
 		s.code, s.nextEpoch = x.exitCode, s.world.Epoch
 	case leaseExpired:
@@ -150,7 +154,7 @@ func (s *Supervisor) runCommand() state {
 		return s.exitOn(x.report.err)
 	}
 	s.Lifeline.Restarted()
-	if x.report.burntFuse && s.failures > 1 {
+	if s.chargeFor(x) {
 		return pausing
 	}
 	return waiting
@@ -195,7 +199,7 @@ func (s *Supervisor) exitOn(err error) state {
 
 func (s *Supervisor) resetFailuresAfter(ran time.Duration) {
 	if ran >= steadyTime {
-		s.failures = 0
+		s.failures, s.unsettled = 0, 0
 		s.pause.Reset()
 	}
 }

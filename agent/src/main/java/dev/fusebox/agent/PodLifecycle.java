@@ -22,6 +22,7 @@ import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.BarrierStatus;
+import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.OrderResult;
@@ -141,6 +142,11 @@ public final class PodLifecycle
     @Override
     public void firstError(String group, FirstError error) {
         failures.put(group, error);
+    }
+
+    @Override
+    public void blame(String group, Blame blame) {
+        failures.put(group, blame);
     }
 
     @Override

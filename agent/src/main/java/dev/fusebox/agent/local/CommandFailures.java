@@ -3,10 +3,14 @@ package dev.fusebox.agent.local;
 import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.wire.HangCodec;
+import dev.fusebox.agent.wire.PrintableText;
+import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.CommandError;
 import dev.fusebox.proto.v1.CommandFailure;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.GroupEpoch;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -22,6 +26,7 @@ public final class CommandFailures {
 
     private final Consumer<CommandFailure> operator;
     private final Map<String, FirstError> byGroup = new HashMap<>();
+    private final Map<String, Blame> blames = new HashMap<>();
 
     public CommandFailures(Consumer<CommandFailure> operator) {
         this.operator = operator;
@@ -32,9 +37,15 @@ public final class CommandFailures {
         byGroup.put(group, error);
     }
 
+    /** Stores the blame that came with a group's roster. */
+    public void put(String group, Blame blame) {
+        blames.put(group, blame);
+    }
+
     /** Forgets a group that this member is no longer in. */
     public void remove(String group) {
         byGroup.remove(group);
+        blames.remove(group);
     }
 
     /** Answers {@code POST /v1/groups/NAME/failure}. */
@@ -47,6 +58,7 @@ public final class CommandFailures {
                     .setAgeMilliseconds((int) number(fields, "ageMilliseconds", 0, Integer.MAX_VALUE))
                     .setGiveUpAfter((int) number(fields, "giveUpAfter", 0, Integer.MAX_VALUE))
                     .setBurntFuse(Boolean.parseBoolean(fields.get("burntFuse")))
+                    .setSymptom(symptom(fields.getOrDefault("symptom", "")))
                     .getErrorBuilder()
                     .setExitCode((int) number(fields, "exitCode", 0, MAX_EXIT_CODE))
                     .addAllLines(HangCodec.diagnosis(
@@ -82,6 +94,31 @@ public final class CommandFailures {
             json.writeNumberField("repeats", first.getRepeats());
             json.writeBooleanField("givenUp", first.getGivenUp());
         }));
+    }
+
+    /** Answers {@code GET /v1/groups/NAME/blame}. */
+    void serveBlame(String group, MemberId self, HttpResponder responder) {
+        Blame blame = blames.get(group);
+        if (blame == null) {
+            responder.error(404, "the operator has weighed no failure of a command in this group");
+            return;
+        }
+        responder.json(200, Json.object(json -> {
+            json.writeNumberField("epoch", blame.getEpoch());
+            json.writeStringField("cause", PrintableText.of(blame.getCause()));
+            json.writeBooleanField("charged", blame.getChargedList().contains(self.value()));
+            json.writeBooleanField("unsettled", blame.getUnsettled());
+            json.writeBooleanField("unclear", blame.getUnclear());
+        }));
+    }
+
+    /** A later {@code fusebox-run} may know more symptoms, so an unknown one is no error. */
+    private static CommandFailure.Symptom symptom(String name) {
+        return Arrays.stream(CommandFailure.Symptom.values())
+                .filter(known -> known != CommandFailure.Symptom.UNRECOGNIZED)
+                .filter(known -> known.name().replace("_", "").equalsIgnoreCase(name))
+                .findFirst()
+                .orElse(CommandFailure.Symptom.SYMPTOM_UNSPECIFIED);
     }
 
     private static long number(Map<String, String> fields, String name, long min, long max) {

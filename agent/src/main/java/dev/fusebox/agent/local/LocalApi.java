@@ -192,6 +192,9 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             allow("GET", request, responder, () -> group(request, responder)
                     .ifPresent(view -> failures.serve(
                             view.groupEpoch().group(), view.groupEpoch().epoch(), responder)));
+        } else if (request.hasPath("v1", "groups", "*", "blame")) {
+            allow("GET", request, responder, () -> group(request, responder)
+                    .ifPresent(view -> failures.serveBlame(view.groupEpoch().group(), self, responder)));
         } else {
             responder.error(
                     404,

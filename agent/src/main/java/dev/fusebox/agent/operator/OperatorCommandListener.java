@@ -4,6 +4,7 @@ import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
 import dev.fusebox.proto.v1.BarrierStatus;
+import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.FirstError;
 import java.util.List;
 
@@ -14,6 +15,9 @@ public interface OperatorCommandListener {
 
     /** Takes the error that ended the group's previous epoch. */
     default void firstError(String group, FirstError error) {}
+
+    /** Receives the operator's finding about the group's latest burnt epoch. */
+    default void blame(String group, Blame blame) {}
 
     /** Takes the longest grace of the group's supervisors. */
     default void longestGrace(String group, int milliseconds) {}

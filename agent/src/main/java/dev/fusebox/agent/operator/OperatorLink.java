@@ -281,6 +281,9 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         if (wire.hasFirstError()) {
             pod.firstError(roster.groupEpoch().group(), wire.getFirstError());
         }
+        if (wire.hasBlame()) {
+            pod.blame(roster.groupEpoch().group(), wire.getBlame());
+        }
         pod.longestGrace(roster.groupEpoch().group(), PodCodec.longestGraceMilliseconds(wire));
         // Apply the pod rules first: the roster itself may burn the previous epoch.
         pod.rules(rules);

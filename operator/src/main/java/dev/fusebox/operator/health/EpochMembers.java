@@ -4,6 +4,7 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.TimingRule;
+import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.Detection;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.GroupEpoch;
@@ -43,6 +44,7 @@ final class EpochMembers {
     private GroupSpec wanted;
     private Set<String> withoutRestart = Set.of();
     private Optional<FirstError> firstError = Optional.empty();
+    private Optional<Blame> blame = Optional.empty();
     private int longestGraceMilliseconds;
     private boolean spared;
     private long revision;
@@ -136,8 +138,9 @@ final class EpochMembers {
         joining.forEach(this::put);
     }
 
-    /** Sets the error that ended the previous epoch and the supervisors' longest grace, before a roster is sent. */
-    void announce(Optional<FirstError> error, int graceMilliseconds) {
+    /** Sets what ended the previous epoch and the supervisors' longest grace, before a roster is sent. */
+    void announce(Optional<FirstError> error, Optional<Blame> latestBlame, int graceMilliseconds) {
+        blame = latestBlame;
         firstError = error;
         longestGraceMilliseconds = graceMilliseconds;
     }
@@ -234,6 +237,7 @@ final class EpochMembers {
                 .setRestartRule(restartRule(wanted.remediation(), receiverExcluded));
         spec.application().ifPresent(roster::setApplication);
         firstError.ifPresent(roster::setFirstError);
+        blame.ifPresent(roster::setBlame);
         roster.addAllMembers(entries.values());
         return OperatorMessage.newBuilder().setRoster(roster).build();
     }

@@ -126,9 +126,9 @@ public final class GroupController {
         return epoch;
     }
 
-    /** Records that a member's command has failed in the current epoch. */
+    /** Records that a member's command has failed in the current epoch or an earlier one. */
     public void commandFailed(PodFact pod, CommandFailure failure, long nowNanos) {
-        incidents.errors().record(pod, failure, nowNanos);
+        incidents.commandFailed(pod, failure, nowNanos);
     }
 
     /** Records a member's report about the application's progress in the current epoch. */
@@ -185,7 +185,7 @@ public final class GroupController {
             // The next epoch may begin in this evaluation, and the verdicts of this one end with it.
             updateCases(suspicions(pods.candidates()), pods.byUid(), nowNanos, wall);
         }
-        incidents.updateFirstError(epoch, cases.open());
+        incidents.weigh(epoch, members.uids(), pods.byUid(), () -> suspicions(pods.candidates()), nowNanos);
     }
 
     /** Brings the members in line with the pods, and moves on to the next phase or epoch if it is time. */
@@ -425,7 +425,7 @@ public final class GroupController {
         reported.epochBegins();
         barrierMessages.epochBegins();
         members = EpochMembers.first(epoch, spec, first);
-        members.announce(incidents.of(epoch - 1).flatMap(Incident::firstError), barrier.begins(first));
+        members.announce(incidents.firstError(epoch - 1), incidents.blame(), barrier.begins(first));
         waiting.forms(nowNanos);
     }
 

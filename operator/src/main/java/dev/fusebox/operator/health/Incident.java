@@ -46,6 +46,18 @@ public record Incident(
         return new Incident(epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, replacingPods, first);
     }
 
+    Incident with(String otherCause, List<String> otherSubjects) {
+        return new Incident(
+                epoch,
+                otherCause,
+                otherSubjects,
+                notifiedMembers,
+                detectionMilliseconds,
+                at,
+                replacingPods,
+                firstError);
+    }
+
     Incident replacing(boolean now) {
         return new Incident(epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, now, firstError);
     }

@@ -1,19 +1,31 @@
 package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.Blame;
+import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.GroupReport;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Tracks the newest incident of one group; earlier ones are kept only in its status. Not thread-safe. */
 final class IncidentTracker {
     private final long storedEpoch;
     private final FirstErrorTracker errors;
+    /** The evidence of the current epoch, and of the newest incident's. */
+    private final Map<Long, EpochEvidence> evidence = new TreeMap<>();
+
+    /** Has the cause that burnt the fuse; {@link #all} shows that of the finding instead. */
     private Optional<Incident> newest;
+
+    private Optional<Finding> finding = Optional.empty();
 
     /** Restores the newest incident from a stored status. */
     IncidentTracker(long storedEpoch, List<Incident> stored) {
@@ -22,14 +34,40 @@ final class IncidentTracker {
         this.errors = new FirstErrorTracker(newest.flatMap(Incident::firstError));
     }
 
-    FirstErrorTracker errors() {
-        return errors;
+    void commandFailed(PodFact pod, CommandFailure failure, long nowNanos) {
+        evidenceOf(failure.getGroupEpoch().getEpoch()).add(CommandReport.of(pod, failure, nowNanos));
     }
 
-    /** Adds the first error to the incident of the current epoch, if that has burnt. */
-    void updateFirstError(long epoch, List<Case> cases) {
-        newest = newest.map(
-                incident -> incident.epoch() == epoch ? incident.with(errors.update(epoch, cases)) : incident);
+    /** Collects evidence, and finds the cause of the newest incident again, also after the next epoch has begun. */
+    void weigh(
+            long epoch,
+            Set<String> members,
+            Map<String, PodFact> pods,
+            Supplier<SuspicionAggregator> suspicions,
+            long nowNanos) {
+        evidence.keySet().removeIf(known -> known != epoch && of(known).isEmpty());
+        evidenceOf(epoch).addMembers(members, pods);
+        evidence.values().forEach(known -> known.addEndedPods(pods, nowNanos));
+        if (of(epoch).isPresent() && !members.isEmpty()) {
+            evidenceOf(epoch).addVerdicts(suspicions.get(), nowNanos);
+        }
+        newest.ifPresent(burn -> evidenceOf(burn.epoch()).findingIfChanged(burn).ifPresent(found -> {
+            finding = Optional.of(found);
+            newest = Optional.of(burn.with(errors.update(burn.epoch(), found)));
+        }));
+    }
+
+    private EpochEvidence evidenceOf(long epoch) {
+        return evidence.computeIfAbsent(epoch, unused -> new EpochEvidence());
+    }
+
+    Optional<FirstError> firstError(long epoch) {
+        return of(epoch).flatMap(Incident::firstError);
+    }
+
+    /** Returns what the supervisors need to know of the newest incident, if commands caused it. */
+    Optional<Blame> blame() {
+        return newest.flatMap(burn -> finding.map(found -> found.blame(burn)));
     }
 
     /** Returns a stall if the job was given up, until the epoch after that has ended. */
@@ -45,7 +83,10 @@ final class IncidentTracker {
     }
 
     List<Incident> all(boolean replacingPods) {
-        return newest.map(incident -> incident.replacing(replacingPods)).stream()
+        return newest
+                .map(burn -> finding.map(found -> found.explain(burn)).orElse(burn))
+                .map(incident -> incident.replacing(replacingPods))
+                .stream()
                 .toList();
     }
 
@@ -88,5 +129,6 @@ final class IncidentTracker {
     void add(long epoch, List<GroupReport> burns, Collection<PodFact> pods, Instant wall) {
         Map<String, String> names = pods.stream().collect(Collectors.toMap(PodFact::uid, PodFact::name));
         newest = Optional.of(BurnReports.incident(epoch, burns, names, wall));
+        finding = Optional.empty();
     }
 }

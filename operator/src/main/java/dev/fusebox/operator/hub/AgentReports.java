@@ -62,7 +62,7 @@ record AgentReports(AgentStates agentStates, ClusterFacts facts, ManagedGroups g
     private void commandFailed(String uid, CommandFailure failure, long nowNanos) {
         groups.get(failure.getGroupEpoch().getGroup())
                 .filter(group ->
-                        group.controller().epoch() == failure.getGroupEpoch().getEpoch())
+                        group.controller().epoch() >= failure.getGroupEpoch().getEpoch())
                 .ifPresent(group -> facts.pod(uid).filter(group.spec()::selects).ifPresent(pod -> {
                     group.controller().commandFailed(pod, failure, nowNanos);
                     groups.reported(group);

@@ -49,6 +49,9 @@ public final class RosterDiffEncoder {
         if (base.getFirstError().equals(roster.getFirstError())) {
             changed.clearFirstError();
         }
+        if (base.getBlame().equals(roster.getBlame())) {
+            changed.clearBlame();
+        }
         List<RosterMember> before = base.getMembersList();
         int next = 0;
         for (RosterMember member : roster.getMembersList()) {

@@ -27,8 +27,14 @@ final class EventBacklog {
     static final int MAX_PER_GROUP = 100;
 
     private static final Duration WINDOW = Duration.ofMinutes(10);
-    private static final Set<String> FIRST =
-            Set.of("FuseBurnt", "GroupReformed", "ActionPlanned", "ActionTaken", "NodeCordoned", "NodeUncordoned");
+    private static final Set<String> FIRST = Set.of(
+            "FuseBurnt",
+            "CauseRevised",
+            "GroupReformed",
+            "ActionPlanned",
+            "ActionTaken",
+            "NodeCordoned",
+            "NodeUncordoned");
 
     private final Lane first = new Lane();
     private final Lane others = new Lane();

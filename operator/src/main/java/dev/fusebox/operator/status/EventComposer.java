@@ -104,6 +104,15 @@ public final class EventComposer {
                 .limit(1)
                 .filter(newest -> old.incidents.stream().noneMatch(i -> i.id.equals(newest.id)))
                 .forEach(newest -> events.add(new GroupEvent(true, "FuseBurnt", IncidentComposer.burnt(newest.cause))));
+        after.incidents.stream()
+                .limit(1)
+                .filter(newest -> old.incidents.stream()
+                        .anyMatch(i -> i.id.equals(newest.id) && !Objects.equals(i.cause, newest.cause)))
+                .forEach(newest -> events.add(new GroupEvent(
+                        true,
+                        "CauseRevised",
+                        "Later reports change the cause of the burn in epoch " + newest.epoch + ": " + newest.cause
+                                + ".")));
         if (newLife && after.fuse == FuseState.Intact && after.epoch > 1) {
             events.add(new GroupEvent(
                     false, "GroupReformed", "The group is intact again, with " + after.members.healthy + " members."));

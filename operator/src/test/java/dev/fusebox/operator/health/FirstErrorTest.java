@@ -69,6 +69,15 @@ class FirstErrorTest {
     }
 
     @Test
+    void jobOfWhichOnlyVictimsReportIsGivenUpToo() {
+        for (int i = 1; i <= 3; i++) {
+            fail(0, atStep(1, 7).setSymptom(CommandFailure.Symptom.LOST_PEER));
+            assertThat(burnAndReform().map(FirstError::getGivenUp))
+                    .isEqualTo(i < 3 ? Optional.empty() : Optional.of(true));
+        }
+    }
+
+    @Test
     void failingJobThatReportsNoStepsIsNeverGivenUp() {
         for (int i = 0; i < 3; i++) {
             fail(0, failure(1, "error").setBurntFuse(true).setGiveUpAfter(1));
@@ -80,11 +89,11 @@ class FirstErrorTest {
     void newLeaderContinuesTheRepeatCountOfTheStoredFirstError() {
         FirstError stored = failAt(1, 7);
         FirstErrorTracker tracker = new FirstErrorTracker(Optional.of(stored));
-        assertThat(tracker.update(1, List.of())).contains(stored);
+        Finding finding =
+                CauseRule.find(List.of(CommandReport.of(pod(1), atStep(1, 7).build(), 0)), List.of(), List.of());
 
-        tracker.record(pod(1), atStep(1, 7).build(), 0);
-
-        assertThat(tracker.update(2, List.of()).orElseThrow().getRepeats()).isEqualTo(2);
+        assertThat(tracker.update(1, finding)).contains(stored);
+        assertThat(tracker.update(2, finding).orElseThrow().getRepeats()).isEqualTo(2);
     }
 
     private PodFact pod(int member) {
@@ -115,7 +124,7 @@ class FirstErrorTest {
 
     private Optional<FirstError> burnAndReform() {
         long epoch = cluster.state().epoch();
-        List.of(0, 1, 2).forEach(member -> cluster.report(member, epoch, FuseState.BURNT));
+        FailingEpoch.signals(0, "an exit").accept(new FailingEpoch(cluster));
         List.of(0, 1_000, 0).forEach(cluster::run);
         List.of(0, 1, 2).forEach(member -> cluster.report(member, epoch + 1, FuseState.INTACT));
         assertThat(cluster.run(0).life()).isEqualTo(new GroupState.EpochState(epoch + 1, Fuse.INTACT));

@@ -29,6 +29,7 @@ class DocumentedTest {
             "WaitsForMembers",
             "LinkDegraded",
             "FuseBurnt",
+            "CauseRevised",
             "GroupReformed",
             "ActionPlanned",
             "ActionTaken",

@@ -194,7 +194,16 @@ final class Execution {
                     burntFuse = first;
                     announceRestart();
                 });
-            case FAILED_FOR_GOOD -> client.post(api -> api.burn(epoch, failure), REPORT_TIMEOUT, this::announced);
+            case FAILED_FOR_GOOD ->
+                client.call(api -> api.burn(epoch, failure), REPORT_TIMEOUT, first -> {
+                    if (first.orElse(true)) {
+                        announced();
+                    } else {
+                        // An exit after another member's burn costs no restart.
+                        cause = Cause.FAILED;
+                        announceRestart();
+                    }
+                });
             case EPOCH_OVER, REMOVED, LEASE_EXPIRED -> announceRestart();
             case NONE, SIGNALLED -> {}
         }

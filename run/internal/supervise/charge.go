@@ -1,0 +1,98 @@
+package supervise
+
+import (
+	"cmp"
+	"fmt"
+
+	"fusebox.dev/run/internal/agent"
+)
+
+// extraUnsettled is how many more failures than Restarts may go by without a pod being charged. Without the operator a
+// victim cannot know that the cause is charged, so the cause has to run out of restarts first.
+const extraUnsettled = 5
+
+// charge is what the end of one command costs its pod. The supervisor decides from what it has seen itself. The
+// operator has seen all pods, and its finding replaces that decision when the next epoch begins.
+type charge struct {
+	epoch int64
+	// own is whether the failure counts against Restarts.
+	own bool
+	// unsettled is whether it counts as one that no pod is known to be charged for.
+	unsettled bool
+	// logged is whether the log has counted the restart already.
+	logged bool
+}
+
+// chargeFor counts the end of a command, and returns whether a pause is due.
+func (s *Supervisor) chargeFor(x *execution) (pauses bool) {
+	if x.cause != failed && x.cause != epochOver {
+		return false
+	}
+	symptom := x.report.symptom
+	fatal := symptom == agent.Killed || symptom == agent.Raised || symptom == agent.Exited
+	own := fatal && (x.report.burntFuse || x.burntByVictim)
+	s.lastCharge = &charge{
+		epoch: s.world.Epoch, own: own, unsettled: x.report.burntFuse && !own, logged: x.report.burntFuse && own,
+	}
+	return (own && s.failures > 0) || (s.lastCharge.unsettled && s.unsettled > 1)
+}
+
+// reviewLastEpoch logs why the previous epoch ended, and settles its charge. It returns false, and sets the exit code,
+// if the supervisor gives up.
+func (s *Supervisor) reviewLastEpoch() (goesOn bool) {
+	var first agent.FirstError
+	var blame agent.Blame
+	if s.world.Epoch > 1 {
+		first, blame = s.Group.FirstError(), s.Group.Blame()
+	}
+	if blame.Epoch == s.world.Epoch-1 && blame.Cause != "" && (blame.Unclear || first.Pod == "") {
+		s.Log(fmt.Sprintf("the cause of the end of epoch %d: %s", blame.Epoch, blame.Cause))
+	}
+	if first.Pod != "" {
+		s.Log(first.Describe(blame.Epoch == first.Epoch && blame.Unclear))
+	}
+	if first.GivenUp && s.GiveUpAfter > 0 {
+		s.Log(fmt.Sprintf("the job has failed %d times with the same exit code at the same step: "+
+			"ending with exit code %d; fix the cause, and start it again", s.GiveUpAfter, ExitGivenUp))
+		s.leave()
+		s.code = ExitGivenUp
+		return false
+	}
+	s.settle(blame)
+	switch {
+	case s.failures > s.Restarts:
+		s.Log(fmt.Sprintf("the command has failed after %d restarts: giving up", s.Restarts))
+	case s.unsettled-extraUnsettled > s.Restarts:
+		s.Log(fmt.Sprintf("the job has failed %d times, and no pod is known to be the cause: giving up; "+
+			"compare the logs of all ranks, and check the network between them", s.unsettled))
+	default:
+		return true
+	}
+	s.code = cmp.Or(s.lastCode, ExitOwn)
+	return false
+}
+
+func (s *Supervisor) settle(blame agent.Blame) {
+	if s.lastCharge == nil {
+		return
+	}
+	seen := *s.lastCharge
+	final := seen
+	s.lastCharge = nil
+	if blame.Epoch == seen.epoch {
+		final.own, final.unsettled = blame.Charged, blame.Unsettled && !blame.Charged
+	}
+	if final.own {
+		s.failures++
+	}
+	if final.unsettled {
+		s.unsettled++
+	}
+	switch {
+	case final.own && s.failures <= s.Restarts && !seen.logged:
+		s.Log(fmt.Sprintf("this pod's command caused the end of epoch %d: restart %d of %d",
+			seen.epoch, s.failures, s.Restarts))
+	case seen.own && !final.own:
+		s.Log(fmt.Sprintf("the end of epoch %d does not count against this pod's --restarts", seen.epoch))
+	}
+}

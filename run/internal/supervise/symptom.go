@@ -1,0 +1,107 @@
+package supervise
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	"fusebox.dev/run/internal/agent"
+)
+
+const (
+	// exitLead dates a failure without a traceback back: a process's connections close before its parent learns of its
+	// end.
+	exitLead = 50 * time.Millisecond
+	// wentOnTime is how long a command must have gone on after a traceback for a later exception to replace it.
+	wentOnTime = 2 * time.Second
+)
+
+var (
+	// exceptionLine is the last line of a Python traceback, also behind PyTorch's prefix.
+	exceptionLine = regexp.MustCompile(`(?m)^(?:\[\w+\]: ?)?[\w.]*(?:Error|Exception|Interrupt)\b(?::.*)?$`)
+	// launcherException only says that a launcher's child has ended.
+	launcherException = regexp.MustCompile(`ChildFailedError|CalledProcessError|SignalException|ProcessExitedException`)
+	// lostPeer matches the errors of gloo, NCCL, PyTorch's store, JAX, Horovod and plain sockets.
+	lostPeer = regexp.MustCompile(`(?i)connection (closed|reset) by (remote )?peer|broken pipe|` +
+		`gloo.*(timed out|timeout|socket closed|connection refused|connectFullMesh)|` +
+		`ncclRemoteError|remote process exited|collective operation timeout|NCCL communicator was aborted|` +
+		`DistStoreError|connection was likely closed|client socket has timed out|Rendezvous(Connection|Timeout)Error|` +
+		`another task died|distributed service detected fatal errors|Horovod has been shut down`)
+	// workerEnded matches what torchrun prints from the end of a worker until its own exit.
+	workerEnded = regexp.MustCompile(`Sending process \d+ closing signal|failed \(exitcode: |exitcode +: `)
+	// workerExitCode is negative for a signal. The last one in torchrun's summary is that of the root cause.
+	workerExitCode = regexp.MustCompile(`exitcode *: (-?\d+)`)
+	// ownSignals leaves out SIGABRT, SIGPIPE and SIGTERM, by which libraries and launchers end a victim.
+	ownSignals = []syscall.Signal{syscall.SIGKILL, syscall.SIGSEGV, syscall.SIGBUS, syscall.SIGFPE, syscall.SIGILL}
+)
+
+// output is what a command has written to standard error.
+type output struct {
+	// traceback is the first recent one; tracebackAt is zero if there is none.
+	tracebackAt          time.Time
+	traceback, lastLines string
+}
+
+// diagnosis is what one pod can tell about its command's failure.
+type diagnosis struct {
+	symptom agent.Symptom
+	beganAt time.Time
+	lines   string
+}
+
+// diagnose reads the symptom of a command that has exited with that code at that time. The code is 0 for a command that
+// still runs, and has got no signal yet.
+func diagnose(code int, at time.Time, seen output) diagnosis {
+	found := diagnosis{beganAt: at.Add(-exitLead), lines: seen.lastLines}
+	if wasKilled(code, seen.lastLines) {
+		found.symptom = agent.Killed
+		return found
+	}
+	hasTraceback := !seen.tracebackAt.IsZero()
+	if hasTraceback && !(code != 0 && wentOn(at, seen)) {
+		found.beganAt, found.lines = seen.tracebackAt, seen.traceback
+	}
+	processEnded := code != 0 || workerEnded.MatchString(seen.lastLines)
+	exception := firstException(found.lines)
+	switch {
+	case !hasTraceback && !processEnded:
+	case lostPeer.MatchString(exception), exception == "" && lostPeer.MatchString(found.lines):
+		found.symptom = agent.LostPeer
+	case !processEnded:
+		found.symptom = agent.Printed
+	case exception != "":
+		found.symptom = agent.Raised
+	default:
+		found.symptom = agent.Exited
+	}
+	return found
+}
+
+func wasKilled(code int, lastLines string) bool {
+	signal := code - 128
+	if codes := workerExitCode.FindAllStringSubmatch(lastLines, -1); codes != nil && signal < 0 {
+		workerCode, _ := strconv.Atoi(codes[len(codes)-1][1])
+		signal = -workerCode
+	}
+	return slices.Contains(ownSignals, syscall.Signal(signal))
+}
+
+// wentOn returns whether the command survived its first traceback, and has ended with another exception.
+func wentOn(at time.Time, seen output) bool {
+	all := exceptions(seen.lastLines)
+	return at.Sub(seen.tracebackAt) >= wentOnTime && len(all) > 0 && !strings.Contains(seen.traceback, all[len(all)-1])
+}
+
+func firstException(lines string) string {
+	if all := exceptions(lines); len(all) > 0 {
+		return all[0]
+	}
+	return ""
+}
+
+func exceptions(lines string) []string {
+	return slices.DeleteFunc(exceptionLine.FindAllString(lines, -1), launcherException.MatchString)
+}
