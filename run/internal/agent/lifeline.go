@@ -11,8 +11,12 @@ import (
 	"fusebox.dev/run/internal/backoff"
 )
 
-// shortTimeout limits the calls that delay the end of a command.
-const shortTimeout = time.Second
+const (
+	// shortTimeout limits the calls that delay the end of a command.
+	shortTimeout = time.Second
+	// noTimeout is a time that no process lives to see.
+	noTimeout = 100 * 365 * 24 * time.Hour
+)
 
 // Lifeline is a connection that stays open while the application runs. If it closes without a leave, the application
 // has failed.
@@ -23,7 +27,7 @@ type Lifeline struct {
 }
 
 // Hold opens a lifeline, and reopens it whenever the connection is lost. It returns after the first attempt, so that a
-// leave cannot reach the agent before the lifeline does.
+// leave cannot reach the agent before the lifeline does, or after the client's timeout if the answer is late.
 func (c Client) Hold() *Lifeline {
 	l := &Lifeline{client: c}
 	l.open()
@@ -64,12 +68,20 @@ func (l *Lifeline) open() {
 			l.hold(ctx, pause, onAttempt)
 		}
 	})
-	<-attempted
+	select {
+	case <-attempted:
+	case <-time.After(l.client.timeout):
+	}
 }
 
-// hold has no deadline once the agent has answered: if the agent dies, the operating system ends the connection.
+// hold has no deadline, because a slow agent would take an abandoned connection for a failure. If the agent dies, the
+// operating system ends the connection.
 func (l *Lifeline) hold(ctx context.Context, pause *backoff.Backoff, onAttempt func()) {
-	resp, err := l.client.send(context.WithoutCancel(ctx), "GET", "/v1/lifeline", "", l.client.timeout)
+	request, abandon := context.WithCancel(context.Background())
+	defer abandon()
+	answered := context.AfterFunc(ctx, abandon)
+	resp, err := l.client.send(request, "GET", "/v1/lifeline", "", noTimeout)
+	answered()
 	onAttempt()
 	if err != nil {
 		return
@@ -78,7 +90,6 @@ func (l *Lifeline) hold(ctx context.Context, pause *backoff.Backoff, onAttempt f
 	if resp.status != 200 {
 		return
 	}
-	resp.conn.SetDeadline(time.Time{})
 	pause.Reset()
 	stop := context.AfterFunc(ctx, func() {
 		resp.conn.(*net.TCPConn).CloseWrite()

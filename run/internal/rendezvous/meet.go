@@ -29,6 +29,14 @@ type Start struct {
 
 // Meet returns when the group is intact in that epoch or a later one.
 func (g *Group) Meet(ctx context.Context, epoch int64) (Start, error) {
+	return g.MeetWithoutOperator(ctx, epoch, func(context.Context) string { return "" })
+}
+
+// MeetWithoutOperator is Meet for a caller that begins the epochs itself. stillWaiting runs after each attempt in which
+// the group was not intact, and names the members that the next epoch waits for, if it knows any.
+func (g *Group) MeetWithoutOperator(
+	ctx context.Context, epoch int64, stillWaiting func(context.Context) (waitingFor string),
+) (Start, error) {
 	w := wait{Group: g, epoch: epoch, left: g.Timeout, reason: "the agent did not say why"}
 	w.logAt = time.Now().Add(g.LogDelay)
 	for pause := retryBackoff(); w.left > 0; {
@@ -46,7 +54,7 @@ func (g *Group) Meet(ctx context.Context, epoch int64) (Start, error) {
 		case errors.As(err, new(finalError)) || agent.IsFinal(err):
 			return Start{}, err
 		}
-		w.noteReason(barrier.WaitingFor, err)
+		w.noteReason(cmp.Or(stillWaiting(ctx), barrier.WaitingFor), err)
 		if time.Since(begun) < awaitTimeout/2 && !pause.Wait(ctx) {
 			return Start{}, context.Cause(ctx)
 		}

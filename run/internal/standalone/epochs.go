@@ -55,7 +55,7 @@ func (e *epochs) beginIfDue() bool {
 			return false
 		}
 		members = append(members, host)
-		due = due || !s.inEpoch || s.After >= e.epoch
+		due = due || e.asksForNext(s)
 	}
 	if !due || e.ended != "" {
 		return false
@@ -67,14 +67,23 @@ func (e *epochs) beginIfDue() bool {
 	return true
 }
 
+// asksForNext returns whether the host waits for an epoch that has not begun.
+func (e *epochs) asksForNext(s hostRecord) bool {
+	return s.Waiting && (!s.inEpoch || s.After >= e.epoch)
+}
+
 func (e *epochs) stateFor(host int) jobState {
-	var absent []int
+	var absent, busy []int
 	for other, s := range e.records {
-		if !s.connected && !s.Exited {
+		switch {
+		case s.Exited:
+		case !s.connected:
 			absent = append(absent, other)
+		case !s.Waiting && e.asksForNext(e.records[host]):
+			busy = append(busy, other)
 		}
 	}
-	state := jobState{Absent: e.hosts.list(absent), Ended: e.ended}
+	state := jobState{Absent: e.hosts.list(absent), Busy: e.hosts.list(busy), Ended: e.ended}
 	if e.records[host].inEpoch {
 		state.Epoch, state.Members = e.epoch, e.members
 	}

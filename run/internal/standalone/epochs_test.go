@@ -39,3 +39,34 @@ func TestEpochBeginsOnlyWhenEveryUnfinishedHostWaitsForIt(t *testing.T) {
 		}
 	}
 }
+
+func twoHostsInEpoch1() *epochs {
+	e := newEpochs(hosts{names: []string{"a", "b"}})
+	e.report(0, hostState{Waiting: true})
+	e.report(1, hostState{Waiting: true})
+	return e
+}
+
+func TestEpochThatBurnsBeforeAnyStartIsFollowedByExactlyOneMore(t *testing.T) {
+	e := twoHostsInEpoch1()
+
+	for _, host := range []int{1, 0} {
+		e.report(host, hostState{Waiting: true, After: 1})
+		if epoch := e.stateFor(0).Epoch; epoch != 2 {
+			t.Fatalf("epoch %d after host %d has found epoch 1 burnt", epoch, host)
+		}
+	}
+}
+
+func TestHostLearnsOfBusyHostsOnlyWhileItAsksForTheNextEpoch(t *testing.T) {
+	e := twoHostsInEpoch1()
+
+	e.report(1, hostState{After: 1})
+	if busy := e.stateFor(0).Busy; busy != "" {
+		t.Errorf("a host that is late for epoch 1 is told to wait for %q", busy)
+	}
+	e.report(0, hostState{Waiting: true, After: 1})
+	if busy := e.stateFor(0).Busy; busy != "b" {
+		t.Errorf("a host that asks for epoch 2 is told to wait for %q", busy)
+	}
+}

@@ -45,7 +45,7 @@ type Job struct {
 	mutex        sync.Mutex
 	state        hostState
 	waitingSince time.Time
-	absent       string
+	absent, busy string
 }
 
 // Join returns when all hosts have connected and this host's agent runs. Call it from a thread that lives as long as
@@ -141,7 +141,7 @@ func (j *Job) follow() {
 			j.end(errors.New(state.Ended))
 			return
 		}
-		j.noteAbsent(state.Absent)
+		j.noteAwaited(state.Absent, state.Busy)
 		if state.Epoch <= epoch {
 			continue
 		}
@@ -154,9 +154,10 @@ func (j *Job) follow() {
 	}
 }
 
-func (j *Job) noteAbsent(absent string) {
+func (j *Job) noteAwaited(absent, busy string) {
 	j.mutex.Lock()
 	defer j.mutex.Unlock()
+	j.busy = busy
 	if absent != j.absent && (absent == "" || (j.state.Waiting && time.Since(j.waitingSince) >= logDelay)) {
 		j.absent = absent
 		if absent != "" {
@@ -206,12 +207,32 @@ func (j *Job) Meet(ctx context.Context, _ int64) (rendezvous.Start, error) {
 	}
 	ctx, release := j.whileAlive(ctx)
 	defer release()
-	start, err := j.Group.Meet(ctx, j.update(func(s *hostState) { s.Waiting = true }).After+1)
+	epoch := j.update(func(s *hostState) { s.Waiting = true }).After + 1
+	start, err := j.MeetWithoutOperator(ctx, epoch, j.stillWaiting)
 	if err != nil {
 		return start, j.withAbsent(err)
 	}
 	j.update(func(s *hostState) { s.Waiting, s.After = false, start.Epoch })
 	return start, nil
+}
+
+// stillWaiting asks for a further epoch if the awaited one has burnt. If no host saw it intact, no command ends in it,
+// and so nothing else would ask. It returns the hosts that the next epoch waits for.
+func (j *Job) stillWaiting(ctx context.Context) string {
+	known, _ := j.Client.Groups(ctx)
+	for _, group := range known.Groups {
+		if group.Fuse == "Burnt" && group.Epoch > j.update(func(*hostState) {}).After {
+			j.log(fmt.Sprintf("epoch %d burnt before the command started here (%v): waiting for the next one",
+				group.Epoch, group.Cause))
+			j.update(func(s *hostState) { s.After = group.Epoch })
+		}
+	}
+	j.mutex.Lock()
+	defer j.mutex.Unlock()
+	if j.busy == "" {
+		return ""
+	}
+	return j.busy + " (the command of the last epoch is still ending, or fusebox-run pauses after repeated failures)"
 }
 
 // Watch returns when the epoch or the job is over, or when the context ends.

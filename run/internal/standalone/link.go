@@ -22,7 +22,8 @@ const (
 type hostState struct {
 	// Job is a digest of the group's name and hosts.
 	Job string `json:"job"`
-	// Waiting is whether the host waits for an epoch later than After. After is 0 before its first.
+	// Waiting is whether the host waits for an epoch later than After: the last one in which its command started, or
+	// that it found burnt. After is 0 before its first.
 	Waiting bool  `json:"waiting"`
 	After   int64 `json:"after"`
 	// Exited is whether it ends, with ExitCode.
@@ -37,6 +38,8 @@ type jobState struct {
 	Members []int `json:"members"`
 	// Absent names the hosts that are not connected.
 	Absent string `json:"absent"`
+	// Busy names the connected hosts that do not wait yet for the epoch that this host asks for.
+	Busy string `json:"busy"`
 	// Ended says why this host cannot go on.
 	Ended string `json:"ended"`
 }
