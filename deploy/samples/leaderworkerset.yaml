@@ -29,5 +29,7 @@ spec:
         containers:
         - name: serve
           image: pytorch/pytorch:2.7.1-cuda12.6-cudnn9-runtime
+          # Give this container no liveness probe: the kubelet does not see a restart by fusebox-run, and would kill the
+          # server while it loads again. Check the server with spec.detection.application of the FailureGroup instead.
           # Put fusebox-run in front of your command.
           command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --, python, serve.py]

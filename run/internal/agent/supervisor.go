@@ -49,6 +49,8 @@ type Answer struct {
 	ExemptFromWait bool `json:"exemptFromWait"`
 	// CannotBegin is whether so many members have finished that no epoch can have minMembers.
 	CannotBegin bool `json:"cannotBegin"`
+	// WhyDetached says why the agent is not attached to the operator. It is empty if it is, or has no operator.
+	WhyDetached string `json:"whyDetached"`
 }
 
 // Report tells the agent the supervisor's state, and returns its first answer.

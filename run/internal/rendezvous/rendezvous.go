@@ -76,7 +76,7 @@ func (g *Group) Begin(ctx context.Context) error {
 				groupDeadline = groupDeadline.Add(time.Since(askedAt))
 			}
 			if askedAt = time.Now(); askedAt.After(groupDeadline) {
-				return fmt.Errorf("this pod was in no group for %v: does a FailureGroup select it?", g.Timeout)
+				return fmt.Errorf("this pod was in no group for %v: %s", g.Timeout, whyNoGroup(barrier))
 			}
 			if line := g.noGroupLine(barrier); line != logged && !askedAt.Before(logAfter) {
 				logged, logAfter = line, askedAt.Add(g.LogDelay)
@@ -107,8 +107,18 @@ func (g *Group) noGroupLine(barrier agent.Answer) string {
 	if barrier.WaitingFor != "" {
 		return "waiting for " + barrier.WaitingFor
 	}
-	return fmt.Sprintf("this pod is in no group yet, waiting up to %v: "+
-		"check that a FailureGroup selects it and has minMembers pods", g.Timeout)
+	return fmt.Sprintf("this pod is in no group yet, waiting up to %v: %s", g.Timeout, whyNoGroup(barrier))
+}
+
+func whyNoGroup(barrier agent.Answer) string {
+	switch {
+	case barrier.WaitingFor != "":
+		return "the group was waiting for " + barrier.WaitingFor
+	case barrier.WhyDetached != "":
+		return "the agent is not attached: " + barrier.WhyDetached
+	default:
+		return "check that a FailureGroup selects it and has minMembers pods"
+	}
 }
 
 // HoldLease reports that the command of that epoch runs, and passes on each renewal until the context ends.

@@ -119,6 +119,33 @@ func TestBeginLogsOneLineWhileThePodIsInNoGroup(t *testing.T) {
 	}
 }
 
+func TestBeginNamesTheTrueReasonWhyThePodIsInNoGroupInItsLogAndItsError(t *testing.T) {
+	const detached = "no connection to the operator at fusebox:7443"
+	for says, answer := range map[string]agent.Answer{
+		"check that a FailureGroup selects it":   {},
+		"the agent is not attached: " + detached: {WhyDetached: detached},
+		"waiting for " + pullsImage:              {WaitingFor: pullsImage},
+	} {
+		fake := agenttest.Start(t)
+		fake.SetBarrier(answer)
+		g := group(t, fake.Endpoint)
+		g.Timeout = time.Nanosecond
+		err := g.Begin(testenv.Context(t))
+
+		var log string
+		g.Timeout, g.LogDelay = testenv.Timeout, 0
+		g.Log = func(line string) {
+			log = line
+			fake.SetGroup(agenttest.GroupOfThree(1))
+		}
+		g.Begin(testenv.Context(t))
+
+		if err == nil || !strings.Contains(err.Error(), says) || !strings.Contains(log, says) {
+			t.Errorf("expected %q in the error %q and in the log %q", says, err, log)
+		}
+	}
+}
+
 func TestBeginFailsWithoutRetryingWhenTheServerIsNotAnAgent(t *testing.T) {
 	other := httptest.NewServer(http.NotFoundHandler())
 	defer other.Close()

@@ -43,6 +43,11 @@ KeyError
 
 {TIME}  epoch 1: Signal
 
+whether the group is ready:
+Reason: About Ready.
+Reason: About MembersInjected.
+Reason: About Stalled.
+
 whether the job makes progress:
 Reason: About ApplicationProgressing.
 
@@ -116,7 +121,7 @@ class TestTenant:
         _, row = tenant.kubectl("fusebox", "status", "ml/exists").splitlines()
         assert row.split()[0] == "exists"
 
-    def test_why_prints_incidents_hang_events_and_what_blocks_repairs(self, tenant):
+    def test_why_prints_incidents_readiness_hang_events_and_what_blocks_repairs(self, tenant):
         assert tenant.kubectl("fusebox", "why", "ml/both") == WHY
 
     def test_why_says_so_when_the_fuse_has_never_burnt(self, tenant):

@@ -124,18 +124,6 @@ final class Agent {
                         new RestartStore(options.stateFolder(), BootClock.ofThisMachine()::now),
                         new ApplicationCheckClient(eventLoop),
                         restart));
-        LocalApi local = new LocalApi(
-                self,
-                options.localApi(),
-                InstantSource.system().millis(),
-                loop::views,
-                loop::rosters,
-                loop::accept,
-                pod.application(),
-                pod.failures(),
-                pod.supervision(),
-                pod.scheduler(),
-                counts);
         PeerTransport peers = new PeerTransport(
                 eventLoop,
                 credentials,
@@ -180,6 +168,30 @@ final class Agent {
                         counts,
                         random.split()))
                 : Optional.empty();
+        Optional<CertificateEnrolment> enrolment = options.source() instanceof AgentOptions.FromOperator from
+                ? identity.map(folder -> new CertificateEnrolment(
+                        folder,
+                        options.stateFolder(),
+                        credentials,
+                        from.address(),
+                        channelCredentials -> channels.open(from.address(), channelCredentials),
+                        Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("fusebox-identity", true)),
+                        InstantSource.system(),
+                        random.split()))
+                : Optional.empty();
+        LocalApi local = new LocalApi(
+                self,
+                options.localApi(),
+                InstantSource.system().millis(),
+                loop::views,
+                loop::rosters,
+                loop::accept,
+                pod.application(),
+                pod.failures(),
+                pod.supervision(),
+                () -> whyDetached(enrolment, operator),
+                pod.scheduler(),
+                counts);
 
         List<NoticeListener> listeners = new ArrayList<>();
         listeners.add(local);
@@ -228,24 +240,20 @@ final class Agent {
         // After a crash, the saved state may be newer than the group files that the previous session left.
         eventLoop.execute(() -> files.ifPresent(
                 f -> loop.rosters().forEach(r -> f.changed(r.groupEpoch().group()))));
-        if (options.source() instanceof AgentOptions.FromOperator from) {
-            OperatorLink link = operator.orElseThrow();
-            identity.ifPresentOrElse(
-                    folder -> new CertificateEnrolment(
-                                    folder,
-                                    options.stateFolder(),
-                                    credentials,
-                                    channelCredentials -> channels.open(from.address(), channelCredentials),
-                                    Executors.newSingleThreadScheduledExecutor(
-                                            new DefaultThreadFactory("fusebox-identity", true)),
-                                    InstantSource.system(),
-                                    random.split())
-                            .start(() -> eventLoop.execute(link::startOrReconnect)),
-                    () -> eventLoop.execute(link::start));
-        }
+        operator.ifPresent(link -> enrolment.ifPresentOrElse(
+                first -> first.start(() -> eventLoop.execute(link::startOrReconnect)),
+                () -> eventLoop.execute(link::start)));
         LOG.info("agent " + Version.current() + " of " + self + ", session "
                 + member.session().counter());
         return agent;
+    }
+
+    private static String whyDetached(Optional<CertificateEnrolment> enrolment, Optional<OperatorLink> operator) {
+        return enrolment
+                .map(CertificateEnrolment::problem)
+                .filter(problem -> !problem.isEmpty())
+                .or(() -> operator.map(OperatorLink::problem))
+                .orElse("");
     }
 
     private static boolean isTls(Roster roster, MemberId id) {

@@ -29,7 +29,10 @@ final class RunningAgent {
             healthPort = health.getLocalPort();
         }
         List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of("--insecure", "--peer-port=0", "--local-port=" + localPort, "--health-port=" + healthPort));
+        if (all.stream().noneMatch(argument -> argument.startsWith("--identity-dir"))) {
+            all.add("--insecure");
+        }
+        all.addAll(List.of("--peer-port=0", "--local-port=" + localPort, "--health-port=" + healthPort));
         AgentOptions options = new AgentOptionsParser(new CommandLineArguments(all.toArray(String[]::new)))
                 .options(Map.of("FUSEBOX_POD_UID", "self", "FUSEBOX_POD_IP", podAddress));
         AgentCounters counts = new AgentCounters();

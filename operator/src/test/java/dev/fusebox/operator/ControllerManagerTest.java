@@ -235,7 +235,7 @@ class ControllerManagerTest {
         await(() -> waitsFor("a person"));
         await(() -> stored("observedGeneration").isPresent());
         burnt("u1", "annotations: {fusebox.dev/resume: looked-at-it}", "epoch: 3, fuse: Burnt");
-        await(() -> waitsFor("2 of 2 members (2 more pods)"));
+        await(() -> waitsFor("2 of 2 members: 2 more pods (not created yet)"));
     }
 
     @Test
@@ -329,7 +329,7 @@ class ControllerManagerTest {
         lead();
         await(() -> waitsFor("a person"));
         burnt("u2", "", "");
-        await(() -> waitsFor("2 of 2 members (2 more pods)"));
+        await(() -> waitsFor("2 of 2 members: 2 more pods (not created yet)"));
         await(() -> stored("observedGeneration").isPresent());
         assertThat(stored("fuse")).isEmpty();
     }
@@ -346,7 +346,7 @@ class ControllerManagerTest {
             }
         });
         lead();
-        await(() -> waitsFor("2 of 2 members (2 more pods)"));
+        await(() -> waitsFor("2 of 2 members: 2 more pods (not created yet)"));
         await(() -> stored("observedGeneration").isPresent());
         assertThat(stored("fuse")).isEmpty();
     }

@@ -14,6 +14,7 @@ final class BackoffLog {
     private Optional<Object> subject = Optional.empty();
     private Duration pause = FIRST_PAUSE;
     private Instant next = Instant.MIN;
+    private volatile String current = "";
 
     BackoffLog(Logger log) {
         this.log = log;
@@ -27,6 +28,7 @@ final class BackoffLog {
     void log(Object waitsFor, String line, Instant now) {
         if (!subject.equals(Optional.of(waitsFor))) {
             subject = Optional.of(waitsFor);
+            current = line;
             pause = FIRST_PAUSE;
         } else if (now.isBefore(next)) {
             return;
@@ -37,8 +39,14 @@ final class BackoffLog {
         log.warning(line);
     }
 
+    /** Returns the first line about the current cause; empty if the agent does not wait. Thread-safe. */
+    String current() {
+        return current;
+    }
+
     /** Resets the backoff when the wait is over. */
     void clear() {
         subject = Optional.empty();
+        current = "";
     }
 }

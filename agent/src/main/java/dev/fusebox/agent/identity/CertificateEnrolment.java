@@ -2,6 +2,7 @@ package dev.fusebox.agent.identity;
 
 import com.google.protobuf.ByteString;
 import dev.fusebox.agent.state.ChecksummedFile;
+import dev.fusebox.agent.wire.CallFailure;
 import dev.fusebox.identity.Credential;
 import dev.fusebox.identity.Pem;
 import dev.fusebox.proto.v1.CertificateReply;
@@ -10,7 +11,6 @@ import dev.fusebox.proto.v1.IdentityGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
@@ -65,13 +65,14 @@ public final class CertificateEnrolment {
     private final IdentityFolder folder;
     private final Optional<ChecksummedFile> savedFile;
     private final TlsCredentials credentials;
+    private final String address;
     private final Function<ChannelCredentials, ManagedChannel> operator;
     private final ScheduledExecutorService thread;
     private final InstantSource clock;
     private final RandomGenerator random;
     private final BackoffLog waiting = new BackoffLog(LOG);
     private Runnable changed = () -> {};
-    private ConnectionMode mode = ConnectionMode.NONE;
+    private volatile ConnectionMode mode = ConnectionMode.NONE;
     private Optional<Credential> own = Optional.empty();
 
     /** A new certificate that is not valid yet, held back while the current one is valid. */
@@ -95,6 +96,7 @@ public final class CertificateEnrolment {
      * Creates an enrolment that has not started.
      *
      * @param stateFolder where the certificate is saved; if empty, it is not saved
+     * @param address the operator's host:port, for messages
      * @param operator opens a connection to the operator
      * @param thread runs slow work, such as key generation
      */
@@ -102,6 +104,7 @@ public final class CertificateEnrolment {
             IdentityFolder folder,
             Optional<Path> stateFolder,
             TlsCredentials credentials,
+            String address,
             Function<ChannelCredentials, ManagedChannel> operator,
             ScheduledExecutorService thread,
             InstantSource clock,
@@ -109,6 +112,7 @@ public final class CertificateEnrolment {
         this.folder = folder;
         this.savedFile = stateFolder.map(state -> new ChecksummedFile(state, "identity", MAGIC, VERSION));
         this.credentials = credentials;
+        this.address = address;
         this.operator = operator;
         this.thread = thread;
         this.clock = clock;
@@ -127,6 +131,11 @@ public final class CertificateEnrolment {
             restore();
             poll();
         });
+    }
+
+    /** Returns why this agent cannot connect to the operator yet; empty if nothing has failed. Thread-safe. */
+    public String problem() {
+        return mode == ConnectionMode.NONE ? waiting.current() : "";
     }
 
     private void restore() {
@@ -180,11 +189,10 @@ public final class CertificateEnrolment {
                 requestCertificate(now);
             }
         } catch (StatusRuntimeException refused) {
-            Status why = refused.getStatus();
-            String line = Optional.ofNullable(why.getDescription())
-                    .flatMap(description -> description.lines().findFirst())
-                    .orElse("");
-            retryLater(why.getCode(), "the operator gives no certificate: " + why.getCode() + " " + line);
+            CallFailure why = CallFailure.of(refused.getStatus());
+            retryLater(
+                    why.kind(),
+                    "the operator at " + address + " gives no certificate (" + why.text() + ")" + why.advice());
         } catch (IOException | GeneralSecurityException unusable) {
             retryLater(unusable.getClass(), "this agent gets no certificate: " + unusable.getMessage());
         }

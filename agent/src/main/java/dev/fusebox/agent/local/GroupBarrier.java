@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A barrier for the applications of a group. Each waits until the group is Intact in the requested epoch or a later
@@ -26,6 +27,7 @@ final class GroupBarrier {
 
     private final Function<String, GroupLookup> lookup;
     private final MemberId self;
+    private final Supplier<String> whyDetached;
     private final DelayScheduler scheduler;
     private final Set<Waiter> waiters = new LinkedHashSet<>();
 
@@ -33,10 +35,16 @@ final class GroupBarrier {
      * Creates a rendezvous without waiters.
      *
      * @param lookup resolves a name to the current group
+     * @param whyDetached why the agent is not attached to the operator, or empty
      */
-    GroupBarrier(Function<String, GroupLookup> lookup, MemberId self, DelayScheduler scheduler) {
+    GroupBarrier(
+            Function<String, GroupLookup> lookup,
+            MemberId self,
+            Supplier<String> whyDetached,
+            DelayScheduler scheduler) {
         this.lookup = lookup;
         this.self = self;
+        this.whyDetached = whyDetached;
         this.scheduler = scheduler;
     }
 
@@ -151,14 +159,7 @@ final class GroupBarrier {
 
         private void expire() {
             waiters.remove(this);
-            String now =
-                    switch (lookup.apply(name)) {
-                        case GroupLookup.Found found ->
-                            "it is " + GroupJson.apiName(found.view().fuse()) + " in epoch "
-                                    + found.view().groupEpoch().epoch();
-                        case GroupLookup.Ambiguous several -> several.reason();
-                        case GroupLookup.Unknown unknown -> unknown.reason();
-                    };
+            String now = AwaitReason.of(lookup.apply(name), self, whyDetached.get());
             responder.error(504, "the group did not become Intact in epoch " + epoch + " or later in time: " + now);
         }
     }

@@ -69,6 +69,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
      * @param views the current groups; the cost grows with their size, so this is called only on demand
      * @param rosters the current rosters, for member names
      * @param inputs receives the application's signals, and processes each before returning
+     * @param whyDetached why the agent is not attached to the operator; empty if it is, or has no operator
      * @param scheduler runs timeouts
      */
     public LocalApi(
@@ -81,6 +82,7 @@ public final class LocalApi implements RequestHandler, NoticeListener {
             ApplicationHealth application,
             CommandFailures failures,
             Supervision supervision,
+            Supplier<String> whyDetached,
             DelayScheduler scheduler,
             AgentCounters counts) {
         this.self = self;
@@ -94,8 +96,8 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         this.progress = new ProgressReports(application, ignored);
         this.lifelines = new LifelineConnections(application, supervision);
         this.supervision = supervision;
-        this.supervisors = new SupervisorRoute(supervision, scheduler);
-        this.rendezvous = new GroupBarrier(name -> GroupLookup.of(name, views.get()), self, scheduler);
+        this.supervisors = new SupervisorRoute(supervision, whyDetached, scheduler);
+        this.rendezvous = new GroupBarrier(name -> GroupLookup.of(name, views.get()), self, whyDetached, scheduler);
     }
 
     @Override

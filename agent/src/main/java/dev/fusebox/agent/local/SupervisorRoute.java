@@ -16,6 +16,7 @@ import dev.fusebox.core.time.Nanos;
 import dev.fusebox.proto.v1.SupervisorReport.State;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /**
  * Answers {@code POST /v1/supervisor}, by which {@code fusebox-run} reports its state. While its command runs, the
@@ -29,10 +30,12 @@ final class SupervisorRoute {
             Map.of("waiting", State.WAITING, "running", State.RUNNING, "paused", State.PAUSED);
 
     private final Supervision supervision;
+    private final Supplier<String> whyDetached;
     private final DelayScheduler scheduler;
     private int leases;
 
-    SupervisorRoute(Supervision supervision, DelayScheduler scheduler) {
+    SupervisorRoute(Supervision supervision, Supplier<String> whyDetached, DelayScheduler scheduler) {
+        this.whyDetached = whyDetached;
         this.supervision = supervision;
         this.scheduler = scheduler;
     }
@@ -65,7 +68,7 @@ final class SupervisorRoute {
         }
     }
 
-    private static String json(SupervisorAnswer answer) {
+    private String json(SupervisorAnswer answer) {
         return Json.object(json -> {
             json.writeBooleanField("intact", answer.intact());
             json.writeBooleanField("over", answer.over());
@@ -76,6 +79,7 @@ final class SupervisorRoute {
             json.writeStringField("waitingFor", answer.barrier().getWaitingFor());
             json.writeBooleanField("exemptFromWait", answer.barrier().getExemptFromWait());
             json.writeBooleanField("cannotBegin", answer.barrier().getCannotBegin());
+            json.writeStringField("whyDetached", whyDetached.get());
         });
     }
 

@@ -5,6 +5,7 @@ import dev.fusebox.agent.count.DropReason;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.agent.pod.PodRules;
+import dev.fusebox.agent.wire.CallFailure;
 import dev.fusebox.agent.wire.OperatorCodec;
 import dev.fusebox.agent.wire.PodCodec;
 import dev.fusebox.core.member.GroupView;
@@ -65,8 +66,8 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private @Nullable OperatorStream current;
     private Optional<OperatorCodec.Refused> refused = Optional.empty();
     private long attemptNanos;
-    private boolean outageLogged;
-    private String loggedRefusal = "";
+    private String attemptTarget = "";
+    private final AttachmentLog attachment = new AttachmentLog(LOG);
     private boolean begun;
     private ApplicationState reportedApplication = ApplicationState.APPLICATION_UNKNOWN;
     private SupervisorReports reportedSupervisors = SupervisorReports.getDefaultInstance();
@@ -130,6 +131,11 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         return stream != null && stream.isOpen();
     }
 
+    /** Returns why this agent is not attached; empty if it is, or if no attempt has failed yet. */
+    public String problem() {
+        return attachment.problem();
+    }
+
     @Override
     public void onNotice(Notice notice, long nowNanos) {
         if (notice instanceof Notice.FuseBurnt burnt) {
@@ -185,8 +191,6 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     public void attached(OperatorStream stream) {
         reconnect.attached();
         progress.reset();
-        outageLogged = false;
-        LOG.info("attached to the operator");
         stream.send(AgentMessage.newBuilder()
                 .setHello(reports.hello(agent, clock.getAsLong()).toBuilder().setSupervisors(agent.supervisors()))
                 .build());
@@ -231,6 +235,9 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             counts.count(DropReason.OPERATOR_MALFORMED);
             return;
         }
+        if (!message.hasRefusal() && refused.isEmpty()) {
+            attachment.accepted();
+        }
         switch (command.get()) {
             case OperatorCodec.RosterPushed pushed -> apply(pushed.roster(), pushed.rules(), message.getRoster());
             case OperatorCodec.RosterChanged changed ->
@@ -245,10 +252,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             case OperatorCodec.RestartOrdered ordered -> pod.order(ordered.order());
             case OperatorCodec.AtBarrier waiting -> pod.barrier(waiting.status());
             case OperatorCodec.WatchCases watching -> pod.watch(watching.subjects());
-            case OperatorCodec.Acknowledged acknowledged -> {
-                loggedRefusal = "";
-                acks.acknowledged();
-            }
+            case OperatorCodec.Acknowledged acknowledged -> acks.acknowledged();
             case OperatorCodec.Refused refusal -> {
                 refused = Optional.of(refusal);
                 stream.cancel("refused");
@@ -303,21 +307,17 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             OperatorCodec.Refused refusal = refused.get();
             refused = Optional.empty();
             boolean knowsLeader = !refusal.leaderAddress().isEmpty();
-            if (!knowsLeader && !refusal.reason().equals(loggedRefusal)) {
-                loggedRefusal = refusal.reason();
-                LOG.warning("the operator refuses this agent (" + loggedRefusal
-                        + "): trying again; failure detection still works");
+            if (knowsLeader) {
+                attachment.redirected();
+            } else {
+                attachment.refused(attemptTarget, refusal.reason());
             }
             attachAfter(
                     knowsLeader ? refusal.leaderAddress() : operator,
                     reconnect.nextMillisecondsAfter(refusal.retryAfterMilliseconds()));
             return;
         }
-        if (!outageLogged) {
-            outageLogged = true;
-            LOG.warning("cannot reach the operator at " + operator + " (" + why.getCode() + " " + why.getDescription()
-                    + "): trying again; failure detection still works");
-        }
+        attachment.failed(attemptTarget, CallFailure.of(why).afterConnecting(stream.hasOpened()));
         long spentMilliseconds = TimeUnit.NANOSECONDS.toMillis(clock.getAsLong() - attemptNanos);
         attachAfter(operator, reconnect.nextMilliseconds(spentMilliseconds));
     }
@@ -350,10 +350,13 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         OperatorStream stream = new OperatorStream(connect.apply(target), this);
         current = stream;
         attemptNanos = clock.getAsLong();
+        attemptTarget = target;
         stream.start();
         scheduler.after(TimeUnit.SECONDS.toNanos(ATTACH_TIMEOUT_SECONDS), () -> {
             if (!stream.isOpen()) {
                 stream.cancel("no answer for " + ATTACH_TIMEOUT_SECONDS + " s");
+            } else {
+                attachment.staysOpen();
             }
         });
     }

@@ -46,6 +46,10 @@ final class OperatorStream extends ClientCall.Listener<OperatorMessage> {
         return open && !ended;
     }
 
+    boolean hasOpened() {
+        return open;
+    }
+
     boolean isReady() {
         return open && !ended && call.isReady();
     }

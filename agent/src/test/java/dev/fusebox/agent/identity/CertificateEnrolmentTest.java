@@ -61,6 +61,7 @@ class CertificateEnrolmentTest {
                         new IdentityFolder(folder),
                         kept,
                         credentials,
+                        "operator:7443",
                         shown -> operator,
                         thread,
                         thread,

@@ -59,6 +59,7 @@ class GroupBarrierTest {
             new ApplicationHealth(new TestingEnvironment(input -> {})),
             new CommandFailures(failure -> {}),
             new Supervision(new TestingAgent()),
+            () -> "",
             this::schedule,
             new AgentCounters());
     private final int port = HttpEndpoint.listen(

@@ -87,6 +87,7 @@ class LocalApiTest {
                 application,
                 failures,
                 new Supervision(new TestingAgent()),
+                () -> "",
                 (nanos, action) -> () -> {},
                 counts);
     }

@@ -20,7 +20,7 @@ class SupervisorRouteTest {
 
     private final TestingAgent agent = new TestingAgent();
     private final Supervision supervision = new Supervision(agent);
-    private final SupervisorRoute route = new SupervisorRoute(supervision, agent.scheduler());
+    private final SupervisorRoute route = new SupervisorRoute(supervision, () -> "no connection", agent.scheduler());
 
     private static final class Response implements HttpResponder, StreamingBody {
         private final List<String> lines = new ArrayList<>();
@@ -85,6 +85,11 @@ class SupervisorRouteTest {
     void reportFromAnotherClientThanTheSupervisorIsRefusedAndChangesNothing() {
         assertThat(post(new Caller("", false), "'state':'running'").status).isEqualTo(403);
         assertThat(supervision.reports().getReportsList()).isEmpty();
+    }
+
+    @Test
+    void answerSaysWhyTheAgentIsNotAttached() {
+        assertThat(post(RUN, "'state':'waiting'").lines.get(0)).contains("\"whyDetached\":\"no connection\"");
     }
 
     @Test

@@ -383,6 +383,7 @@ class OperatorLinkTest {
                 .filteredOn(line -> line.startsWith("the operator refuses this agent"))
                 .satisfiesExactly(line -> assertThat(line).contains("(overloaded)"), line -> assertThat(line)
                         .contains("(quarantined)"));
+        assertThat(lines).doesNotContain("attached to the operator");
     }
 
     @Test

@@ -1,8 +1,9 @@
 package dev.fusebox.operator.health;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A pod for which the next epoch waits. */
@@ -31,13 +32,13 @@ record AwaitedPod(String name, Reason reason) {
         return pods.stream().anyMatch(pod -> pod.reason.exemptFromWait);
     }
 
-    /** Names the pods, grouped by reason. */
-    static String describe(List<AwaitedPod> pods) {
-        Map<Reason, List<String>> byReason = pods.stream()
+    /** Returns the pods' names, sorted and by the text of their reason. */
+    static Map<String, List<String>> byReason(List<AwaitedPod> pods) {
+        return pods.stream()
+                .sorted(Comparator.comparing(AwaitedPod::reason).thenComparing(AwaitedPod::name))
                 .collect(Collectors.groupingBy(
-                        AwaitedPod::reason, TreeMap::new, Collectors.mapping(AwaitedPod::name, Collectors.toList())));
-        return byReason.entrySet().stream()
-                .map(same -> NameList.of(same.getValue().stream().sorted().toList()) + " (" + same.getKey().text + ")")
-                .collect(Collectors.joining(" and "));
+                        pod -> pod.reason.text,
+                        LinkedHashMap::new,
+                        Collectors.mapping(AwaitedPod::name, Collectors.toList())));
     }
 }

@@ -82,7 +82,7 @@ public final class GroupController {
         this.lastChangeNanos = nowNanos;
         this.burntNanos = nowNanos - NextEpoch.REFORM_DELAY_NANOS;
         this.otherStoredNanos = burntNanos;
-        this.waiting = new WaitReason(nowNanos);
+        this.waiting = new WaitReason(new PodAbsence(agentStates, epoch > 0), nowNanos);
         this.resumeAtBurn = spec.resume();
         if (incidents.of(epoch).filter(Incident::replacingPods).isPresent()) {
             replacements.begin(nowNanos);
@@ -217,7 +217,7 @@ public final class GroupController {
                     uids(members.firstMembers(), uid -> reports().of(uid).isEmpty());
             List<MissingMember> missing = reports().missing(members.uids(), suspicions.missing());
             waiting.onFirstMembers(
-                    epoch, pods.selected(), silent, missing, members.uids().size(), nowNanos);
+                    reports(), pods.selected(), silent, missing, members.uids().size(), nowNanos);
         }
         waiting.event(spec.detection().getStartupGraceSeconds() * 1_000_000_000L, nowNanos)
                 .ifPresent(events::add);
@@ -404,10 +404,10 @@ public final class GroupController {
         boolean tooFewOut = members.leavesTooFewOut(uids(pods.candidates()), uids(next.members()), spec.minMembers());
         boolean burnIsQueued = persisted.includes(epoch) && otherStoredNanos - burntNanos > 0;
         boolean mayBegin = isConfirmed() || burnIsQueued || (persisted.isOverdue(nowNanos) && tooFewOut);
-        if (!next.awaited().isEmpty()) {
-            waiting.onCommands(next.awaited());
-        } else if (next.ready().size() < spec.minMembers()) {
-            waiting.onPods(pods.selected(), lastReady, spec.minMembers());
+        if (!next.awaited().isEmpty() || next.ready().size() < spec.minMembers()) {
+            waiting.onPods(pods.selected(), next);
+        } else if (!mayBegin && persisted.isOverdue(nowNanos)) {
+            waiting.on("the API server to store the group's status, which the next epoch needs");
         } else if (!mayBegin || !settled || next.isTooSoon()) {
             waiting.on("the next epoch to begin");
         } else {
@@ -453,7 +453,7 @@ public final class GroupController {
     }
 
     private GroupState describe(GroupPods pods, SuspicionAggregator suspicions, TimeLost lost) {
-        List<PodFact> selected = pods.selected();
+        List<PodFact> selected = waiting.diagnosed(pods.selected(), fuse, reports());
         return new GroupState(
                 spec.key(),
                 spec.generation(),

@@ -108,7 +108,7 @@ record MemberEligibility(
     }
 
     /** Returns whether all fresh probes by the member's voters fail. An epoch with such a member would never form. */
-    private boolean outOfReach(String uid) {
+    boolean outOfReach(String uid) {
         Optional<Long> returned = attachedSinceBurn(uid);
         List<AgentStates.ProbeResult> fresh = cases.stream()
                 .filter(c -> c.uid().equals(uid))

@@ -5,13 +5,17 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
- * Describes what a group that is not intact waits for. Waiting is no failure; if it takes long, one event names the
- * awaited members. Not thread-safe; time is an argument.
+ * Describes what a group that is not intact waits for, with the reason for each pod. Waiting is no failure; if it takes
+ * long, an event names the awaited members. Not thread-safe; time is an argument.
  */
 final class WaitReason {
     /** A group normally forms within this time, so no members are named earlier. */
@@ -20,15 +24,21 @@ final class WaitReason {
     /** Time for the first pod of a StatefulSet to become Ready before the group counts as stalled. */
     private static final long HELD_UP_NANOS = 300_000_000_000L;
 
+    private final PodAbsence absence;
     private String what = "";
-    private boolean named;
-    private boolean announced;
+    /** The reasons of the members that {@link #what} names. */
+    private Set<String> reasons = Set.of();
+
+    private Set<String> lastingReasons = Set.of();
+    private long lastingSinceNanos;
+    private final Set<String> announcedReasons = new HashSet<>();
     private Optional<Long> namedSinceNanos = Optional.empty();
     private Optional<RemediationView.Stall> heldUp = Optional.empty();
     private Optional<RemediationView.Stall> stall = Optional.empty();
     private long formingSinceNanos;
 
-    WaitReason(long nowNanos) {
+    WaitReason(PodAbsence absence, long nowNanos) {
+        this.absence = absence;
         formingSinceNanos = nowNanos;
     }
 
@@ -39,7 +49,7 @@ final class WaitReason {
     /** Sets a reason that names no members. An empty text means that the group is not waiting. */
     void on(String something) {
         what = something;
-        named = false;
+        reasons = Set.of();
     }
 
     /** Records that the group waits after a burn under reform Manual. */
@@ -48,11 +58,9 @@ final class WaitReason {
                 + " a new value");
     }
 
-    /** Records that the barrier waits for these pods. */
-    void onCommands(List<AwaitedPod> pods) {
-        what = AwaitedPod.describe(pods);
-        named = true;
-        heldUp = Optional.empty();
+    /** Returns the pods, with the reason for each that takes no part in the epoch, if that is intact. */
+    List<PodFact> diagnosed(List<PodFact> selected, Fuse fuse, EpochReports reports) {
+        return fuse == Fuse.INTACT ? absence.diagnosed(selected, reports) : selected;
     }
 
     /** Records that an epoch begins to form. */
@@ -61,20 +69,31 @@ final class WaitReason {
     }
 
     /**
-     * Records that too few pods are ready to begin an epoch.
+     * Records that the barrier waits for pods, or that too few pods are ready to begin an epoch.
      *
      * @param selected the existing pods
-     * @param ready UIDs of the pods that may be in the epoch
      */
-    void onPods(List<PodFact> selected, Set<String> ready, int minMembers) {
-        List<String> names = selected.stream()
-                .filter(pod -> !ready.contains(pod.uid()))
-                .map(PodFact::name)
+    void onPods(List<PodFact> selected, NextEpoch next) {
+        int minMembers = next.spec().minMembers();
+        Set<String> ready = next.readyUids();
+        Set<String> atBarrier = next.awaited().stream().map(AwaitedPod::name).collect(Collectors.toSet());
+        List<PodFact> absent = selected.stream()
+                .filter(pod -> !ready.contains(pod.uid()) && !atBarrier.contains(pod.name()))
                 .toList();
-        int uncreated = Math.max(0, minMembers - selected.size());
-        String more = uncreated == 0 ? "" : uncreated + (uncreated == 1 ? " more pod" : " more pods");
-        String separator = names.isEmpty() || more.isEmpty() ? "" : ", ";
-        on(NameList.of(names) + separator + more, names.size() + uncreated, selected.size() + uncreated);
+        Map<String, List<String>> names = new LinkedHashMap<>(AwaitedPod.byReason(next.awaited()));
+        // A pod that the barrier waits for will be ready, or be replaced.
+        int uncreated = Math.max(0, minMembers - ready.size() - atBarrier.size() - absent.size());
+        if (ready.size() + atBarrier.size() < minMembers) {
+            names.putAll(byReason(absent, pod -> absence.fromNextEpoch(pod, next.eligibility())));
+        }
+        if (uncreated > 0) {
+            names.put("not created yet", List.of(uncreated + (uncreated == 1 ? " more pod" : " more pods")));
+        }
+        if (!atBarrier.isEmpty()) {
+            on("", names);
+            return;
+        }
+        on(count(absent.size() + uncreated, selected.size() + uncreated), names);
         heldUp = selected.stream()
                 .filter(pod -> uncreated > 0 && pod.owner().kind().equals("StatefulSet"))
                 .filter(pod -> pod.running() && pod.ready() == ConditionStatus.FALSE)
@@ -98,7 +117,7 @@ final class WaitReason {
      * @param members the size of the roster
      */
     void onFirstMembers(
-            long epoch,
+            EpochReports reports,
             List<PodFact> selected,
             Collection<String> silent,
             List<MissingMember> missing,
@@ -107,22 +126,43 @@ final class WaitReason {
         Set<String> absent = new HashSet<>(silent);
         missing.forEach(one -> absent.add(one.uid()));
         if (absent.isEmpty() || nowNanos - formingSinceNanos < QUIET_NANOS) {
-            on("members to acknowledge epoch " + epoch);
+            on("members to acknowledge epoch " + reports.epoch());
             return;
         }
-        List<String> names = selected.stream()
-                .filter(pod -> absent.contains(pod.uid()))
-                .map(PodFact::name)
-                .toList();
-        on(NameList.of(names), names.size(), members);
+        List<PodFact> pods =
+                selected.stream().filter(pod -> absent.contains(pod.uid())).toList();
+        Set<String> unconnected = missing.stream()
+                .filter(MissingMember::unconnected)
+                .map(MissingMember::uid)
+                .collect(Collectors.toSet());
+        on(count(pods.size(), members), byReason(pods, pod -> {
+            if (silent.contains(pod.uid())) {
+                return absence.fromEpoch(pod, reports.group());
+            }
+            return unconnected.contains(pod.uid())
+                    ? "its agent has the epoch, but its peers cannot connect to it"
+                    : "its agent has the epoch, but has not answered its peers";
+        }));
         if (missing.stream().anyMatch(one -> one.unconnected() || one.refused())) {
             what += ": " + MissingMember.text(missing, selected);
         }
     }
 
-    private void on(String members, int absent, int of) {
-        what = absent + " of " + of + " members (" + members + ")";
-        named = true;
+    private static String count(int absent, int of) {
+        return absent + " of " + of + " members: ";
+    }
+
+    private static Map<String, List<String>> byReason(List<PodFact> pods, Function<PodFact, String> reason) {
+        return pods.stream()
+                .collect(Collectors.groupingBy(
+                        reason, LinkedHashMap::new, Collectors.mapping(PodFact::name, Collectors.toList())));
+    }
+
+    private void on(String prefix, Map<String, List<String>> namesByReason) {
+        what = namesByReason.entrySet().stream()
+                .map(same -> NameList.of(same.getValue()) + " (" + same.getKey() + ")")
+                .collect(Collectors.joining(" and ", prefix, ""));
+        reasons = Set.copyOf(namesByReason.keySet());
         heldUp = Optional.empty();
     }
 
@@ -131,21 +171,28 @@ final class WaitReason {
         return stall;
     }
 
-    /** Returns an event when the group has waited {@code graceNanos} for named members; only one event per wait. */
+    /**
+     * Returns an event when the group has waited {@code graceNanos} for named members. A further event of the same wait
+     * needs a new reason that has lasted as long.
+     */
     Optional<HealthEvent> event(long graceNanos, long nowNanos) {
-        if (!named) {
+        if (reasons.isEmpty()) {
             namedSinceNanos = Optional.empty();
             stall = Optional.empty();
-            announced = false;
+            announcedReasons.clear();
             return Optional.empty();
         }
         long since = namedSinceNanos.orElse(nowNanos);
         namedSinceNanos = Optional.of(since);
         stall = heldUp.filter(held -> nowNanos - since >= HELD_UP_NANOS);
-        if (announced || nowNanos - since < graceNanos) {
+        if (!reasons.equals(lastingReasons)) {
+            lastingReasons = reasons;
+            lastingSinceNanos = nowNanos;
+        }
+        long waitedNanos = nowNanos - (announcedReasons.isEmpty() ? since : lastingSinceNanos);
+        if (waitedNanos < graceNanos || !announcedReasons.addAll(reasons)) {
             return Optional.empty();
         }
-        announced = true;
         return Optional.of(new HealthEvent.Waits(what));
     }
 }

@@ -59,9 +59,7 @@ final class ContainersReader {
     /** Returns the state of the container that runs the pod's command. */
     CommandFact command() {
         Optional<String> supervised = workers.stream()
-                .filter(c -> Stream.concat(c.getCommand().stream(), c.getArgs().stream())
-                        .anyMatch(
-                                word -> word != null && SUPERVISOR.matcher(word).find()))
+                .filter(ContainersReader::isSupervised)
                 .map(Container::getName)
                 .findFirst();
         Optional<ContainerStatus> container = supervised.or(this::application).flatMap(this::status);
@@ -77,6 +75,12 @@ final class ContainersReader {
                 Optional.ofNullable(metadata.getDeletionTimestamp())
                         .flatMap(ContainersReader::instant)
                         .map(deadline -> new CommandFact.Deletion(deadline, graceSeconds)));
+    }
+
+    /** Returns whether the container's command line names {@code fusebox-run}. */
+    static boolean isSupervised(Container container) {
+        return Stream.concat(container.getCommand().stream(), container.getArgs().stream())
+                .anyMatch(word -> word != null && SUPERVISOR.matcher(word).find());
     }
 
     private static Optional<Instant> instant(String text) {

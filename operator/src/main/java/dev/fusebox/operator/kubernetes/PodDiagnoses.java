@@ -3,14 +3,18 @@ package dev.fusebox.operator.kubernetes;
 import dev.fusebox.operator.roster.PodDiagnosis;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the problems with a pod's set-up that its spec and status show. Pure. */
@@ -18,7 +22,13 @@ final class PodDiagnoses {
     /** The annotation in which the chart's injection policy says why it left a pod alone. */
     private static final String NOT_INJECTED = "fusebox.dev/not-injected";
 
+    /** The default of {@code fusebox-run --wait}. A probe that tolerates so much is taken to allow for restarts. */
+    private static final long TOLERANT_PROBE_SECONDS = 600;
+
+    private static final int DEFAULT_FAILURE_THRESHOLD = 3;
+    private static final int DEFAULT_PERIOD_SECONDS = 10;
     private static final int MAX_REASON = 200;
+    private static final Pattern WAITING_REASON = Pattern.compile("[A-Za-z]{1,64}");
     private static final Set<String> PULL_ERRORS = Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull");
 
     private static final PodDiagnosis NOT_ASKED = new PodDiagnosis(
@@ -77,6 +87,13 @@ final class PodDiagnoses {
         if (cannotPullAgent(status)) {
             found.add(NO_IMAGE);
         }
+        if (!Objects.requireNonNullElse(pod.getSpec().getNodeName(), "").isEmpty()) {
+            agentNotRunning(status).ifPresent(found::add);
+        }
+        pod.getSpec().getContainers().stream()
+                .flatMap(container -> strictLivenessProbe(container).stream())
+                .findFirst()
+                .ifPresent(found::add);
         if (PodReader.restartsInPlace(agent) && isUnschedulable(status)) {
             found.add(UNSCHEDULABLE);
         }
@@ -87,6 +104,42 @@ final class PodDiagnoses {
             found.add(BURSTABLE);
         }
         return List.copyOf(found);
+    }
+
+    private static Optional<PodDiagnosis> agentNotRunning(PodStatus status) {
+        ContainerState state = Stream.concat(
+                        status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                .filter(container -> container.getName().equals(PodReader.AGENT_CONTAINER))
+                .flatMap(container -> Stream.ofNullable(container.getState()))
+                .findFirst()
+                .orElseGet(ContainerState::new);
+        if (state.getRunning() != null) {
+            return Optional.empty();
+        }
+        String reason = Optional.ofNullable(state.getWaiting())
+                .map(ContainerStateWaiting::getReason)
+                .filter(WAITING_REASON.asMatchPredicate())
+                .orElse("");
+        String what = state.getTerminated() != null || reason.equals("CrashLoopBackOff")
+                ? "its agent's container has ended"
+                : "its agent's container has not started";
+        return Optional.of(new PodDiagnosis(Kind.AGENT_NOT_RUNNING, reason.isEmpty() ? what : what + ": " + reason));
+    }
+
+    private static Optional<PodDiagnosis> strictLivenessProbe(Container container) {
+        return Optional.ofNullable(container.getLivenessProbe())
+                .map(PodDiagnoses::toleratedSeconds)
+                .filter(seconds -> seconds < TOLERANT_PROBE_SECONDS && ContainersReader.isSupervised(container))
+                .map(seconds -> new PodDiagnosis(
+                        Kind.LIVENESS_PROBE,
+                        "the liveness probe of container " + container.getName() + " kills it if a restart by"
+                                + " fusebox-run takes about " + seconds + " s, because the kubelet does not see that"
+                                + " restart; replace the probe with a check in spec.detection.application"));
+    }
+
+    private static long toleratedSeconds(Probe probe) {
+        long failures = Objects.requireNonNullElse(probe.getFailureThreshold(), DEFAULT_FAILURE_THRESHOLD);
+        return failures * Objects.requireNonNullElse(probe.getPeriodSeconds(), DEFAULT_PERIOD_SECONDS);
     }
 
     private static boolean cannotPullAgent(PodStatus status) {

@@ -12,6 +12,10 @@ public record PodDiagnosis(Kind kind, String text) {
         NO_AGENT,
         /** The pod cannot start, because its command is fusebox-run and it has no agent. */
         NEEDS_AGENT,
+        /** The pod is on a node, but its agent's container does not run. */
+        AGENT_NOT_RUNNING,
+        /** The pod takes no part in its group's intact epoch. */
+        NOT_PRESENT,
         /** The pod is Pending, possibly because of the agent. */
         UNSCHEDULABLE,
         /** The clock of the pod's node is so far off that certificates are rejected. */
@@ -19,6 +23,8 @@ public record PodDiagnosis(Kind kind, String text) {
         /** The pod would be Guaranteed without the agent. */
         LOWER_QOS_CLASS,
         /** Restarts in place count against the backoffLimit of the pod's Job. */
-        COUNTED_RESTARTS
+        COUNTED_RESTARTS,
+        /** A liveness probe keeps running while fusebox-run restarts the command. */
+        LIVENESS_PROBE
     }
 }

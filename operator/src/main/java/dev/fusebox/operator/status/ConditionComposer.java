@@ -129,8 +129,12 @@ final class ConditionComposer {
         Set<String> healthy = state.healthyMembers();
         Map<String, String> failed =
                 state.cases().stream().collect(Collectors.toMap(Case::uid, c -> c.verdict() + " on " + c.node()));
-        Map<String, List<String>> names = state.selected().stream()
+        Map<Boolean, List<PodFact>> byDiagnosed = state.selected().stream()
                 .filter(pod -> !healthy.contains(pod.uid()))
+                .collect(Collectors.partitioningBy(pod -> pod.injected()
+                        && !failed.containsKey(pod.uid())
+                        && pod.diagnosis(Kind.NOT_PRESENT).isPresent()));
+        Map<String, List<String>> names = byDiagnosed.getOrDefault(false, List.of()).stream()
                 .collect(Collectors.groupingBy(
                         pod -> failed.getOrDefault(pod.uid(), pod.injected() ? "Not joined yet" : "Without an agent"),
                         TreeMap::new,
@@ -139,6 +143,7 @@ final class ConditionComposer {
         return names.entrySet().stream()
                         .map(why -> ". " + why.getKey() + ": " + NameList.of(why.getValue()))
                         .collect(Collectors.joining())
+                + DiagnosisText.of(byDiagnosed.getOrDefault(true, List.of()), Kind.NOT_PRESENT)
                 + (uncreated > 0 ? ". Pods not created yet: " + uncreated : "");
     }
 
@@ -184,7 +189,7 @@ final class ConditionComposer {
                         ConditionReason.MEMBERS_INJECTED,
                         ConditionReason.ALL_INJECTED,
                         "Every pod has an agent" + withoutCertificate(state)
-                                + DiagnosisText.of(state.selected(), Kind.LOWER_QOS_CLASS) + ".");
+                                + DiagnosisText.of(state.selected(), Kind.LIVENESS_PROBE, Kind.LOWER_QOS_CLASS) + ".");
     }
 
     /** Names the pods that lack a certificate during a migration to TLS. Empty if all pods or none have one. */

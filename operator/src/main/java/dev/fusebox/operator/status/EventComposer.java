@@ -28,8 +28,7 @@ public final class EventComposer {
             case HealthEvent.Failed f -> new GroupEvent(true, "MemberUnreachable", verdict(f.opened()));
             case HealthEvent.Recovered r ->
                 new GroupEvent(false, "MemberRecovered", "Member " + r.closed().name() + " is back in the group.");
-            case HealthEvent.Waits w ->
-                new GroupEvent(false, "WaitsForMembers", "Still waiting for " + w.what() + ". Check these pods.");
+            case HealthEvent.Waits w -> new GroupEvent(false, "WaitsForMembers", "Still waiting for " + w.what() + ".");
             case HealthEvent.Ended e ->
                 new GroupEvent(
                         true, "MemberFailed", "Pod " + e.name() + " has failed" + because(e.how()) + " Check its log.");

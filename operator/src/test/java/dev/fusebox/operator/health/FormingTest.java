@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A forming group waits for its members, names them, and does not burn. */
 class FormingTest {
     private static final int FIVE_MINUTES = 300_000;
+    private static final String NEVER_CONNECTED =
+            " (its agent runs, but has never connected to the operator on TCP 7443)";
 
     private static VirtualCluster cluster(int pods, int minMembers) {
         VirtualCluster cluster = new VirtualCluster().pods(pods);
@@ -73,13 +75,15 @@ class FormingTest {
             cluster.attach(member);
         }
 
-        assertThat(cluster.run(100).waitingFor()).isEqualTo("2 of 6 members (cart-4, cart-5)");
+        assertThat(cluster.run(100).waitingFor()).isEqualTo("2 of 6 members: cart-4, cart-5" + NEVER_CONNECTED);
     }
 
     @Test
     void formingGroupCountsThePodsThatDoNotExistYet() {
-        assertThat(cluster(2, 4).attachAll().run(100).waitingFor()).isEqualTo("2 of 4 members (2 more pods)");
-        assertThat(cluster(2, 3).run(100).waitingFor()).isEqualTo("3 of 3 members (cart-0, cart-1, 1 more pod)");
+        assertThat(cluster(2, 4).attachAll().run(100).waitingFor())
+                .isEqualTo("2 of 4 members: 2 more pods (not created yet)");
+        assertThat(cluster(2, 3).run(100).waitingFor())
+                .isEqualTo("3 of 3 members: cart-0, cart-1" + NEVER_CONNECTED + " and 1 more pod (not created yet)");
     }
 
     @Test
@@ -88,7 +92,8 @@ class FormingTest {
         report(cluster, FuseState.FORMING, 0, 1);
 
         assertThat(cluster.run(100).waitingFor()).isEqualTo("members to acknowledge epoch 1");
-        assertThat(cluster.run(2_000).waitingFor()).isEqualTo("1 of 3 members (cart-2)");
+        assertThat(cluster.run(2_000).waitingFor())
+                .isEqualTo("1 of 3 members: cart-2 (its agent has not acknowledged the epoch)");
         report(cluster, FuseState.INTACT, 0, 1, 2);
         assertThat(cluster.run(100).waitingFor()).isEmpty();
     }
@@ -103,7 +108,8 @@ class FormingTest {
 
         assertThat(cluster.state().missing()).containsExactly(new MissingMember(uid(1), true));
         assertThat(cluster.state().waitingFor())
-                .isEqualTo("1 of 3 members (cart-1): no connection to cart-1, TCP 7946");
+                .isEqualTo("1 of 3 members: cart-1 (its agent has the epoch, but its peers cannot connect to it)"
+                        + ": no connection to cart-1, TCP 7946");
     }
 
     /** Under podManagementPolicy OrderedReady the second pod comes when the first is Ready, and that may wait for the group. */
@@ -141,7 +147,8 @@ class FormingTest {
         cluster.run(100);
         cluster.run(FIVE_MINUTES);
 
-        assertThat(cluster.controller.drainEvents()).containsExactly(new HealthEvent.Waits("1 of 3 members (cart-2)"));
+        assertThat(cluster.controller.drainEvents())
+                .containsExactly(new HealthEvent.Waits("1 of 3 members: cart-2" + NEVER_CONNECTED));
     }
 
     @Test
@@ -212,7 +219,8 @@ class FormingTest {
         cluster.run(FIVE_MINUTES);
 
         assertThat(newestRoster(cluster).getRevision()).isEqualTo(1);
-        assertThat(cluster.state().waitingFor()).isEqualTo("1 of 3 members (cart-2)");
+        assertThat(cluster.state().waitingFor())
+                .isEqualTo("1 of 3 members: cart-2 (its agent was connected to the operator, but is not now)");
     }
 
     @Test
@@ -297,7 +305,7 @@ class FormingTest {
         cluster.agentStates.refusedGroups(uid(2), List.of(VirtualCluster.KEY));
 
         assertThat(cluster.run(3_000).waitingFor())
-                .startsWith("1 of 3 members (")
+                .startsWith("1 of 3 members: cart-2 (its agent has no room for this group)")
                 .contains("): no room for this group in the agent of ");
     }
 

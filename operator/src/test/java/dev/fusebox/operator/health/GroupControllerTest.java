@@ -73,7 +73,9 @@ class GroupControllerTest {
         VirtualCluster cluster = new VirtualCluster().pods(3);
         cluster.attach(0);
         assertThat(cluster.run(60_000).fuse()).isEqualTo(Fuse.NONE);
-        assertThat(cluster.state().waitingFor()).isEqualTo("2 of 3 members (cart-1, cart-2)");
+        assertThat(cluster.state().waitingFor())
+                .isEqualTo("2 of 3 members: cart-1, cart-2"
+                        + " (its agent runs, but has never connected to the operator on TCP 7443)");
     }
 
     @Test

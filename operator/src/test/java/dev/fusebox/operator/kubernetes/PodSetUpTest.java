@@ -6,7 +6,11 @@ import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pods as kubelets and schedulers of real clusters report them. */
 class PodSetUpTest {
@@ -96,5 +100,42 @@ class PodSetUpTest {
                 .isPresent();
         assertThat(pod("", sized + AGENT, "qosClass: Guaranteed").diagnoses()).isEmpty();
         assertThat(pod("", APP + AGENT, "qosClass: Burstable").diagnoses()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {running: {}}                          |
+            {}                                     | its agent's container has not started
+            {waiting: {reason: ImagePullBackOff}}  | its agent's container has not started: ImagePullBackOff
+            {waiting: {reason: not a reason}}      | its agent's container has not started
+            {waiting: {reason: CrashLoopBackOff}}  | its agent's container has ended: CrashLoopBackOff
+            {terminated: {exitCode: 1}}            | its agent's container has ended
+            """)
+    void scheduledPodGetsADiagnosisUnlessItsAgentRuns(String state, @Nullable String text) {
+        String status = "initContainerStatuses: [{name: fusebox-agent, state: " + state + "}]";
+
+        assertThat(pod("", "nodeName: n1, " + APP + AGENT, status).diagnosis(Kind.AGENT_NOT_RUNNING))
+                .isEqualTo(Optional.ofNullable(text));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            fusebox-run | livenessProbe: {failureThreshold: 3, periodSeconds: 3}   | 9
+            fusebox-run | livenessProbe: {}                                        | 30
+            fusebox-run | livenessProbe: {failureThreshold: 60, periodSeconds: 10} |
+            fusebox-run | startupProbe: {}, readinessProbe: {}                     |
+            python      | livenessProbe: {}                                        |
+            """)
+    void podIsWarnedOfALivenessProbeThatARestartByFuseboxRunWouldFail(
+            String program, String probes, @Nullable Integer seconds) {
+        String spec = "containers: [{name: serve, command: [/bin/" + program + ", x], " + probes + "}]" + AGENT;
+
+        Optional<String> warning = pod("", spec, "").diagnosis(Kind.LIVENESS_PROBE);
+
+        if (seconds == null) {
+            assertThat(warning).isEmpty();
+        } else {
+            assertThat(warning.orElseThrow()).contains("container serve", seconds + " s", "spec.detection.application");
+        }
     }
 }

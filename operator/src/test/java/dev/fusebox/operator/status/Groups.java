@@ -89,14 +89,25 @@ final class Groups {
         return with(minMembers, state.incidents(), state);
     }
 
+    /** Returns the state with one more selected pod, which is no member. */
+    static GroupState withPod(PodFact pod, GroupState state) {
+        List<PodFact> selected =
+                Stream.concat(state.selected().stream(), Stream.of(pod)).toList();
+        return with(state.minMembers(), state.incidents(), selected, state);
+    }
+
     private static GroupState with(int minMembers, List<Incident> incidents, GroupState state) {
+        return with(minMembers, incidents, state.selected(), state);
+    }
+
+    private static GroupState with(int minMembers, List<Incident> incidents, List<PodFact> selected, GroupState state) {
         return new GroupState(
                 state.key(),
                 state.generation(),
                 state.epoch(),
                 state.fuse(),
                 minMembers,
-                state.selected(),
+                selected,
                 state.roster(),
                 state.present(),
                 state.reporting(),

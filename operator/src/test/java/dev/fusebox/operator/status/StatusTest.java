@@ -94,6 +94,8 @@ class StatusTest {
                         "MembersInjected",
                         Kind.LOWER_QOS_CLASS,
                         "MembersInjected",
+                        Kind.LIVENESS_PROBE,
+                        "MembersInjected",
                         Kind.UNSCHEDULABLE,
                         "Ready",
                         Kind.WRONG_CLOCK,
@@ -176,6 +178,15 @@ class StatusTest {
                 first(state(2, Fuse.INTACT, List.of(A, B, Groups.pod("c", true), BARE), List.of(CASE)));
         assertThat(condition(status, "Ready").getMessage())
                 .isEqualTo("2 of 4 members watch each other. Unreachable on n1: pod-a. Without an agent: pod-bare.");
+    }
+
+    @Test
+    void readyMessageOfAnIntactGroupSaysWhyAPodHasNotJoined() {
+        PodFact late = Groups.pod("c", true).withDiagnosis(Kind.NOT_PRESENT, Optional.of("it is not scheduled"));
+        GroupState state = Groups.withPod(late, state(2, Fuse.INTACT, List.of(A, B), List.of()));
+
+        assertThat(condition(first(state), "Ready").getMessage())
+                .isEqualTo("2 of 3 members watch each other. pod-c: it is not scheduled.");
     }
 
     /** The default of minMembers is 2, also for a training job of six. */
