@@ -58,10 +58,14 @@ public final class ChecksummedFile {
         return Optional.of(content(Files.readAllBytes(file)));
     }
 
-    /** Replaces the content atomically. */
+    /** Replaces the content atomically. After an exception the file has its old content. */
     public void write(byte[] content) throws IOException {
         try (SeekableByteChannel channel = Files.newByteChannel(next, OVERWRITE, OWNER_ONLY)) {
-            channel.write(ByteBuffer.wrap(framed(content)));
+            // On a disk that is almost full, a write is short, and only the next one fails.
+            ByteBuffer unwritten = ByteBuffer.wrap(framed(content));
+            while (unwritten.hasRemaining()) {
+                channel.write(unwritten);
+            }
         }
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
