@@ -87,8 +87,8 @@ public final class GroupProtocol {
         this.broadcast = new VerdictBroadcast(self.id(), members, verdicts, monitors, ownVotes, peers);
         this.prober = new Prober(self, members, fuseTable, verdicts, peers, out);
         this.joinTracker = new JoinTracker(members, out, host, nowNanos);
-        this.isolation =
-                new SelfIsolationDetector(self.id(), monitors, verdicts, flapDamping, this::finalProbe, nowNanos);
+        this.isolation = new SelfIsolationDetector(
+                self.id(), monitors, verdicts, flapDamping, this::finalProbe, prober::roundLengthNanos, nowNanos);
         this.feed = new DetectorFeed(fuse, members, monitors, self, peers, out, nowNanos);
         this.leaves = new LeaveTracker(self, members, fuseTable, verdicts, reported, isolation, peers, out);
     }

@@ -38,9 +38,12 @@ record Prober(
                 members.contacts().stream().filter(members::hasJoined).toList();
         List<MemberId> helpers = new ProbeHelperSelector(self.id(), subject, members.nodes())
                 .among(there, suspects, wanted, self.random());
-        long length = ProbeRound.lengthNanos(
+        return new ProbeRound(self.nonce(), nowNanos, roundLengthNanos(subject), helpers, wanted);
+    }
+
+    long roundLengthNanos(MemberId subject) {
+        return ProbeRound.lengthNanos(
                 peers.find(subject).map(Peer::roundTripNanos).orElse(0L));
-        return new ProbeRound(self.nonce(), nowNanos, length, helpers, wanted);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.fusebox.core.cut.IsolationRule;
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.member.peer.SubjectMonitor;
+import dev.fusebox.core.probe.ProbeRound;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.time.EarliestDeadline;
@@ -12,6 +13,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 
 /**
  * Detects that this member is cut off in one epoch: row 9 of the verdict table. Silence counts in clock time, because
@@ -19,33 +21,36 @@ import java.util.function.LongConsumer;
  * probe; an accepted connection counts as contact. Not thread-safe.
  */
 final class SelfIsolationDetector {
-    /**
-     * The final probe is sent this long before the timeout: enough to connect over a network that has just recovered.
-     */
-    private static final long FINAL_PROBE_NANOS = Nanos.ofMillis(40);
-
     private final MemberId self;
     private final Map<MemberId, SubjectMonitor> monitors;
     private final VerdictEvaluator verdicts;
     private final FlapDamping flapDamping;
     private final LongConsumer finalProbe;
+    private final ToLongFunction<MemberId> roundLengthNanos;
     private long lastContactNanos;
     private long countsFromNanos = Long.MIN_VALUE / 2;
     private long probedNanos = Nanos.NEVER;
 
-    /** Creates a detector that counts silence from now. {@code finalProbe} probes the subjects on new connections. */
+    /**
+     * Creates a detector that counts silence from now.
+     *
+     * @param finalProbe probes the subjects on new connections
+     * @param roundLengthNanos the length of a probe round for a subject
+     */
     SelfIsolationDetector(
             MemberId self,
             Map<MemberId, SubjectMonitor> monitors,
             VerdictEvaluator verdicts,
             FlapDamping flapDamping,
             LongConsumer finalProbe,
+            ToLongFunction<MemberId> roundLengthNanos,
             long nowNanos) {
         this.self = self;
         this.monitors = monitors;
         this.verdicts = verdicts;
         this.flapDamping = flapDamping;
         this.finalProbe = finalProbe;
+        this.roundLengthNanos = roundLengthNanos;
         this.lastContactNanos = nowNanos;
     }
 
@@ -67,7 +72,8 @@ final class SelfIsolationDetector {
         if (!verdicts.isWatched(self)) {
             return Optional.empty();
         }
-        long probeAtNanos = isolatedAtNanos(detection, nowNanos) - FINAL_PROBE_NANOS;
+        long probeNanos = finalProbeNanos(detection);
+        long probeAtNanos = isolatedAtNanos(detection, nowNanos) - probeNanos;
         if (nowNanos < probeAtNanos) {
             probedNanos = Nanos.NEVER;
             next.at(probeAtNanos);
@@ -78,8 +84,8 @@ final class SelfIsolationDetector {
             flapDamping.onSuspicionCleared(self, nowNanos);
             finalProbe.accept(nowNanos);
         }
-        next.at(probedNanos + FINAL_PROBE_NANOS);
-        return nowNanos >= probedNanos + FINAL_PROBE_NANOS
+        next.at(probedNanos + probeNanos);
+        return nowNanos >= probedNanos + probeNanos
                 ? Optional.of(new Verdict(self, VerdictKind.ISOLATED, true, "too few other members answer it"))
                 : Optional.empty();
     }
@@ -95,6 +101,18 @@ final class SelfIsolationDetector {
     /** Returns how long this member has heard too few peers, whatever the timeout. */
     long silenceNanos(long nowNanos) {
         return verdicts.isWatched(self) ? Math.max(0, nowNanos - isolatedAtNanos(0)) : 0;
+    }
+
+    /**
+     * Returns how long before the timeout the final probe is sent: the longest probe round of a subject, so that a
+     * distant host can answer too. The probe itself gives up after one interval.
+     */
+    private long finalProbeNanos(DetectionSettings detection) {
+        long longest = ProbeRound.lengthNanos(0);
+        for (MemberId subject : monitors.keySet()) {
+            longest = Math.max(longest, roundLengthNanos.applyAsLong(subject));
+        }
+        return Math.min(longest, detection.intervalNanos());
     }
 
     private long isolatedAtNanos(DetectionSettings detection, long nowNanos) {

@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.roster.DetectionSettings;
+import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,8 +22,9 @@ import org.junit.jupiter.api.Test;
 class SelfIsolationDetectorTest {
     private final GroupFixture fixture = new GroupFixture(4);
     private final List<Long> calls = new ArrayList<>();
+    private final Map<MemberId, Long> roundMillis = new HashMap<>();
     private final SelfIsolationDetector isolation = new SelfIsolationDetector(
-            SELF, fixture.monitors, fixture.verdicts, fixture.flapDamping, calls::add, fixture.now);
+            SELF, fixture.monitors, fixture.verdicts, fixture.flapDamping, calls::add, subject -> Nanos.ofMillis(roundMillis.getOrDefault(subject, 50L)), fixture.now);
     private final long start = fixture.now;
 
     @BeforeEach
@@ -41,15 +45,15 @@ class SelfIsolationDetectorTest {
                 DetectionSettings.DEFAULTS, start + Nanos.ofMillis(milliseconds), new EarliestDeadline());
     }
 
-    /** Returns whether the member is isolated at this time, after a final probe 40 ms earlier. */
+    /** Returns whether the member is isolated at this time, after a final probe 50 ms earlier. */
     private boolean isolatedAt(long milliseconds) {
-        at(milliseconds - 40);
+        at(milliseconds - 50);
         return at(milliseconds).isPresent();
     }
 
     @Test
     void memberThatHearsNoPeerForTheIsolationTimeoutDeclaresItselfIsolated() {
-        assertThat(at(1_110)).isEmpty();
+        assertThat(at(1_100)).isEmpty();
         assertThat(at(1_149)).isEmpty();
         assertThat(at(1_150))
                 .contains(new Verdict(SELF, VerdictKind.ISOLATED, true, "too few other members answer it"));
@@ -89,16 +93,36 @@ class SelfIsolationDetectorTest {
     }
 
     @Test
-    void finalProbeOfAllPeersIsSentOnceFortyMillisecondsBeforeSelfIsolation() {
-        at(1_109);
+    void finalProbeOfAllPeersIsSentOnceOneProbeRoundBeforeSelfIsolation() {
+        at(1_099);
         assertThat(calls).isEmpty();
-        at(1_110);
+        at(1_100);
         at(1_120);
-        assertThat(calls).containsExactly(start + Nanos.ofMillis(1_110));
+        assertThat(calls).containsExactly(start + Nanos.ofMillis(1_100));
         hearAt(1_130, 1, 2, 3);
         at(1_150);
-        at(1_130 + 1_110);
+        at(1_130 + 1_100);
         assertThat(calls).as("before the next end, too").hasSize(2);
+    }
+
+    @Test
+    void finalProbeLeavesADistantSubjectTheTimeOfItsProbeRoundToAnswer() {
+        roundMillis.put(m(2), 150L);
+        at(999);
+        assertThat(calls).isEmpty();
+        at(1_000);
+        assertThat(calls).containsExactly(start + Nanos.ofMillis(1_000));
+        assertThat(at(1_149)).isEmpty();
+        assertThat(at(1_150)).isPresent();
+    }
+
+    @Test
+    void finalProbeIsSentAtMostOneIntervalBeforeSelfIsolation() {
+        roundMillis.put(m(2), 5_000L);
+        at(949);
+        assertThat(calls).isEmpty();
+        at(950);
+        assertThat(at(1_150)).isPresent();
     }
 
     /** The kernel kept receiving during the stall. The final probe still precedes the verdict. */
@@ -109,8 +133,8 @@ class SelfIsolationDetectorTest {
         assertThat(at(610)).isEmpty();
         assertThat(calls).containsExactly(start + Nanos.ofMillis(610));
         late(700);
-        assertThat(at(649)).isEmpty();
-        assertThat(at(650)).isPresent();
+        assertThat(at(659)).isEmpty();
+        assertThat(at(660)).isPresent();
         assertThat(calls).hasSize(1);
     }
 
@@ -120,7 +144,7 @@ class SelfIsolationDetectorTest {
         hearAt(10, 1, 2, 3);
         at(10);
         assertThat(calls).isEmpty();
-        at(1_120);
+        at(1_110);
         assertThat(at(1_159)).isEmpty();
         assertThat(at(1_160)).isPresent();
     }
@@ -144,14 +168,14 @@ class SelfIsolationDetectorTest {
     void memberThatRecoveredQuicklyFromIsolationGetsALongerIsolationTimeout() {
         fixture.flapDamping.declaredFailed(SELF, start);
         fixture.flapDamping.onContact(SELF, start);
-        at(1_860);
+        at(1_850);
         assertThat(at(1_899)).isEmpty();
         assertThat(at(1_900)).isPresent();
     }
 
     @Test
     void selfIsolationIsDeclaredOnceAndLastsUntilPeersAreHeardAgain() {
-        at(1_110);
+        at(1_100);
         fixture.verdicts.record(at(1_150).orElseThrow(), 0, start);
         assertThat(at(1_160)).isEmpty();
         assertThat(isolation.cutOff(DetectionSettings.DEFAULTS, start + Nanos.ofMillis(1_160)))
