@@ -26,7 +26,8 @@ def free_port() -> int:
 class RealAgents:
     """The group lab/trainer, whole when this is entered; its members are called 0, 1, ..."""
 
-    def __init__(self, count: int) -> None:
+    def __init__(self, count: int, fate: str = "Notify") -> None:
+        self._fate = fate
         self.processes: list[subprocess.Popen[bytes]] = []
         self.clients = [fusebox.Agent(f"http://127.0.0.1:{free_port()}", timeout=10) for _ in range(count)]
         self._held = contextlib.ExitStack()
@@ -39,7 +40,7 @@ class RealAgents:
                 for place in range(len(self.clients))
             ]
             roster = self._roster = folder / "roster.json"
-            roster.write_text(json.dumps({"group": "lab/trainer", "epoch": 1, "members": members}))
+            roster.write_text(json.dumps({"group": "lab/trainer", "epoch": 1, "fate": self._fate, "members": members}))
             for place, client in enumerate(self.clients):
                 # What else this machine does is not what is tested here.
                 command = ["nice", "-n", "-20", str(LAUNCHER), "--roster", str(roster), "--self", str(place)]

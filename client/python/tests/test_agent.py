@@ -84,7 +84,7 @@ class AgentTest(unittest.TestCase):
         with TestingAgent(unknown, unknown) as agent:
             older = "not a Fusebox agent, or one older than this client"
             self.assertEqual(
-                f"NotUnderstoodError status 404 for /v1/progress: {older}", self.failure(agent.client().progress)
+                f"NotUnderstoodError status 404 for /v1/leave: {older}", self.failure(agent.client().leave)
             )
             self.assertEqual(
                 f"NotUnderstoodError status 404 for /v1/groups/x/await: {older}",

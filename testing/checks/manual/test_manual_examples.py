@@ -13,8 +13,13 @@ from repository_text import FENCED_BLOCK, FILES, PAGES, ROOT, code_lines, read, 
 
 # What the example of "Report steps" takes from the reader's own program: two passes over three batches.
 TRAINING_PROGRAM = """
+import fusebox.progress
+
 class Loss:
-    def backward(self): pass
+    # A step that is faster than the agent's answer would be replaced by the next one.
+    def backward(self): fusebox.progress.flush(agent.address)
+
+fusebox.progress.FLUSH_SECONDS = 100
 
 def model(batch): return Loss()
 

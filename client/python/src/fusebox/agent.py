@@ -9,6 +9,7 @@ import time
 import urllib.parse
 from typing import Any
 
+from fusebox import progress
 from fusebox.errors import AgentError, NoSuchGroupError, NotUnderstoodError, NotWholeError, RefusedError
 from fusebox.events import Events
 from fusebox.exchange import Exchange
@@ -57,6 +58,7 @@ class Agent:
         seconds; the message says how the group stands.
         """
         end = time.monotonic() + timeout
+        progress.flush(self.address)  # A step of this epoch must not count in the next.
         while True:
             left = max(0.001, end - time.monotonic())
             seconds = min(left, _LONGEST_WAIT)
@@ -75,25 +77,25 @@ class Agent:
         body: dict[str, str | int] = {"reason": _cut(reason)}
         if epoch is not None:
             body["epoch"] = epoch
+        progress.flush(self.address)
         return group_of(self._ask("POST", _path(group) + "/signal", json.dumps(body)))
 
     def progress(self, step: int | None = None) -> None:
         """Report that the application is making progress, and the step that it has reached, from 0.
 
-        If the job stops, a member whose step is behind is named as hung.
+        If the job stops, a member whose step is behind is named as hung. This call never waits for the agent, and
+        raises only for a wrong argument. An agent that is slow or away gets the latest step as soon as it answers.
         """
-        if step is None:
-            self._ask("POST", "/v1/progress")
-        elif step < 0:
+        if step is not None and step < 0:
             raise ValueError(f"step must be at least 0, not {step}")
-        else:
-            self._ask("POST", "/v1/progress", json.dumps({"step": int(step)}))
+        progress.report(self.address, None if step is None else int(step))
 
     def leave(self, reason: str = "") -> None:
         """Announce a planned exit: the lifelines that this process holds now may close without a failure.
 
         The other processes of the pod may then end normally without a leave of their own. Their crash is a failure.
         """
+        progress.flush(self.address)
         self._ask("POST", "/v1/leave", json.dumps({"reason": _cut(reason)}))
 
     def lifeline(self) -> Lifeline:

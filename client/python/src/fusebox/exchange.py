@@ -20,6 +20,11 @@ _PROCESS = os.urandom(8).hex()
 """Identifies this process to the agent. The pid alone is not unique among the containers of a pod."""
 
 
+def caller_headers() -> dict[str, str]:
+    """Return the headers that name this client and this process."""
+    return {"Fusebox-Client": "python", "Fusebox-Process": f"{_PROCESS}-{os.getpid()}"}
+
+
 class _Connection(socket.socket):
     """Reads until a deadline, however little comes at a time.
 
@@ -69,8 +74,7 @@ class Exchange:
         try:
             client = http.client.HTTPConnection(host, port)
             client.sock = self._connection
-            caller = {"Fusebox-Client": "python", "Fusebox-Process": f"{_PROCESS}-{os.getpid()}"}
-            client.request(method, path, body.encode(), {**caller, **headers})
+            client.request(method, path, body.encode(), {**caller_headers(), **headers})
             self._response = client.getresponse()
         except BaseException:
             self._connection.close()

@@ -27,6 +27,9 @@ failure.
 _SHORTEST = 0.05
 _LONGEST = 2.0
 
+_JITTER = random.SystemRandom()
+"""The module's own generator belongs to the program, whose ranks may draw from it in step."""
+
 
 class ClosedError(Exception):
     """It was closed on this side."""
@@ -44,7 +47,7 @@ class Lines:
         open_stream: Callable[[], Exchange],
         now: Callable[[], float] = time.monotonic,
         sleep: Callable[[float], None] = time.sleep,
-        draw: Callable[[], float] = random.random,
+        draw: Callable[[], float] = _JITTER.random,
     ) -> None:
         self._open_stream = open_stream
         self._now = now

@@ -28,6 +28,7 @@ public final class Agent {
 
     private final URI endpoint;
     private final Duration timeout;
+    private final ProgressSender progress;
 
     /**
      * Creates a client for the endpoint, without connecting.
@@ -38,6 +39,7 @@ public final class Agent {
     public Agent(String endpoint, Duration timeout) {
         this.endpoint = parse(endpoint);
         this.timeout = timeout;
+        this.progress = ProgressSender.to(this.endpoint);
     }
 
     /**
@@ -82,6 +84,8 @@ public final class Agent {
      */
     public Group await(String group, long epoch, Duration longest) throws AgentException {
         long endNanos = System.nanoTime() + longest.toNanos();
+        // A step of this epoch must not count in the next.
+        progress.flush();
         while (true) {
             long leftMillis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime()));
             long millis = Math.min(leftMillis, LONGEST_WAIT_MILLIS);
@@ -98,6 +102,7 @@ public final class Agent {
 
     /** Burns the group's fuse, which notifies every member. Returns once the burn can no longer be lost. A long reason is cut. */
     public Group signal(String group, String reason) throws AgentException {
+        progress.flush();
         return Group.of(json(ask("POST", path(group) + "/signal", "{" + reason(reason) + "}", timeout)));
     }
 
@@ -108,20 +113,31 @@ public final class Agent {
      */
     public Group signal(String group, String reason, long epoch) throws AgentException {
         String body = "{" + reason(reason) + ",\"epoch\":" + epoch + "}";
+        progress.flush();
         return Group.of(json(ask("POST", path(group) + "/signal", body, timeout)));
     }
 
-    /** Reports that the application is making progress. */
+    /**
+     * Reports that the application is making progress. Never waits for the agent: one that is slow or away gets the
+     * latest report as soon as it answers.
+     *
+     * @throws AgentException never; it is declared so that programs that catch it still compile
+     */
     public void progress() throws AgentException {
-        ask("POST", "/v1/progress", "", timeout);
+        progress.report(ProgressSender.NO_STEP);
     }
 
-    /** Reports the step that the application has reached, from 0. If the job stops, a member that is behind is named as hung. */
+    /**
+     * Reports like {@link #progress()}, with the step that the application has reached, from 0. If the job stops, a
+     * member that is behind is named as hung.
+     *
+     * @throws IllegalArgumentException if the step is negative
+     */
     public void progress(long step) throws AgentException {
         if (step < 0) {
             throw new IllegalArgumentException("step must be at least 0, not " + step);
         }
-        ask("POST", "/v1/progress", "{\"step\":" + step + "}", timeout);
+        progress.report(step);
     }
 
     /**
@@ -129,6 +145,7 @@ public final class Agent {
      * processes of the pod may then end normally without a leave of their own. Their crash is a failure.
      */
     public void leave(String reason) throws AgentException {
+        progress.flush();
         ask("POST", "/v1/leave", "{" + reason(reason) + "}", timeout);
     }
 

@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -33,7 +33,7 @@ final class Exchange implements Closeable {
 
     /** Identifies this process to the agent. The pid is not unique among the containers of a pod. */
     private static final String PROCESS =
-            Long.toHexString(ThreadLocalRandom.current().nextLong());
+            Long.toHexString(new SplittableRandom().nextLong());
 
     private final Socket socket;
     private final InputStream in;

@@ -142,9 +142,9 @@ class AgentTest {
     void clientBlamesAnOlderAgentWhenARouteAnswers404() throws Exception {
         TestingAgent.Script unknown = TestingAgent.json(404, "{\"error\":\"nothing is here\"}");
         try (TestingAgent agent = new TestingAgent(unknown, unknown)) {
-            assertThat(failure(() -> agent.client().progress()))
+            assertThat(failure(() -> agent.client().leave("")))
                     .isEqualTo(
-                            "NOT_UNDERSTOOD status 404 for /v1/progress: not a Fusebox agent, or one older than this client");
+                            "NOT_UNDERSTOOD status 404 for /v1/leave: not a Fusebox agent, or one older than this client");
             assertThat(failure(() -> agent.client().await("x")))
                     .isEqualTo(
                             "NOT_UNDERSTOOD status 404 for /v1/groups/x/await: not a Fusebox agent, or one older than this client");

@@ -79,8 +79,12 @@ final class TestingAgent implements AutoCloseable {
         };
     }
 
+    String endpoint() {
+        return "http://127.0.0.1:" + server.getLocalPort();
+    }
+
     Agent client() {
-        return new Agent("http://127.0.0.1:" + server.getLocalPort(), Duration.ofSeconds(GUARD_SECONDS));
+        return new Agent(endpoint(), Duration.ofSeconds(GUARD_SECONDS));
     }
 
     /** Opens a new connection to this fake. */
