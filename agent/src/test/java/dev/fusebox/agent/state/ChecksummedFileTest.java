@@ -28,7 +28,8 @@ class ChecksummedFileTest {
         String script = "ulimit -f 128 && exec \"$0\" -cp \"$1\" \"$2\" \"$3\"";
         String classPath = System.getProperty("java.class.path");
 
-        Process writer = new ProcessBuilder("sh", "-c", script, java, classPath, Writer.class.getName(), folder.toString())
+        Process writer = new ProcessBuilder(
+                        "sh", "-c", script, java, classPath, Writer.class.getName(), folder.toString())
                 .redirectErrorStream(true)
                 .start();
         try {

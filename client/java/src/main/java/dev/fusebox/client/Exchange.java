@@ -32,8 +32,7 @@ final class Exchange implements Closeable {
     private static final long UNTIL_CLOSED = Long.MAX_VALUE;
 
     /** Identifies this process to the agent. The pid is not unique among the containers of a pod. */
-    private static final String PROCESS =
-            Long.toHexString(new SplittableRandom().nextLong());
+    private static final String PROCESS = Long.toHexString(new SplittableRandom().nextLong());
 
     private final Socket socket;
     private final InputStream in;

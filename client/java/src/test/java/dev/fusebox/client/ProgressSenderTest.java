@@ -62,7 +62,8 @@ class ProgressSenderTest {
     @Test
     void programSendsItsLastStepAndExitsAlthoughTheAgentNeverAnswers() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.held(TestingAgent.text("")))) {
-            String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+            String java =
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString();
             String classPath = System.getProperty("java.class.path");
             Process program = new ProcessBuilder(java, "-cp", classPath, Program.class.getName(), agent.endpoint())
                     .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -24,7 +24,13 @@ class SelfIsolationDetectorTest {
     private final List<Long> calls = new ArrayList<>();
     private final Map<MemberId, Long> roundMillis = new HashMap<>();
     private final SelfIsolationDetector isolation = new SelfIsolationDetector(
-            SELF, fixture.monitors, fixture.verdicts, fixture.flapDamping, calls::add, subject -> Nanos.ofMillis(roundMillis.getOrDefault(subject, 50L)), fixture.now);
+            SELF,
+            fixture.monitors,
+            fixture.verdicts,
+            fixture.flapDamping,
+            calls::add,
+            subject -> Nanos.ofMillis(roundMillis.getOrDefault(subject, 50L)),
+            fixture.now);
     private final long start = fixture.now;
 
     @BeforeEach
