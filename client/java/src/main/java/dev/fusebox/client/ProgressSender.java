@@ -29,6 +29,7 @@ final class ProgressSender {
     private final Thread sending = new Thread(null, this::run, "fusebox-progress", 0, false);
     private final Thread atExit = new Thread(null, this::flush, "fusebox-progress-exit", 0, false);
     private boolean started;
+    private Duration flushTimeout = FLUSH_TIMEOUT;
 
     private long step = NO_STEP;
 
@@ -65,12 +66,17 @@ final class ProgressSender {
         notifyAll();
     }
 
+    /** For tests, which must not depend on the machine's speed. */
+    synchronized void setFlushTimeout(Duration timeout) {
+        flushTimeout = timeout;
+    }
+
     /** Waits briefly until the reports so far are answered or have failed. An interrupt stays set. */
     synchronized void flush() {
         long wanted = reported;
-        long endNanos = System.nanoTime() + FLUSH_TIMEOUT.toNanos();
+        long endNanos = System.nanoTime() + flushTimeout.toNanos();
         boolean interrupted = false;
-        for (long left = FLUSH_TIMEOUT.toNanos(); tried < wanted && left > 0; left = endNanos - System.nanoTime()) {
+        for (long left = flushTimeout.toNanos(); tried < wanted && left > 0; left = endNanos - System.nanoTime()) {
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, left);
             } catch (InterruptedException later) {

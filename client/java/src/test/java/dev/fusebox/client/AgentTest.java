@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -58,6 +59,7 @@ class AgentTest {
         TestingAgent.Script done = TestingAgent.text("HTTP/1.1 204 No Content\r\n\r\n");
         try (TestingAgent agent =
                 new TestingAgent(done, done, TestingAgent.json(200, TRAINER), TestingAgent.json(200, TRAINER))) {
+            ProgressSender.to(URI.create(agent.endpoint())).setFlushTimeout(Duration.ofSeconds(30));
             agent.client().progress();
             agent.client().leave("end \"of\" work\n");
             agent.client().signal("demo/trainer", "bad loss");

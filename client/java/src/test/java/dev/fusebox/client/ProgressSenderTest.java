@@ -3,6 +3,7 @@ package dev.fusebox.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -12,11 +13,13 @@ import org.junit.jupiter.api.Test;
 class ProgressSenderTest {
     private static final TestingAgent.Script DONE = TestingAgent.text("HTTP/1.1 204 No Content\r\n\r\n");
 
-    /** Reports a step, and exits at once. */
+    /** Reports a step, and exits at once. The arguments are the endpoint, and the flush timeout in seconds. */
     static final class Program {
         private Program() {}
 
         public static void main(String[] arguments) throws IOException {
+            ProgressSender.to(URI.create(arguments[0]))
+                    .setFlushTimeout(Duration.ofSeconds(Long.parseLong(arguments[1])));
             new Agent(arguments[0], Duration.ofSeconds(30)).progress(7);
             System.exit(0);
         }
@@ -60,21 +63,32 @@ class ProgressSenderTest {
     }
 
     @Test
-    void programSendsItsLastStepAndExitsAlthoughTheAgentNeverAnswers() throws Exception {
+    void programSendsItsLastStepBeforeItExits() throws Exception {
+        try (TestingAgent agent = new TestingAgent(DONE)) {
+            assertThat(exitCodeOfProgram(agent, "30")).isZero();
+            assertThat(agent.nextRequest()).isEqualTo(report(7));
+        }
+    }
+
+    @Test
+    void programExitsAlthoughTheAgentNeverAnswers() throws Exception {
         try (TestingAgent agent = new TestingAgent(TestingAgent.held(TestingAgent.text("")))) {
-            String java =
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            String classPath = System.getProperty("java.class.path");
-            Process program = new ProcessBuilder(java, "-cp", classPath, Program.class.getName(), agent.endpoint())
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            try {
-                assertThat(agent.nextRequest()).isEqualTo(report(7));
-                assertThat(program.waitFor(30, TimeUnit.SECONDS)).isTrue();
-                assertThat(program.exitValue()).isZero();
-            } finally {
-                program.destroyForcibly();
-            }
+            assertThat(exitCodeOfProgram(agent, "1")).isZero();
+        }
+    }
+
+    private static int exitCodeOfProgram(TestingAgent agent, String flushSeconds) throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String classPath = System.getProperty("java.class.path");
+        String main = Program.class.getName();
+        Process program = new ProcessBuilder(java, "-cp", classPath, main, agent.endpoint(), flushSeconds)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try {
+            assertThat(program.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            return program.exitValue();
+        } finally {
+            program.destroyForcibly();
         }
     }
 }
