@@ -226,7 +226,7 @@ def _flush_all() -> None:
 
 
 def _forget_all() -> None:
-    """A forked child has none of the threads, and must not repeat a step that its parent has passed since."""
+    """Start anew in a forked child, which has no thread, and must not repeat a step that its parent has passed."""
     for sender in _senders.values():
         sender.close_inherited_socket()
     _senders.clear()
