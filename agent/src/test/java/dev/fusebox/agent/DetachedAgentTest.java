@@ -16,6 +16,8 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,6 +40,14 @@ class DetachedAgentTest {
         }
     }
 
+    /** The default folders of an agent with an operator belong to the machine. */
+    private static RunningAgent agentOf(String operator, String... more) throws Exception {
+        Path folder = Files.createTempDirectory(Path.of("target"), "agent");
+        List<String> arguments = new ArrayList<>(List.of(more));
+        arguments.addAll(List.of("--operator=" + operator, "--state-dir=" + folder, "--files-dir=" + folder));
+        return new RunningAgent("127.0.0.1", arguments.toArray(String[]::new));
+    }
+
     /** Returns the first answer to a wait that contains the text. */
     private static String awaitReason(RunningAgent agent, String text) throws IOException {
         String answer = agent.ask(AWAIT);
@@ -49,7 +59,7 @@ class DetachedAgentTest {
 
     @Test
     void agentThatCannotConnectNamesTheAddressAndTheUnderlyingError() throws Exception {
-        RunningAgent agent = new RunningAgent("127.0.0.1", "--operator=" + REFUSING_ADDRESS);
+        RunningAgent agent = agentOf(REFUSING_ADDRESS);
 
         assertThat(awaitReason(agent, "io exception: "))
                 .contains(
@@ -68,8 +78,7 @@ class DetachedAgentTest {
                 Pem.encode(CertificateAuthorities.first("cluster.local", Instant.now())
                         .certificates()
                         .get(0)));
-        RunningAgent agent =
-                new RunningAgent("127.0.0.1", "--operator=" + REFUSING_ADDRESS, "--identity-dir=" + identity);
+        RunningAgent agent = agentOf(REFUSING_ADDRESS, "--identity-dir=" + identity);
 
         assertThat(awaitReason(agent, "io exception: "))
                 .contains("the operator at " + REFUSING_ADDRESS + " gives no certificate", "NetworkPolicy");
@@ -78,7 +87,7 @@ class DetachedAgentTest {
     @Test
     void refusedAgentNamesTheRefusalUntilTheOperatorAcceptsIt() throws Exception {
         try (TestOperator operator = new TestOperator(0)) {
-            RunningAgent agent = new RunningAgent("127.0.0.1", "--operator=" + operator.address());
+            RunningAgent agent = agentOf(operator.address());
 
             operator.awaitAttached()
                     .onNext(OperatorMessage.newBuilder()
