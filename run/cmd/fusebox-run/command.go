@@ -20,17 +20,19 @@ type command struct {
 	words       []string
 	environment []string
 	conventions ranks.Conventions
-	// checkWarm is nil without --warm.
+	// warm and checkWarm are nil without --warm.
+	warm      *warm.Folder
 	checkWarm func()
 }
 
 // keepWarm gives the command's Python programs successors, and returns the function that cleans up.
-func (c *command) keepWarm() func() {
-	folder, err := warm.Create(log)
+func (c *command) keepWarm(moreLibraries []string) func() {
+	folder, err := warm.Create(moreLibraries, log)
 	if err != nil {
 		log(fmt.Sprintf("--warm has no effect, so the command starts as without it: %v", err))
 		return func() {}
 	}
+	c.warm = folder
 	c.OnOrphanExit(folder.Exited)
 	c.HasProxy = folder.HasProxy
 	c.environment = folder.Environment(c.environment)
@@ -44,13 +46,25 @@ func (c *command) keepWarm() func() {
 }
 
 func (c *command) Start(world ranks.World) (<-chan int, error) {
+	if c.warm != nil {
+		c.warm.BeginRun()
+	}
 	return c.Host.Start(c.file, c.words, world.Environment(c.environment, c.conventions))
+}
+
+// Terminate is called until the command has ended.
+func (c *command) Terminate() {
+	if c.warm != nil {
+		c.warm.EndRun()
+	}
+	c.Host.Terminate()
 }
 
 // DrainOutput is called after each run of the command.
 func (c *command) DrainOutput() {
 	c.Host.DrainOutput()
-	if c.checkWarm != nil {
+	if c.warm != nil {
+		c.warm.EndRun()
 		c.checkWarm()
 	}
 }

@@ -125,7 +125,7 @@ func superviseCommand(
 		environment: withTorchrunGrace(os.Environ(), o.Grace),
 	}
 	if o.Warm {
-		defer cmd.keepWarm()()
+		defer cmd.keepWarm(o.WarmImports)()
 	}
 	supervisor := &supervise.Supervisor{
 		Group:       group,

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -25,6 +26,13 @@ if os.environ["FUSEBOX_EPOCH"] != "4":
 time.sleep(1000)
 `
 
+// impatient is a sitecustomize. It makes a successor begin as soon as its program has imported a listed library.
+const impatient = `from fusebox_warm import journal, successor
+successor._CHECK_SECONDS = 0.05
+journal.Reader.quiet_seconds = lambda reader: 1000 * any(
+    entry[0] in (journal.LIBRARY, journal.UNREPEATABLE) for entry in reader.entries())
+`
+
 // warmJob is fusebox-run --warm with a Python program that imports one library.
 type warmJob struct {
 	*invocation
@@ -36,6 +44,8 @@ type warmJob struct {
 // warmSetup holds the parts of the program and its library that differ between tests.
 type warmSetup struct {
 	library, before, later string
+	// listed is the value of --warm-import; the default is library.
+	listed string
 	// words are the command; the default runs job.py.
 	words []string
 	// files are further files, by their paths below the working directory.
@@ -59,6 +69,7 @@ func startWarm(t *testing.T, setup warmSetup) *warmJob {
 			t.Fatal(err)
 		}
 	}
+	write("site-packages/sitecustomize.py", impatient)
 	write("site-packages/library.py", setup.library)
 	write("job.py", strings.NewReplacer("%BEFORE%", setup.before, "%LATER%", setup.later+"\n    pass").Replace(job))
 	for name, text := range setup.files {
@@ -67,7 +78,8 @@ func startWarm(t *testing.T, setup warmSetup) *warmJob {
 	if setup.words == nil {
 		setup.words = []string{"python3", "job.py"}
 	}
-	j.invocation = prepare(t, j.fake.Endpoint, append([]string{"--warm", "--restarts", "0", "--"}, setup.words...)...)
+	options := []string{"--warm", "--warm-import", cmp.Or(setup.listed, "library"), "--restarts", "0", "--"}
+	j.invocation = prepare(t, j.fake.Endpoint, append(options, setup.words...)...)
 	j.Dir, j.log = j.folder, filepath.Join(j.folder, "log")
 	j.Env = append(j.Env, "PYTHONPATH="+filepath.Join(j.folder, "site-packages"), "TMPDIR="+j.folder)
 	log, err := os.Create(j.log)
@@ -106,7 +118,7 @@ func (j *warmJob) awaitLog(times int, pattern string) []string {
 func (j *warmJob) restart(expected string) int {
 	j.t.Helper()
 	j.awaitStart(4, "cold")
-	j.awaitLog(1, "successor of job.py is ready")
+	j.awaitLog(1, "successor of .* is ready")
 	j.fake.Burn("Unreachable")
 	return j.awaitStart(5, expected)
 }
@@ -184,28 +196,6 @@ print([worker.wait() for worker in workers])`},
 	}
 }
 
-func TestWarmSuccessorDoesNotPreloadTheProgramsOwnModules(t *testing.T) {
-	j := startWarm(t, warmSetup{
-		before: "import own",
-		files:  map[string]string{"own.py": "import library; open('count', 'a').write('x')"},
-	})
-	j.restart("warm")
-	if count, _ := os.ReadFile(filepath.Join(j.folder, "count")); string(count) != "xx" {
-		t.Errorf("%q", count)
-	}
-}
-
-func TestWarmSuccessorSetsAVariableThatTheProgramSetBeforeAnImport(t *testing.T) {
-	j := startWarm(t, warmSetup{
-		before: "os.environ['THREADS'] = '3'", library: "import os; threads = os.environ['THREADS']",
-		later: "sys.exit(int(library.threads))",
-	})
-	j.restart("warm")
-	if code := j.exitCode(t); code != 3 {
-		t.Error(code)
-	}
-}
-
 func TestWarmRestartFallsBackToColdWhenALibraryReadAVariableThatChanged(t *testing.T) {
 	j := startWarm(t, warmSetup{
 		library: "import os; epoch = os.getenv('FUSEBOX_EPOCH')",
@@ -263,18 +253,6 @@ func TestWarmSuccessorTakesOverOnlyAfterTheOldProcessHasReleasedItsGPU(t *testin
 	}
 }
 
-func TestWarmRestartFallsBackToColdWhenMemoryIsShort(t *testing.T) {
-	j := startWarm(t, warmSetup{
-		// A folder stands in for the container's cgroup.
-		library: "import fusebox_warm.resources as r; r.is_memory_short.__defaults__ = ('full',)",
-		files: map[string]string{"full/memory.max": "1000", "full/memory.current": "900",
-			"full/memory.stat": "inactive_file 10"},
-	})
-	j.awaitLog(1, "steps aside.*memory is short")
-	j.fake.Burn("Unreachable")
-	j.awaitStart(5, "cold")
-}
-
 func TestInstalledSitecustomizeStillRunsUnderWarm(t *testing.T) {
 	j := startWarm(t, warmSetup{
 		before: "import sitecustomize; sys.exit(sitecustomize.code)",
@@ -289,17 +267,5 @@ func TestWarmRunsANonPythonCommandNormallyAndLogsThatItHasNoEffect(t *testing.T)
 	j := startWarm(t, warmSetup{words: []string{"true"}})
 	if code := j.exitCode(t); code != 0 || strings.Count(j.logText(), "--warm has no effect") != 1 {
 		t.Error(code)
-	}
-}
-
-func TestMemoryCountsAsShortWhenUsageWithoutCacheNearsTheCgroupLimit(t *testing.T) {
-	j := startWarm(t, warmSetup{words: []string{"python3", "-c", `from fusebox_warm.resources import is_memory_short
-print([is_memory_short(folder) for folder in ["full", "cached", "unlimited"]])`}, files: map[string]string{
-		"full/memory.max": "1000", "full/memory.current": "900", "full/memory.stat": "inactive_file 10",
-		"cached/memory.max": "1000", "cached/memory.current": "900", "cached/memory.stat": "inactive_file 300",
-		"unlimited/memory.max": "max", "unlimited/memory.current": "900", "unlimited/memory.stat": "inactive_file 10",
-	}})
-	if j.exitCode(t); j.out.String() != "[True, False, False]\n" {
-		t.Errorf("%q", j.out.String())
 	}
 }

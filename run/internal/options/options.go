@@ -30,6 +30,7 @@ type Options struct {
 	ContinueOnJoin bool
 	AgentOptional  bool
 	Warm           bool
+	WarmImports    []string
 	OnHang         string
 	ErrorLines     int
 	// PreStop is whether to tell the agent that the pod terminates, and to run no command.
@@ -67,6 +68,7 @@ in the next epoch.
   --wait TIME        how long to wait for the group to be intact, in each epoch (10m)
   --wait-for-all     when the command is done, wait up to --wait for all others, and start again with them if one fails
   --warm             keep a second Python process with the same libraries imported, which takes over after a burn
+  --warm-import LIST further packages for --warm to import ahead, besides well-known libraries such as torch
   --on-join WHAT     when a member joins late: burn starts all again with it (default), continue leaves them running
   --on-hang COMMAND  run this shell command when the group waits for this pod; $FUSEBOX_PID is the process that hangs
   --error-lines N    how many last lines of standard error go into the report of a hang or failure (10, at most 1 KiB)
@@ -115,6 +117,7 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	onJoin := flags.String("on-join", "burn", "")
 	flags.BoolVar(&o.AgentOptional, "agent-optional", false, "")
 	flags.BoolVar(&o.Warm, "warm", false, "")
+	flags.Func("warm-import", "", o.addWarmImports)
 	flags.StringVar(&o.OnHang, "on-hang", "", "")
 	flags.IntVar(&o.ErrorLines, "error-lines", 10, "")
 	flags.BoolVar(&o.PreStop, "prestop", false, "")
@@ -142,6 +145,8 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 			"use --lightning alone, or --torchrun alone if the command is torchrun")
 	case o.Conventions.MasterPort < 1 || o.Conventions.MasterPort > 65535:
 		return o, fmt.Errorf("--master-port must be from 1 to 65535, not %d", o.Conventions.MasterPort)
+	case o.WarmImports != nil && !o.Warm:
+		return o, errors.New("--warm-import needs --warm")
 	case o.Restarts < 0:
 		return o, fmt.Errorf("--restarts must be at least 0, not %d", o.Restarts)
 	case o.GiveUpAfter < 0 || o.GiveUpAfter > maxGiveUpAfter:

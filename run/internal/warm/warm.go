@@ -27,13 +27,17 @@ var sources embed.FS
 
 // Folder holds the Python code, and the sockets and pipes of the successors. The successors end when this process does.
 type Folder struct {
-	path string
-	log  *os.File
+	path      string
+	libraries []string
+	// runs counts the starts of the command. Epochs would not do: they begin anew with a new FailureGroup.
+	runs    int
+	log     func(string)
+	logPipe *os.File
 }
 
-// Create makes a private folder in TMPDIR, or in /dev/shm if that is read-only or too long. Lines of successors go to
-// log.
-func Create(log func(string)) (*Folder, error) {
+// Create makes a private folder in TMPDIR, or in /dev/shm if that is read-only or too long. Successors import the
+// well-known libraries and moreLibraries. Their lines go to log.
+func Create(moreLibraries []string, log func(string)) (*Folder, error) {
 	parent := os.TempDir()
 	if len(parent) > maxParentBytes || syscall.Access(parent, writable) != nil {
 		parent = "/dev/shm"
@@ -42,13 +46,13 @@ func Create(log func(string)) (*Folder, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w; set TMPDIR to a writable folder with a short name", err)
 	}
-	f := &Folder{path: path}
+	f := &Folder{path: path, libraries: slices.Concat(libraries, moreLibraries), log: log}
 	if err := f.fill(); err != nil {
 		f.Remove()
 		return nil, err
 	}
 	go func() {
-		for lines := bufio.NewScanner(f.log); lines.Scan(); {
+		for lines := bufio.NewScanner(f.logPipe); lines.Scan(); {
 			log(lines.Text())
 		}
 	}()
@@ -67,7 +71,7 @@ func (f *Folder) fill() error {
 	if err := syscall.Mkfifo(pipe, 0o600); err != nil {
 		return err
 	}
-	f.log, err = os.OpenFile(pipe, os.O_RDWR, 0)
+	f.logPipe, err = os.OpenFile(pipe, os.O_RDWR, 0)
 	return err
 }
 
@@ -85,10 +89,26 @@ func (f *Folder) Environment(given []string) []string {
 	return append(others, prefix+path)
 }
 
-// IsUsed returns whether any program has loaded the Python code and started a successor.
+// BeginRun tells the Python code that the command starts. Only successors of earlier runs take over.
+func (f *Folder) BeginRun() {
+	f.runs++
+	draft := filepath.Join(f.path, "run.new")
+	err := os.WriteFile(draft, fmt.Appendln(nil, f.runs, strings.Join(f.libraries, " ")), 0o600)
+	if err == nil {
+		err = os.Rename(draft, filepath.Join(f.path, "run"))
+	}
+	if err != nil {
+		f.log(fmt.Sprintf("--warm has no effect in this epoch, so the command starts as without it: %v", err))
+	}
+}
+
+// EndRun tells the successors that the command ends, so that they wait for the next run although their programs exit.
+func (f *Folder) EndRun() { os.Remove(filepath.Join(f.path, "run")) }
+
+// IsUsed returns whether any program has loaded the Python code.
 func (f *Folder) IsUsed() bool {
-	sockets, _ := filepath.Glob(filepath.Join(f.path, "*.socket"))
-	return len(sockets) > 0
+	_, err := os.Stat(filepath.Join(f.path, "used"))
+	return err == nil
 }
 
 // HasProxy returns whether the process is a successor that has taken over, and so gets its signals from its proxy.

@@ -10,19 +10,30 @@ def _start() -> None:
     """Runs the installation's own sitecustomize, which this one hides. The program sees its usual sys.path."""
     supported = sys.hexversion >= 0x03090000
     if supported:
+        loaded, settings = set(sys.modules), (sys.dont_write_bytecode, sys.pycache_prefix)
+        # The bytecode stays in the folder. Compiling would take longer than the rest of a takeover.
+        sys.dont_write_bytecode, sys.pycache_prefix = False, None
         import fusebox_warm
 
+        sys.dont_write_bytecode, sys.pycache_prefix = settings
+        # The program may have its own modules with the names of those that fusebox_warm has imported.
+        for name in set(sys.modules) - loaded:
+            if not name.startswith("fusebox_warm"):
+                del sys.modules[name]
+
     sys.path.remove(_FOLDER)
-    own = sys.modules.pop(__name__)
+    sys.path_importer_cache.pop(_FOLDER, None)
+    # Python 2 empties a module that nothing refers to.
+    own, failure = sys.modules.pop(__name__), None
     try:
-        __import__(__name__)
-    except ImportError as error:
-        if error.name != __name__:
-            raise
-    finally:
-        sys.modules.setdefault(__name__, own)
+        __import__(own.__name__)
+    except Exception as error:
+        failure = error
     if supported:
         fusebox_warm.start(_FOLDER)
+    if failure:
+        # Python handles it as usual: it ignores a missing sitecustomize, and prints any other error.
+        raise failure
 
 
 _start()

@@ -1,24 +1,31 @@
 """The file in which a running program lists its completed imports, for its successor.
 
-An entry is (module, file, variables). The file is None if the module is the program's own code and not a library. The
-variables are the environment variables that had changed before the import.
+An entry is (kind, module, file, changed). `changed` names what the program had changed before it imported a library,
+such as environment variables. It holds no values.
 """
 
 from __future__ import annotations
 
-import _thread
 import marshal
 import os
-import sys
+import posix
 import time
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    Entry = tuple[str, str, str, list[str]]
 
-    Entry = tuple[str, str | None, dict[str, str | None]]
+# The successor repeats this import.
+LIBRARY = "library"
+# The import of a library may depend on what the program had changed, in a way that the successor could not notice.
+UNREPEATABLE = "unrepeatable"
+# A module of the program itself, which no library may import in the successor.
+OWN = "own"
+# Any other top-level module. If a library imports it in the successor, it must come from the same file.
+OTHER = "other"
+# The program has ended without an exception or a fatal signal.
+FINISHED = "finished"
 
-_STANDARD_LIBRARY = os.path.dirname(os.__file__) + "/"
 _LONGEST_MODULE_SECONDS = 30
 
 
@@ -30,98 +37,39 @@ def create(folder: str) -> str:
 
 
 def append(path: str, entries: list[Entry]) -> None:
-    """Does nothing once the successor has ended and removed the file."""
+    """Raises OSError once the successor has ended and removed the file."""
+    # The program may have patched open and the functions of os.
+    file = posix.open(path, os.O_WRONLY | os.O_APPEND)
     try:
-        with open(os.open(path, os.O_WRONLY | os.O_APPEND), "wb") as file:
-            file.write(b"".join(map(marshal.dumps, entries)))
-    except OSError:
-        pass
+        posix.write(file, b"".join(map(marshal.dumps, entries)))
+    finally:
+        posix.close(file)
 
 
-def read(path: str) -> list[Entry]:
-    """Returns the complete entries."""
-    entries = []
-    with open(path, "rb") as file:
-        try:
-            while True:
-                entries.append(marshal.load(file))
-        except EOFError:
-            return entries
-
-
-def file_of(name: str) -> str:
-    """Returns the module's file, or "" if it has none. A lazy module stays unloaded."""
-    try:
-        return str(object.__getattribute__(sys.modules[name], "__dict__").get("__file__") or "")
-    except (AttributeError, KeyError):
-        return ""
-
-
-def changes(before: dict[str, str], after: dict[str, str]) -> dict[str, str | None]:
-    """Returns the variables that differ, with None for a removed one."""
-    return {name: after.get(name) for name in before.keys() | after.keys() if before.get(name) != after.get(name)}
-
-
-def intercept_imports(before: Callable[[str], None], after: Callable[[str], None]) -> Callable[[], None]:
-    """Calls the two functions around each module's import, even a failed one. Returns a function that undoes this."""
-    machinery = vars(sys.modules["_frozen_importlib"])
-    original = machinery["_find_and_load"]
-
-    def find_and_load(name: str, import_: object) -> object:
-        if name in sys.modules:
-            return original(name, import_)
-        before(name)
-        try:
-            return original(name, import_)
-        finally:
-            after(name)
-
-    # Tracebacks and warnings skip the frames that have the import machinery's file name.
-    find_and_load.__code__ = find_and_load.__code__.replace(co_filename=original.__code__.co_filename)
-    machinery["_find_and_load"] = find_and_load
-    return lambda: machinery.update(_find_and_load=original)
-
-
-def record_imports(path: str) -> None:
-    """Writes this process's imports to the journal from now on, except those that a library makes itself."""
-    pid = os.getpid()
-    known = dict(os.environ)
-    # By thread: the unfinished imports, each with the environment at its start.
-    stacks: dict[int, list[tuple[str, dict[str, str]]]] = {}
-
-    def before(name: str) -> None:
-        stacks.setdefault(_thread.get_ident(), []).append((name, dict(os.environ)))
-
-    def after(name: str) -> None:
-        nonlocal known
-        stack = stacks[_thread.get_ident()]
-        _, environment = stack.pop()
-        file = file_of(name)
-        if not file or os.getpid() != pid:
-            return
-        if not _is_library(file):
-            append(path, [(name, None, {})])
-        elif any(_is_library(file_of(outer)) for outer, _ in stack):
-            _mark_import_unfinished(path)
-        else:
-            append(path, [(name, file, changes(known, environment))])
-            known = dict(os.environ)
-
-    intercept_imports(before, after)
-
-
-def quiet_seconds(path: str) -> float:
-    """Returns for how long the program has imported nothing; less than 0 while it imports a library."""
-    return time.time() - os.path.getmtime(path)
-
-
-def _mark_import_unfinished(path: str) -> None:
+def mark_import_unfinished(path: str) -> None:
     """Moves the journal's modification time into the future. Writing the library's entry resets it."""
-    try:
-        os.utime(path, (0, time.time() + _LONGEST_MODULE_SECONDS))
-    except OSError:
-        return
+    posix.utime(path, (0, posix.stat(path).st_ctime + _LONGEST_MODULE_SECONDS))
 
 
-def _is_library(file: str) -> bool:
-    return file.startswith(_STANDARD_LIBRARY) or "/site-packages/" in file or "/dist-packages/" in file
+class Reader:
+    """The successor's side of a journal."""
+
+    def __init__(self, path: str) -> None:
+        self.path = path
+        self._entries: list[Entry] = []
+        self._offset = 0
+
+    def entries(self) -> list[Entry]:
+        """Returns all complete entries."""
+        with open(self.path, "rb") as file:
+            file.seek(self._offset)
+            try:
+                while True:
+                    self._entries.append(marshal.load(file))
+                    self._offset = file.tell()
+            except EOFError:
+                return self._entries
+
+    def quiet_seconds(self) -> float:
+        """Returns for how long the program has imported nothing; less than 0 while it imports a library."""
+        return time.time() - os.path.getmtime(self.path)

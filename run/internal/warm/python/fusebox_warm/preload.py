@@ -1,4 +1,4 @@
-"""Repeats a journal's imports, and tracks the environment variables on which the loaded libraries depend."""
+"""Repeats a journal's imports, and gives up if the program could tell them from its own."""
 
 from __future__ import annotations
 
@@ -6,69 +6,94 @@ import os
 import sys
 
 from . import journal
+from .libraries import Libraries, file_of, package_of
+from .recorder import intercept_imports
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from collections.abc import Callable
+    from typing import Any
 
-# A variable that the program sets itself may be computed from any of these.
-_PLACEMENT = ("FUSEBOX_RANK", "FUSEBOX_WORLD_SIZE", "FUSEBOX_LEADER_ADDRESS")
+# By module: reads the state of its global generator of random numbers.
+_GENERATORS: dict[str, Callable[[Any], object]] = {
+    "random": lambda module: module.getstate(),
+    "numpy.random": lambda module: [module.get_state()[1].tobytes(), *module.get_state()[2:]],
+    "torch.random": lambda module: module.get_rng_state().tolist(),
+}
 
 
 class Preloader:
     """The libraries that one successor has imported."""
 
-    def __init__(self, after_module: Callable[[str], None], give_up: Callable[[str], None]) -> None:
+    def __init__(
+        self, libraries: Libraries, after_module: Callable[[str], None], give_up: Callable[[str], None]
+    ) -> None:
         """`after_module` is called after each module, also nested ones. `give_up` does not return."""
-        self.entries: list[journal.Entry] = []
+        # By module.
+        self.entries: dict[str, journal.Entry] = {}
+        self._libraries = libraries
         self._after_module = after_module
         self._give_up = give_up
         self._initial = dict(os.environ)
-        self._read: set[str] = set()
-        self._set_by_libraries: dict[str, str | None] = {}
-        self._own_modules: set[str] = set()
+        # The variables that the imports have read, set or removed.
+        self._used: set[str] = set()
+
+    def packages(self) -> list[str]:
+        return sorted({package_of(name) for kind, name, _, _ in self.entries.values() if kind == journal.LIBRARY})
 
     def load(self, entry: journal.Entry) -> None:
-        """Imports the entry's module as the program did, if it is a library."""
-        name, file, variables = entry
-        self.entries.append(entry)
-        if file is None:
-            self._own_modules.add(name)
-            self._check_not_own(name if name in sys.modules else "")
-            return
-        if variables:
-            self._read.update(_PLACEMENT)
-            _apply(variables)
-        before = dict(os.environ)
-        self._import(name)
-        self._set_by_libraries.update(journal.changes(before, dict(os.environ)))
-        if journal.file_of(name) != file:
-            self._give_up(f"the program takes {name} from a folder that it adds to sys.path")
+        """Imports the entry's module if it is a library, and otherwise only notes where the program has found it."""
+        kind, name, _, changed = self.entries[entry[1]] = entry
+        if kind == journal.LIBRARY:
+            if "random" in self.entries:
+                self._import("random")
+            generators = _generator_states()
+            used = self._import(name)
+            self._used |= used
+            for variable in sorted(used.intersection(changed)):
+                self._give_up(f"the program changes {variable} before it imports {name}, which uses it")
+            if any(state != _GENERATORS[module](sys.modules[module]) for module, state in generators.items()):
+                self._give_up(f"importing {name} draws or seeds random numbers")
+        elif name in sys.modules:
+            self._check_not_own(name)
+            self._check_file(name)
 
     def adopt(self, environment: dict[str, str]) -> None:
         """Switches to the environment of the new start, unless the libraries would have loaded differently in it."""
-        stale = sorted(self._read & journal.changes(self._initial, environment).keys())
-        if stale:
-            self._give_up(f"{stale[0]} has changed, and an import depends on it")
-        _apply(journal.changes(dict(os.environ), environment))
-        _apply(self._set_by_libraries)
+        for name in differing(self._initial, environment):
+            if name in self._used:
+                self._give_up(f"{name} has changed, and an import depends on it")
+            if name in environment:
+                os.environ[name] = environment[name]
+            else:
+                del os.environ[name]
 
     def _check_not_own(self, name: str) -> None:
-        if name in self._own_modules:
+        if self._libraries.is_in_own_package(name) or (name in self.entries and self.entries[name][0] == journal.OWN):
             self._give_up(f"a library imports {name}, which is the program's own code")
 
-    def _import(self, name: str) -> None:
+    def _check_file(self, name: str) -> None:
+        if name in self.entries and file_of(name) != self.entries[name][2]:
+            self._give_up(f"the program takes {name} from a folder that it adds to sys.path")
+
+    def _import(self, name: str) -> set[str]:
+        """Returns the variables that the import has used."""
         environ = type(os.environ)
         original = environ.__getitem__
+        before, used = dict(os.environ), set()
 
         def read(mapping: os._Environ[str], key: str) -> str:
             # A pass over all variables, as in a search for a prefix, depends on none in particular.
             if sys._getframe(1).f_code.co_name not in ("__iter__", "copy"):
-                self._read.add(os.fsdecode(key))
+                used.add(os.fsdecode(key))
             return original(mapping, key)
 
+        def after(module: str) -> None:
+            self._check_file(module)
+            self._after_module(module)
+
         environ.__getitem__ = read  # type: ignore[method-assign]
-        restore = journal.intercept_imports(self._check_not_own, self._after_module)
+        restore = intercept_imports(self._check_not_own, after)
         try:
             __import__(name)
         except BaseException as error:
@@ -76,11 +101,13 @@ class Preloader:
         finally:
             restore()
             environ.__getitem__ = original  # type: ignore[method-assign]
+        return used.union(differing(before, dict(os.environ)))
 
 
-def _apply(variables: dict[str, str | None]) -> None:
-    for name, value in variables.items():
-        if value is None:
-            os.environ.pop(name, None)
-        else:
-            os.environ[name] = value
+def differing(one: dict[str, str], other: dict[str, str]) -> list[str]:
+    """Returns the names whose values differ, or that only one side has."""
+    return sorted(name for name in one.keys() | other.keys() if one.get(name) != other.get(name))
+
+
+def _generator_states() -> dict[str, object]:
+    return {name: state_of(sys.modules[name]) for name, state_of in _GENERATORS.items() if name in sys.modules}

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import _signal as signal  # type: ignore[import-not-found] # The module signal would slow down every start.
 import _socket
 import marshal
 import os
-import signal
-import struct
+import sys
+
+from .launch import Launch
 
 # With --sigterm-all, a process of this name gets no SIGTERM: its successor does.
 _PROXY_NAME = "fusebox-proxy"
@@ -32,35 +34,36 @@ def rename(name: str) -> str:
     return previous
 
 
-def claim(address: str) -> _socket.socket | None:
-    """Connects to the successor at that address, if there is one, and frees the address for the next."""
-    claimed = f"{address}.{os.getpid()}"
-    try:
-        os.rename(address, claimed)
-    except FileNotFoundError:
-        return None
-    connection = _socket.socket(_socket.AF_UNIX, _socket.SOCK_SEQPACKET)
-    try:
-        connection.settimeout(_ANSWER_SECONDS)
-        connection.connect(claimed)
-        return connection
-    except OSError:
-        connection.close()
-        return None
-    finally:
-        os.unlink(claimed)
+def claim(addresses: list[str]) -> _socket.socket | None:
+    """Connects to the first of these successors that still waits, and that no other process has claimed."""
+    for address in addresses:
+        claimed = f"{os.path.dirname(address)}/{os.getpid()}.claimed"
+        try:
+            os.rename(address, claimed)
+        except FileNotFoundError:
+            continue
+        connection = _socket.socket(_socket.AF_UNIX, _socket.SOCK_SEQPACKET)
+        try:
+            connection.settimeout(_ANSWER_SECONDS)
+            connection.connect(claimed)
+            return connection
+        except OSError:
+            connection.close()
+        finally:
+            os.unlink(claimed)
+    return None
 
 
-def hand_over(successor: _socket.socket, folder: str, journal_path: str, streams: list[int]) -> None:
+def hand_over(successor: _socket.socket, folder: str, launch: Launch, journal_path: str) -> None:
     """Lets the successor run the program, and ends as it does. Returns only if the successor does not take over."""
     # The successor is killed when this pipe closes.
     lifeline, held = os.pipe()
     blocked = signal.pthread_sigmask(signal.SIG_BLOCK, [])
+    status = None
     try:
-        files = struct.pack(f"{len(streams) + 1}i", *streams, lifeline)
-        successor.sendmsg(
-            [marshal.dumps((dict(os.environ), journal_path))], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, files)]
-        )
+        request = marshal.dumps((launch.conditions, launch.environment, journal_path))
+        files = b"".join(file.to_bytes(4, sys.byteorder) for file in [*launch.streams, lifeline])
+        successor.sendmsg([request], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, files)])
         pid = int(successor.recv(16))
         os.mkfifo(f"{folder}/{pid}.exit")
         status = os.open(f"{folder}/{pid}.exit", os.O_RDWR)
@@ -70,12 +73,17 @@ def hand_over(successor: _socket.socket, folder: str, journal_path: str, streams
     except (OSError, ValueError):
         signal.pthread_sigmask(signal.SIG_SETMASK, blocked)
         os.close(held)
+        if status is not None:
+            os.close(status)
         return
     finally:
         os.close(lifeline)
         successor.close()
     try:
         rename(_PROXY_NAME)
+        # The other end of a pipe must notice when the program closes it.
+        for stream in launch.streams:
+            os.close(stream)
         _forward_signals_and_exit(pid, status)
     finally:
         # The program must not run a second time in this process.
@@ -95,7 +103,7 @@ def _forward_signals_and_exit(pid: int, status: int) -> None:
     # The successor is an orphan, so fusebox-run reaps it and passes on its wait status.
     code = os.waitstatus_to_exitcode(int(os.read(status, 16)))
     if code < 0:
-        # Imported this late, so that a program can have a module of that name.
+        # Imported this late, because most starts do not need it.
         import resource
 
         resource.setrlimit(resource.RLIMIT_CORE, (0, 0))

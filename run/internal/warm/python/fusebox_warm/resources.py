@@ -1,4 +1,4 @@
-"""Checks the memory and the open files of a waiting successor."""
+"""Reads memory, open files and processes from /proc and the cgroups."""
 
 from __future__ import annotations
 
@@ -7,23 +7,51 @@ import os
 # The running program keeps this share of the memory to grow into.
 _RESERVE = 0.15
 _GPUS = ("/dev/nvidia", "/dev/kfd", "/dev/dri/", "/dev/accel", "/dev/neuron")
-# For cgroup v2 and v1: the files with limit, usage and statistics, and the statistic for cache that can be dropped.
-_CGROUPS = (
-    ("memory.max", "memory.current", "memory.stat", "inactive_file"),
-    ("memory/memory.limit_in_bytes", "memory/memory.usage_in_bytes", "memory/memory.stat", "total_inactive_file"),
-)
+OOM_SCORE = "/proc/self/oom_score_adj"
+# By controller, for cgroup v2 and v1: the files with limit and usage, and the prefix of the page cache's statistics.
+_CGROUPS = {
+    "": ("memory.max", "memory.current", ""),
+    "memory": ("memory.limit_in_bytes", "memory.usage_in_bytes", "total_"),
+}
 
 
-def is_memory_short(cgroup: str = "/sys/fs/cgroup") -> bool:
-    """Returns whether the container or the machine is close to its limit."""
-    for limit, usage, statistics, cache in _CGROUPS:
-        try:
-            used = int(_words(f"{cgroup}/{usage}")[0]) - _field(f"{cgroup}/{statistics}", cache)
-            if used > (1 - _RESERVE) * int(_words(f"{cgroup}/{limit}")[0]):
-                return True
-        except (OSError, ValueError):
-            continue
-    return _field("/proc/meminfo", "MemAvailable:") < _RESERVE / 3 * _field("/proc/meminfo", "MemTotal:")
+def is_memory_short(root: str = "") -> bool:
+    """Returns whether this process's cgroup, one above it, or the machine is close to its limit."""
+    for line in read(f"{root}/proc/self/cgroup").splitlines():
+        _, controller, path = line.split(":", 2)
+        if controller in _CGROUPS:
+            # A container without a cgroup namespace may have its own cgroup at the top, and not below that path.
+            parts = path.rstrip("/").split("/")
+            for depth in range(len(parts)):
+                folder = f"{root}/sys/fs/cgroup/{controller}" + "/".join(parts[: depth + 1])
+                if _is_cgroup_short(folder, *_CGROUPS[controller]):
+                    return True
+    memory = read(f"{root}/proc/meminfo")
+    return _field(memory, "MemAvailable:") < _RESERVE / 3 * _field(memory, "MemTotal:")
+
+
+def _is_cgroup_short(folder: str, limit_file: str, usage_file: str, prefix: str) -> bool:
+    try:
+        allowed = (1 - _RESERVE) * int(read(f"{folder}/{limit_file}"))
+        used = int(read(f"{folder}/{usage_file}"))
+        if used <= allowed:
+            return False
+        # The kernel drops the page cache before it kills a process.
+        statistics = read(f"{folder}/memory.stat")
+        return used - sum(_field(statistics, prefix + cache) for cache in ("inactive_file", "active_file")) > allowed
+    except ValueError:
+        # The cgroup has no limit.
+        return False
+
+
+def set_oom_score(score: str) -> None:
+    """Any process may raise its score, and lower it again to the inherited one."""
+    with open(OOM_SCORE, "wb") as file:
+        file.write(score.encode())
+
+
+def is_running(pid: int) -> bool:
+    return read(f"/proc/{pid}/stat").rpartition(")")[2].split()[:1] not in ([], ["Z"])
 
 
 def open_files() -> dict[int, str]:
@@ -47,11 +75,15 @@ def forbidden_open_file(own: int) -> str:
     return ""
 
 
-def _words(path: str) -> list[str]:
-    with open(path, "rb") as file:
-        return file.read().decode().split()
+def read(path: str, limit: int = -1) -> str:
+    """Returns the file's text, or "" if this kernel does not have it or does not show it."""
+    try:
+        with open(path, "rb", buffering=0) as file:
+            return os.fsdecode(file.read(limit))
+    except OSError:
+        return ""
 
 
-def _field(path: str, name: str) -> int:
-    words = _words(path)
+def _field(text: str, name: str) -> int:
+    words = text.split()
     return int(words[words.index(name) + 1])
