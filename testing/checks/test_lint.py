@@ -18,7 +18,7 @@ TYPED_SOURCES = {
     "release": ["tools/release"],
     "tools": ["tools/image/join", "tools/image/parts", "tools/mutation", "tools/record-demo"],
     "cost measurement": ["testing/measure/cost/run", "testing/measure/cost/flood", "testing/measure/cluster.py"],
-    "framework measurement": ["testing/measure/frameworks/run"],
+    "framework measurement": ["testing/measure/frameworks/run", "testing/measure/frameworks/warm"],
     "client": ["client/python/src/fusebox", "client/python/measure_guard.py"],
 }
 MODULE_PATH = "testing/cluster:testing/measure:testing/measure/cost:testing/measure/frameworks:client/python/src"

@@ -65,7 +65,7 @@ time.sleep(1000)`},
 
 func TestWarmSuccessorDoesNotTakeOverWithinItsEpoch(t *testing.T) {
 	j := startWarm(t, warmSetup{
-		words: []string{"sh", "-c", "python3 job.py & until [ -e again ]; do sleep 0.05; done; python3 job.py"},
+		words: []string{"sh", "-c", "python3 job.py & until [ -e again ]; do sleep 0.05; done; python3 job.py & wait"},
 	})
 	j.awaitLog(1, "is ready")
 	os.WriteFile(filepath.Join(j.folder, "again"), nil, 0o644)

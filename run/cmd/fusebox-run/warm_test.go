@@ -89,13 +89,25 @@ func startWarm(t *testing.T, setup warmSetup) *warmJob {
 	defer log.Close()
 	j.Stderr = log
 	t.Cleanup(func() {
-		j.Wait()
 		if t.Failed() {
 			t.Log(j.logText())
 		}
 	})
 	j.start(t)
+	t.Cleanup(j.killAll)
 	return j
+}
+
+// killAll ends the job's processes. The workers of a launcher would outlive a killed fusebox-run.
+func (j *warmJob) killAll() {
+	testenv.Eventually(j.t, "all processes of the job have ended", func() bool {
+		left := processesIn(j.folder)
+		for _, process := range left {
+			pid, _ := strconv.Atoi(filepath.Base(process))
+			syscall.Kill(pid, syscall.SIGKILL)
+		}
+		return len(left) == 0
+	})
 }
 
 func (j *warmJob) logText() string {

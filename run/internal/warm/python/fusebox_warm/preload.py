@@ -56,7 +56,7 @@ class Preloader:
                 self._give_up(f"importing {name} draws or seeds random numbers")
         elif name in sys.modules:
             self._check_not_own(name)
-            self._check_file(name)
+            self._check_file(name, file_of(name))
 
     def adopt(self, environment: dict[str, str]) -> None:
         """Switches to the environment of the new start, unless the libraries would have loaded differently in it."""
@@ -72,15 +72,15 @@ class Preloader:
         if self._libraries.is_in_own_package(name) or (name in self.entries and self.entries[name][0] == journal.OWN):
             self._give_up(f"a library imports {name}, which is the program's own code")
 
-    def _check_file(self, name: str) -> None:
-        if name in self.entries and file_of(name) != self.entries[name][2]:
+    def _check_file(self, name: str, file: str) -> None:
+        if name in self.entries and file != self.entries[name][2]:
             self._give_up(f"the program takes {name} from a folder that it adds to sys.path")
 
     def _import(self, name: str) -> set[str]:
         """Returns the variables that the import has used."""
         environ = type(os.environ)
         original = environ.__getitem__
-        before, used = dict(os.environ), set()
+        before, used, files = dict(os.environ), set(), {}
 
         def read(mapping: os._Environ[str], key: str) -> str:
             # A pass over all variables, as in a search for a prefix, depends on none in particular.
@@ -89,7 +89,7 @@ class Preloader:
             return original(mapping, key)
 
         def after(module: str) -> None:
-            self._check_file(module)
+            files[module] = file_of(module)
             self._after_module(module)
 
         environ.__getitem__ = read  # type: ignore[method-assign]
@@ -101,6 +101,8 @@ class Preloader:
         finally:
             restore()
             environ.__getitem__ = original  # type: ignore[method-assign]
+        for module, file in files.items():
+            self._check_file(module, file)
         return used.union(differing(before, dict(os.environ)))
 
 
