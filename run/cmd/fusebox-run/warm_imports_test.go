@@ -161,3 +161,9 @@ func TestProgramUnderWarmGetsItsOwnModuleWithTheNameOfOneThatTheHookUses(t *test
 		t.Error(code)
 	}
 }
+
+func TestWarmSuccessorTakesOverWhenALibraryOnlySearchesAllVariables(t *testing.T) {
+	j := startWarm(t, warmSetup{library: `import os
+found = [name for all in (dict(os.environ), os.environ.copy(), os.environ) for name, _ in all.items() if name == "A"]`})
+	j.restart("warm")
+}

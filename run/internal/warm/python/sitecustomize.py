@@ -6,7 +6,9 @@ import sys
 _FOLDER = os.path.dirname(__file__)
 
 
-def _start() -> None:
+# Python 2 loads this file too, and cannot parse an annotation.
+def _start():
+    # type: () -> None
     """Runs the installation's own sitecustomize, which this one hides. The program sees its usual sys.path."""
     supported = sys.hexversion >= 0x03090000
     if supported:

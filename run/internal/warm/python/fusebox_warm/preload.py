@@ -11,7 +11,7 @@ from .recorder import intercept_imports
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterator
     from typing import Any
 
 # By module: reads the state of its global generator of random numbers.
@@ -78,21 +78,14 @@ class Preloader:
 
     def _import(self, name: str) -> set[str]:
         """Returns the variables that the import has used."""
-        environ = type(os.environ)
-        original = environ.__getitem__
-        before, used, files = dict(os.environ), set(), {}
-
-        def read(mapping: os._Environ[str], key: str) -> str:
-            # A pass over all variables, as in a search for a prefix, depends on none in particular.
-            if sys._getframe(1).f_code.co_name not in ("__iter__", "copy"):
-                used.add(os.fsdecode(key))
-            return original(mapping, key)
+        before, files = dict(os.environ), {}
+        used: set[str] = set()
 
         def after(module: str) -> None:
             files[module] = file_of(module)
             self._after_module(module)
 
-        environ.__getitem__ = read  # type: ignore[method-assign]
+        stop_watching = _watch_reads(used)
         restore = intercept_imports(self._check_not_own, after)
         try:
             __import__(name)
@@ -100,10 +93,38 @@ class Preloader:
             self._give_up(f"importing {name} raised {error!r}")
         finally:
             restore()
-            environ.__getitem__ = original  # type: ignore[method-assign]
+            stop_watching()
         for module, file in files.items():
             self._check_file(module, file)
         return used.union(differing(before, dict(os.environ)))
+
+
+def _watch_reads(used: set[str]) -> Callable[[], None]:
+    """Adds each variable that Python code reads to the set. Returns a function that ends this.
+
+    A pass over all variables, as in a search for a prefix, depends on none in particular. It lists the names, and then
+    reads them in that order.
+    """
+    environ = type(os.environ)
+    get, iterate = environ.__getitem__, environ.__iter__
+    rest_of_pass: list[str] = []
+
+    def read(mapping: os._Environ[str], key: str) -> str:
+        if rest_of_pass[-1:] == [key]:
+            rest_of_pass.pop()
+        else:
+            used.add(os.fsdecode(key))
+        return get(mapping, key)
+
+    def begin_pass(mapping: os._Environ[str]) -> Iterator[str]:
+        rest_of_pass[:] = reversed(list(iterate(mapping)))
+        return iterate(mapping)
+
+    def install(*methods: Any) -> None:
+        environ.__getitem__, environ.__iter__ = methods  # type: ignore[method-assign]
+
+    install(read, begin_pass)
+    return lambda: install(get, iterate)
 
 
 def differing(one: dict[str, str], other: dict[str, str]) -> list[str]:
