@@ -18,6 +18,7 @@ from running_job import processes_where
 
 OBSERVER = Path(__file__).parent / "observer/observer.py"
 WAIT_SECONDS = 600
+FAILURE = r'steps aside|observer\.py", line|the command ended'
 FORMS = {"script": "observer.py", "module": "-m installed.observer", "command": "../bin/observe"}
 COMMAND = "import sys\nfrom installed.observer import main\nsys.exit(main())\n"
 # Stands in for PyTorch.
@@ -110,7 +111,7 @@ class Observers:
         def until(what, condition):
             deadline = time.monotonic() + WAIT_SECONDS
             while not condition():
-                is_well = supervisor.poll() is None and not re.search("steps aside|Traceback", log.read_text())
+                is_well = supervisor.poll() is None and not re.search(FAILURE, log.read_text())
                 assert is_well and time.monotonic() < deadline, f"waited in vain for {what}:\n{log.read_text()}"
                 time.sleep(0.05)
 

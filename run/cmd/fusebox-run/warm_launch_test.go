@@ -138,6 +138,7 @@ func TestWarmRestartIsColdWhenMemoryIsShort(t *testing.T) {
 }
 
 func TestMemoryCountsAsShortWhenUsageWithoutCacheNearsALimit(t *testing.T) {
+	const check = "import fusebox_warm.resources as r; print(r.is_memory_short('root'))"
 	const v2, v1 = "0::/box\n", "5:cpu:/\n4:memory:/box\n"
 	for name, c := range map[string]struct{ cgroup, folder, limit, statistics, available, short string }{
 		"own cgroup":          {v2, "box", "1000", "inactive_file 10 active_file 10", "500", "True"},
@@ -152,7 +153,7 @@ func TestMemoryCountsAsShortWhenUsageWithoutCacheNearsALimit(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			folder := "root/sys/fs/cgroup/" + c.folder + "/memory."
 			j := startWarm(t, warmSetup{
-				words: []string{"python3", "-c", "import fusebox_warm.resources as r; print(r.is_memory_short('root'))"},
+				words: []string{"python3", "-c", check},
 				files: map[string]string{
 					"root/proc/self/cgroup": c.cgroup,
 					"root/proc/meminfo":     "MemTotal: 1000 kB\nMemAvailable: " + c.available + " kB\n",
