@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"fusebox.dev/run/internal/testenv"
 )
 
 // noteImport appends the epoch in which a module is imported to the file imports.
@@ -166,4 +168,23 @@ func TestWarmSuccessorTakesOverWhenALibraryOnlySearchesAllVariables(t *testing.T
 	j := startWarm(t, warmSetup{library: `import os
 found = [name for all in (dict(os.environ), os.environ.copy(), os.environ) for name, _ in all.items() if name == "A"]`})
 	j.restart("warm")
+}
+
+func TestWarmSuccessorPreloadsAModuleWhoseParentPackageSetsAVariable(t *testing.T) {
+	j := startWarm(t, warmSetup{
+		before: "import library.part", later: "sys.exit(int(library.part.mode))",
+		files: map[string]string{
+			"site-packages/library/__init__.py": "import os; os.environ['MODE'] = '7'",
+			"site-packages/library/part.py": "import os; mode = os.environ['MODE']\n" +
+				"open(f'part-{os.getpid()}', 'w')",
+		},
+	})
+	testenv.Eventually(t, "the program and its successor have imported the module", func() bool {
+		imports, _ := filepath.Glob(filepath.Join(j.folder, "part-*"))
+		return len(imports) == 2
+	})
+	j.restart("warm")
+	if code := j.exitCode(t); code != 7 {
+		t.Error(code)
+	}
 }

@@ -17,6 +17,8 @@ if TYPE_CHECKING:
 
     # Environment variables have bytes as keys.
     State = dict[str | bytes, object]
+    # At the start of an import: the state, what the program had changed in it, and the number of native modules.
+    Start = tuple[State, list[str | bytes], int]
 
 
 def start(path: str, libraries: Libraries) -> None:
@@ -57,8 +59,8 @@ class _Recorder:
         self._expected: State = {}
         self.guarded(lambda _: self._expected.update(_state()))("")
         self._native_modules = 0
-        # By thread: the unfinished imports. The outermost of a listed package has the state at its start.
-        self._stacks: dict[int, list[tuple[str, State | None, int]]] = {}
+        # By thread: the unfinished imports. Only the outermost of a listed package has a start.
+        self._stacks: dict[int, list[tuple[str, Start | None]]] = {}
 
     def guarded(self, step: Callable[[str], None]) -> Callable[[str], None]:
         """Keeps the step's errors from the program. After one, the journal ends, so that it has no gap."""
@@ -76,20 +78,23 @@ class _Recorder:
 
     def before(self, name: str) -> None:
         stack = self._stacks.setdefault(get_ident(), [])
-        is_outermost = self._libraries.is_listed(name) and not self._is_inside_library(stack)
-        stack.append((name, _state() if is_outermost else None, self._native_modules))
+        start = None
+        if self._libraries.is_listed(name) and not self._is_inside_library(stack):
+            state = _state()
+            start = state, _differing(self._expected, state), self._native_modules
+        stack.append((name, start))
 
     def after(self, name: str) -> None:
         stack = self._stacks[get_ident()]
-        _, before, native_modules = stack.pop()
+        _, start = stack.pop()
         file = file_of(name)
         if not file:
             return
         self._native_modules += file.endswith(".so") and is_installed(file)
         if self._libraries.is_own(name, file):
             journal.append(self._path, [(journal.OWN, name, file, [])])
-        elif before is not None and self._libraries.is_library(name, file):
-            self._record_library(name, file, before, self._native_modules > native_modules)
+        elif start is not None and self._libraries.is_library(name, file):
+            self._record_library(name, file, start)
         elif name == package_of(name):
             journal.append(self._path, [(journal.OTHER, name, file, [])])
         if self._is_inside_library(stack):
@@ -99,17 +104,17 @@ class _Recorder:
         if not hasattr(sys, "last_value"):
             journal.append(self._path, [(journal.FINISHED, "", "", [])])
 
-    def _record_library(self, name: str, file: str, before: State, loads_native_code: bool) -> None:
-        changed, after = _differing(self._expected, before), _state()
+    def _record_library(self, name: str, file: str, start: Start) -> None:
+        (before, changed, native_modules), after = start, _state()
         self._expected.update({key: after.get(key) for key in _differing(before, after)})
         # The successor sees only which variables Python code reads. A package's first import may also use ctypes.
-        is_opaque = loads_native_code or name == package_of(name)
+        is_opaque = self._native_modules > native_modules or name == package_of(name)
         is_repeatable = not changed or (not is_opaque and all(isinstance(key, bytes) for key in changed))
         names = sorted(key if isinstance(key, str) else key.decode(errors="replace") for key in changed)
         journal.append(self._path, [(journal.LIBRARY if is_repeatable else journal.UNREPEATABLE, name, file, names)])
 
-    def _is_inside_library(self, stack: list[tuple[str, State | None, int]]) -> bool:
-        return any(state is not None and self._libraries.is_library(name, file_of(name)) for name, state, _ in stack)
+    def _is_inside_library(self, stack: list[tuple[str, Start | None]]) -> bool:
+        return any(start is not None and self._libraries.is_library(name, file_of(name)) for name, start in stack)
 
 
 def _state() -> State:
