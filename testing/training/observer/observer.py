@@ -49,7 +49,7 @@ def modules():
     rendezvous = importlib.import_module("torch.distributed.rendezvous")
     return {
         "modules": sorted(name for name in sys.modules if not name.startswith("fusebox_warm")),
-        "fusebox_warm": "fusebox_warm" in sys.modules,
+        "fusebox_warm.recorder": "fusebox_warm.recorder" in sys.modules,
         "torch.distributed.rendezvous": rendezvous._create_c10d_store.__module__,
         "main module": [sys.argv, getattr(sys.modules["__main__"].__spec__, "name", None)],
         "import system": [sys.path, len(sys.meta_path), sys.dont_write_bytecode, sys.pycache_prefix],
