@@ -17,6 +17,8 @@ const (
 	exitLead = 50 * time.Millisecond
 	// wentOnTime is how long a command must have gone on after a traceback for a later exception to replace it.
 	wentOnTime = 2 * time.Second
+	// launcherEndTime is added under torchrun, whose other workers fail after the first, and which ends seconds later.
+	launcherEndTime = 3 * time.Second
 )
 
 var (
@@ -91,8 +93,11 @@ func wasKilled(code int, lastLines string) bool {
 
 // wentOn returns whether the command survived its first traceback, and has ended with another exception.
 func wentOn(at time.Time, seen output) bool {
-	all := exceptions(seen.lastLines)
-	return at.Sub(seen.tracebackAt) >= wentOnTime && len(all) > 0 && !strings.Contains(seen.traceback, all[len(all)-1])
+	all, least := exceptions(seen.lastLines), wentOnTime
+	if workerEnded.MatchString(seen.lastLines) {
+		least += launcherEndTime
+	}
+	return at.Sub(seen.tracebackAt) >= least && len(all) > 0 && !strings.Contains(seen.traceback, all[len(all)-1])
 }
 
 func firstException(lines string) string {

@@ -38,6 +38,9 @@ func TestSymptomFollowsFromTheExitCodeAndTheErrorOutput(t *testing.T) {
 		"an exception after a harmless one":  {1, harmless, ownError, agent.Raised},
 		"a peer's loss after a harmless one": {1, harmless, peerClosed, agent.LostPeer},
 		"source code that mentions peers":    {1, "    f('broken pipe')\nKeyError: 3", "", agent.Raised},
+		"torchrun after an exception, and a sibling's loss of that peer": {
+			1, ownError, peerClosed + "\n" + summary + "1 (pid: 4)", agent.Raised,
+		},
 		"a timeout of gloo": {
 			1, "RuntimeError: [gloo/transport/tcp/unbound_buffer.cc:81] Timed out waiting 9ms for recv", "", agent.LostPeer,
 		},
@@ -46,7 +49,7 @@ func TestSymptomFollowsFromTheExitCodeAndTheErrorOutput(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			now, seen := time.Now(), output{traceback: c.traceback, lastLines: c.lastLines}
 			if c.traceback != "" {
-				seen.tracebackAt = now.Add(-5 * s)
+				seen.tracebackAt = now.Add(-3 * s)
 			}
 			if got := diagnose(c.code, now, seen).symptom; got != c.want {
 				t.Errorf("got %q, want %q", got, c.want)
