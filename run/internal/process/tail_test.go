@@ -212,3 +212,12 @@ func TestTailStaysSmallAndItsReportsValidWhateverTheCommandPrints(t *testing.T) 
 		t.Error(grown, len(read.tracebacks))
 	}
 }
+
+func TestFirstTracebackIsNotReplacedByThatOfAnotherProcess(t *testing.T) {
+	const start = "Traceback (most recent call last):\n  File \"a.py\", line 1, in f\n    f()\n"
+	read := tailOf(start+"ValueError: bad batch\n"+start+"RuntimeError: Connection closed by peer\n", 100)
+
+	if _, lines := read.traceback(10, someTime); !strings.HasSuffix(lines, "ValueError: bad batch") {
+		t.Error(lines)
+	}
+}

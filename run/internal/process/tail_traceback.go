@@ -42,6 +42,8 @@ type traceback struct {
 	rank string
 	// crash is whether this is another report than a Python traceback.
 	crash bool
+	// chained is whether it continues the traceback before it. Another process's traceback does not.
+	chained bool
 	// margin is the width of all prefixes, such as a launcher's or a logger's. It is -1 before the first frame.
 	margin int
 	// name is that of the exception, which was printed at namedAt.
@@ -100,6 +102,8 @@ func (all *tracebacks) onRow(shown *screen, row int64, text, ending []byte, now 
 		begun := &traceback{at: now, rank: string(rankPrefix.Find(text)), crash: !python, margin: -1}
 		if python {
 			begun.last = shown.lines(maxTracebackLines, row)
+			begun.chained = len(begun.last) > 0 && slices.ContainsFunc(begun.last[max(0, len(begun.last)-3):],
+				func(before line) bool { return strings.Contains(before.text, "above exception") })
 		} else {
 			begun.exception, begun.namedAt = line{row, string(text)}, now
 		}
@@ -146,7 +150,7 @@ func (all tracebacks) firstRecent(now time.Time) (began time.Time, found *traceb
 		case found == nil:
 			began, found = next.at, next
 		case next.at.Sub(began) < tracebackPrintTime && next.rank == found.rank && next.name != "" &&
-			!next.isLaunchers():
+			!next.isLaunchers() && (next.chained || found.name == ""):
 			found = next
 		}
 	}
