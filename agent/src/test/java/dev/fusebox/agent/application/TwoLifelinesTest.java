@@ -1,5 +1,6 @@
 package dev.fusebox.agent.application;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
@@ -25,7 +26,7 @@ class TwoLifelinesTest {
                 case 'A', 'B' -> closers.put(Character.toLowerCase(step), health.lifelineOpened(RUN));
                 case 'L' -> health.leave(RUN, "");
                 case 'R' -> health.restarting(RUN);
-                default -> closers.remove(step).run();
+                default -> requireNonNull(closers.remove(step)).run();
             }
             agent.run(pauseMilliseconds);
         }
