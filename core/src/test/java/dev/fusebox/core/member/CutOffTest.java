@@ -54,14 +54,14 @@ class CutOffTest {
 
     @Test
     void memberProbesEveryPeerOnceMoreJustBeforeDeclaringItselfIsolated() {
-        assertThat(finalProbe(silencedFor(1_108)))
+        assertThat(finalProbe(silencedFor(1_098)))
                 .extracting(Effect.ConnectProbe::subject)
                 .contains(peer(1), peer(2), peer(3));
     }
 
     @Test
     void memberIsNotIsolatedWhenPeersAnswerItsFinalProbes() {
-        LoneMember lone = silencedFor(1_108);
+        LoneMember lone = silencedFor(1_098);
         finalProbe(lone)
                 .forEach(asked -> lone.give(new Input.FreshProbeAnswered(
                         asked.subject(), new ProbeReply(asked.nonce(), 0, ProbeReplyProof.NONE))));
@@ -72,7 +72,7 @@ class CutOffTest {
     /** The network works, and all other members are starved of CPU. */
     @Test
     void memberIsNotIsolatedWhenPeerHostsAcceptItsFinalProbeConnections() {
-        LoneMember lone = silencedFor(1_108);
+        LoneMember lone = silencedFor(1_098);
         finalProbe(lone).forEach(asked -> lone.give(new Input.FreshProbeAccepted(asked.subject(), asked.nonce())));
         lone.run(200);
         assertThat(lone.view().fuse()).isEqualTo(FuseState.INTACT);
