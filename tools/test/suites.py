@@ -58,13 +58,13 @@ def junit_on_cluster(name: str, module: str, package: str) -> Suite:
     return Suite(name, command)
 
 
-CLIENTS = pytest("clients", "agent and not (helm or images or cluster)")
+ON_LOOPBACK = [go(), pytest("clients", "agent and not (helm or images or cluster)")]
 
 
 def run_quick(runner: Runner) -> None:
     sources = pytest("sources", "not (agent or helm or images or cluster or cluster_lifecycle)")
     if "modules" in runner.run([modules(with_images=False)], [sources]):
-        runner.run([go()], [CLIENTS])
+        runner.run(ON_LOOPBACK)
 
 
 def run_all(runner: Runner) -> None:
@@ -76,7 +76,7 @@ def run_all(runner: Runner) -> None:
     if "modules" not in runner.run([modules(with_images=True)], [sources, embedded_cluster]):
         print("The build failed, so the tests that need its programs and images are left out.")
         return
-    runner.run([go()], [CLIENTS, junit_on_cluster("operator", "operator", "dev.fusebox.operator")])
+    runner.run(ON_LOOPBACK, [junit_on_cluster("operator", "operator", "dev.fusebox.operator")])
     runner.run([junit_on_cluster("end-to-end", "testing/e2e", "dev.fusebox.e2e")])
     runner.run([pytest("installed", "images or cluster or (agent and helm)")])
 
