@@ -17,7 +17,7 @@ type report struct {
 	restarting chan struct{}
 	// pending receives the result, and is nil when no report is under way.
 	pending chan report
-	symptom agent.Symptom
+	diagnosis
 	// burntFuse is whether the command's exit has burnt the fuse.
 	burntFuse bool
 	// givesUp is whether the command has failed itself, and has no restart left.
@@ -35,7 +35,11 @@ func (x *execution) startReport() {
 	x.background.Go(func() {
 		result := x.tellAgent(why, code)
 		close(restarting)
-		if why == leaseExpired {
+		switch {
+		case why == epochOver && result.symptom != "":
+			// The members that the command took down may have ended sooner. SIGTERM does not wait for this report.
+			x.sendFailure(result.diagnosis, 0, false)
+		case why == leaseExpired:
 			// The other members may have put up with the agent's silence, and must not wait for this command.
 			_, result.err = x.Group.Burn(x.ctx, x.world.Epoch,
 				fmt.Sprintf("rank %d has ended its command, because it lost its agent", x.world.Rank))
@@ -59,7 +63,8 @@ func (x *execution) tellAgent(why cause, code int) (result report) {
 			return result
 		}
 	case epochOver:
-		result.symptom = x.reportIfFailing()
+		// What the command prints after SIGTERM is no symptom.
+		result.diagnosis = x.diagnose(0, time.Now())
 	}
 	x.Lifeline.Restarting()
 	return result
@@ -86,7 +91,7 @@ func (x *execution) reportFailure(code int) (result report) {
 	// The burn does not wait for the last output, which may change the diagnosis.
 	x.Command.AwaitOutput()
 	found := x.diagnose(code, exitedAt)
-	result = report{symptom: found.symptom, burntFuse: first || err != nil}
+	result = report{diagnosis: found, burntFuse: first || err != nil}
 	x.sendFailure(found, code, result.burntFuse)
 	ended := fmt.Sprintf("the command ended with exit code %d", code)
 	switch {
@@ -103,16 +108,6 @@ func (x *execution) reportFailure(code int) (result report) {
 		}
 	}
 	return result
-}
-
-// reportIfFailing reports the symptom of a command that still runs at a burn. The members that it took down may have
-// ended sooner.
-func (x *execution) reportIfFailing() agent.Symptom {
-	found := x.diagnose(0, time.Now())
-	if found.symptom != "" {
-		x.sendFailure(found, 0, false)
-	}
-	return found.symptom
 }
 
 func (x *execution) diagnose(code int, at time.Time) diagnosis {
