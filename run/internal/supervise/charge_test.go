@@ -37,6 +37,17 @@ func TestFailureIsReportedWithTheTimeAtWhichItBegan(t *testing.T) {
 	}
 }
 
+func TestSlowReportOfAVictimDelaysItsNextStartButNotItsSIGTERM(t *testing.T) {
+	p := play(t, scene{
+		epochEnds: burnAt(s), tracebackAt: ms, traceback: peerClosed, agentAwayUntil: 1500 * ms, code: 143,
+		story: "0 start 1; 1 SIGTERM; 1.5 start 2",
+	})
+
+	if len(p.reports) != 1 || p.reports[0].Symptom != agent.LostPeer {
+		t.Errorf("%+v", p.reports)
+	}
+}
+
 func TestSurvivorLogsTheFirstErrorWhenTheNextEpochBegins(t *testing.T) {
 	play(t, scene{
 		epochEnds: burnAt(s), code: 143,

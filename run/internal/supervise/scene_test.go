@@ -33,7 +33,7 @@ type scene struct {
 	epochEnds  []epochEndAt
 	// agent returns the renewal at that time; false if there is none. By default each renewal says that all is well.
 	agent func(at time.Duration) (agent.Answer, bool)
-	// agentAwayUntil is when the agent answers a burn again.
+	// agentAwayUntil is when the agent answers a burn or a report again.
 	agentAwayUntil time.Duration
 	// freeze stops the supervisor and its agent, in the call that forwards SIGUSR1.
 	freeze time.Duration
@@ -228,7 +228,10 @@ func (p *stage) Burn(ctx context.Context, epoch int64, reason string) (bool, err
 	return !p.otherFailedFirst, nil
 }
 
-func (p *stage) Report(failure agent.Failure) { p.reports = append(p.reports, failure) }
+func (p *stage) Report(failure agent.Failure) {
+	p.sleepUntil(context.Background(), p.agentAwayUntil)
+	p.reports = append(p.reports, failure)
+}
 
 func (p *stage) FirstError() agent.FirstError { return p.firstError }
 
