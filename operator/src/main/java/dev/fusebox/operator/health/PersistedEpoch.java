@@ -1,8 +1,13 @@
 package dev.fusebox.operator.health;
 
 /**
- * Tracks which epoch and fuse of a group are persisted, and infers outages of the API server from delayed writes. Not
- * thread-safe; time is an argument.
+ * Tracks which epoch and fuse of a group are persisted, and infers outages of the API server from delayed writes.
+ *
+ * <p>An epoch's number is persisted before any agent receives it, and a burn before the next epoch begins. This keeps
+ * two leaders from each beginning an epoch with a part of the group. If an epoch leaves out fewer than minMembers,
+ * another leader has too few for an epoch of its own, so the group need not wait for slow writes. If the burn's write
+ * only waits behind those of other groups, one write stores the burn and the next epoch together. Not thread-safe; time
+ * is an argument.
  */
 final class PersistedEpoch {
     /** A status write takes a fraction of this. An epoch that is safe without the write waits no longer for it. */
@@ -17,11 +22,24 @@ final class PersistedEpoch {
     private GroupState.EpochState life;
     private long upToDateNanos;
     private long awayNanos;
+    private long otherStoredNanos;
+    private boolean leftTooFewOut;
 
     PersistedEpoch(GroupState.EpochState life, long nowNanos) {
         this.life = life;
         this.upToDateNanos = nowNanos;
         this.awayNanos = nowNanos - WATCH_NANOS;
+        this.otherStoredNanos = nowNanos - NextEpoch.REFORM_DELAY_NANOS;
+    }
+
+    /** Records when the API server last stored a new epoch or fuse of any group. */
+    void apiServerStored(long atNanos) {
+        otherStoredNanos = atNanos;
+    }
+
+    /** Records that an epoch begins, and whether it leaves out too few pods for another leader's epoch. */
+    void epochBegins(boolean tooFewOut) {
+        leftTooFewOut = tooFewOut;
     }
 
     /** Records a persisted epoch and fuse; an older epoch is ignored. */
@@ -44,7 +62,22 @@ final class PersistedEpoch {
         return life.equals(now);
     }
 
-    boolean includes(long epoch) {
+    /**
+     * Returns whether the epoch after {@code ended} may begin.
+     *
+     * @param tooFewOut whether it would leave out too few pods for another leader's epoch
+     */
+    boolean mayBegin(GroupState.EpochState ended, long burntNanos, boolean tooFewOut, long nowNanos) {
+        boolean burnIsQueued = includes(ended.epoch()) && otherStoredNanos - burntNanos > 0;
+        return matches(ended) || burnIsQueued || (isOverdue(nowNanos) && tooFewOut);
+    }
+
+    /** Returns whether agents may receive the current epoch. */
+    boolean maySend(long epoch, long nowNanos) {
+        return includes(epoch) || (isOverdue(nowNanos) && leftTooFewOut);
+    }
+
+    private boolean includes(long epoch) {
         return life.epoch() == epoch;
     }
 

@@ -1,0 +1,80 @@
+package dev.fusebox.operator.health;
+
+import dev.fusebox.operator.roster.PodFact;
+import java.util.List;
+import java.util.Set;
+
+/** Queues the facts, dismissals and rosters that are due for a group's agents. Not thread-safe. */
+final class AgentNotifier {
+    private final CurrentEpoch epoch;
+    private final GroupTrackers trackers;
+    private final Dismissals dismissals;
+
+    AgentNotifier(CurrentEpoch epoch, GroupTrackers trackers) {
+        this.epoch = epoch;
+        this.trackers = trackers;
+        this.dismissals = new Dismissals(trackers.agentStates());
+    }
+
+    /** Records that the agent has a new stream, so messages on the old one may be lost. */
+    void reattached(String uid) {
+        epoch.members().reattached(uid);
+        trackers.podFacts().reattached(uid);
+        trackers.barrierMessages().reattached(uid);
+    }
+
+    /** Returns the dismissals for the members of a deleted group. */
+    List<AgentPush> dismissAll() {
+        return dismissals.all(epoch.spec().key());
+    }
+
+    /**
+     * Sends all members the facts that only Kubernetes knows. Before the fuse is intact a restart is no failure,
+     * because no member depends on another yet.
+     */
+    void sendPodFacts(Evaluation now) {
+        if (!trackers.takeover().isDone()) {
+            return;
+        }
+        Set<String> members = epoch.members().uids();
+        AgentStates agentStates = trackers.agentStates();
+        FactBroadcast broadcast = new FactBroadcast(epoch.groupEpoch(), epoch.fuse(), members, agentStates);
+        for (PodFactReporter.PodEnd end : trackers.podFacts().ends(members, now.byUid())) {
+            now.pushes().addAll(broadcast.of(end.facts()));
+            // Deleting the pod of a failed member does not make its exit a planned one.
+            PodFact pod = now.byUid().get(end.uid());
+            if (pod == null || !pod.ending() || !trackers.cases().isOpen(end.uid())) {
+                end.event().ifPresent(now.events()::add);
+            }
+        }
+        if (epoch.fuse() == Fuse.INTACT) {
+            boolean late = trackers.persisted().isLate(now.nowNanos());
+            List<PodFactReporter.Fact> facts = trackers.podFacts()
+                    .update(members, now.byUid(), agentStates::isAttached, now.nodesGone(), late, now.nowNanos());
+            now.pushes().addAll(broadcast.of(facts));
+        }
+    }
+
+    void sendDismissals(Evaluation now) {
+        boolean late = trackers.persisted().isLate(now.nowNanos());
+        Set<String> members = epoch.members().uids();
+        now.pushes()
+                .addAll(dismissals.update(
+                        epoch.spec(), epoch.groupEpoch(), members, now.byUid(), late, now.nowNanos()));
+    }
+
+    void sendRosters(Evaluation now) {
+        EpochMembers members = epoch.members();
+        members.allow(epoch.spec(), now.pods().withoutRestart());
+        boolean matters =
+                switch (epoch.fuse()) {
+                    case FORMING, INTACT -> true;
+                    // A burnt epoch still gets a roster if that cancels its restarts.
+                    case BURNT -> members.spared();
+                    case NONE -> false;
+                };
+        if (matters && trackers.takeover().isDone() && trackers.persisted().maySend(epoch.number(), now.nowNanos())) {
+            now.pushes().addAll(members.rostersDue(trackers.agentStates()::isAttached));
+        }
+    }
+}

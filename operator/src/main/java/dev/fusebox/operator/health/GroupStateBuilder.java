@@ -1,0 +1,93 @@
+package dev.fusebox.operator.health;
+
+import static dev.fusebox.operator.health.PodUids.uids;
+
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.ProgressReport;
+import java.util.List;
+import java.util.Set;
+
+/** Describes a group at the end of an evaluation, for its status and the repair rules. Not thread-safe. */
+final class GroupStateBuilder {
+    private final CurrentEpoch epoch;
+    private final GroupTrackers trackers;
+
+    GroupStateBuilder(CurrentEpoch epoch, GroupTrackers trackers) {
+        this.epoch = epoch;
+        this.trackers = trackers;
+    }
+
+    /** Updates what the group waits for and the time lost, and returns the group's state. */
+    GroupState build(Evaluation now, SuspicionAggregator suspicions, RemediationView remediation) {
+        GroupSpec spec = epoch.spec();
+        EpochReports reports = epoch.reports();
+        Set<String> members = epoch.members().uids();
+        List<MissingMember> missing = reports.missing(members, suspicions.missing());
+        WaitReason waiting = trackers.waiting();
+        updateWait(now, missing);
+        List<PodFact> selected = waiting.diagnosed(now.pods().selected(), epoch.fuse(), reports);
+        return new GroupState(
+                spec.key(),
+                spec.generation(),
+                epoch.number(),
+                epoch.fuse(),
+                spec.minMembers(),
+                selected,
+                List.copyOf(members),
+                members.stream().filter(reports::isPresent).toList(),
+                countAttached(selected),
+                missing,
+                suspicions.all(),
+                suspicions.blindLinks(),
+                trackers.incidents().all(trackers.replacements().isUnderWay()),
+                trackers.cases().open(),
+                survivorsToReplace(),
+                epoch.fuse() == Fuse.INTACT ? "" : waiting.what(),
+                remediation.under(
+                        spec.remediation(),
+                        trackers.incidents().givenUp(epoch.number()).or(waiting::stall)),
+                now.pods().failedToStart(spec),
+                updateTimeLost(now),
+                ProgressReport.getDefaultInstance());
+    }
+
+    private void updateWait(Evaluation now, List<MissingMember> missing) {
+        WaitReason waiting = trackers.waiting();
+        if (epoch.phase() == GroupPhase.FORMING) {
+            EpochReports reports = epoch.reports();
+            EpochMembers members = epoch.members();
+            Set<String> silent =
+                    uids(members.firstMembers(), uid -> reports.of(uid).isEmpty());
+            waiting.onFirstMembers(
+                    reports,
+                    now.pods().selected(),
+                    silent,
+                    missing,
+                    members.uids().size(),
+                    now.nowNanos());
+        }
+        long graceNanos = epoch.spec().detection().getStartupGraceSeconds() * 1_000_000_000L;
+        waiting.event(graceNanos, now.nowNanos()).ifPresent(now.events()::add);
+    }
+
+    private TimeLost updateTimeLost(Evaluation now) {
+        IncidentTracker incidents = trackers.incidents();
+        int size = epoch.size(now.pods().selected());
+        return trackers.timeLost()
+                .update(epoch.life(), size, burnt -> incidents.causedByCompletion(burnt, now.byUid()), now.wall());
+    }
+
+    private int countAttached(List<PodFact> pods) {
+        return (int) pods.stream()
+                .filter(pod -> trackers.agentStates().isAttached(pod.uid()))
+                .count();
+    }
+
+    /** Leaves out the members that have failed since their replacement became due. */
+    private List<Case> survivorsToReplace() {
+        return trackers.replacements().due().stream()
+                .filter(due -> !trackers.cases().isOpen(due.uid()))
+                .toList();
+    }
+}
