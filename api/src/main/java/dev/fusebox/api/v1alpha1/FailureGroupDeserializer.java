@@ -64,7 +64,8 @@ final class FailureGroupDeserializer extends JsonDeserializer<FailureGroup> {
     }
 
     private static FailureGroupStatus status(ObjectNode fields, List<String> unreadable) throws IOException {
-        FailureGroupStatus status = LENIENT.treeToValue(fields.deepCopy().remove(unreadable), FailureGroupStatus.class);
+        ObjectNode readable = unreadable.isEmpty() ? fields : fields.deepCopy().remove(unreadable);
+        FailureGroupStatus status = LENIENT.treeToValue(readable, FailureGroupStatus.class);
         unreadable.forEach(
                 name -> status.unknownFields.put(name, LENIENT.convertValue(fields.get(name), Object.class)));
         return status;

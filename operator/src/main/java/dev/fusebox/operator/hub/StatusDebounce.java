@@ -40,11 +40,7 @@ final class StatusDebounce {
         }
         boolean urgent = before.filter(t -> t.life().equals(state.life())).isEmpty();
         long since = changedSinceNanos.orElse(now);
-        boolean moreToCome = state.fuse() == Fuse.BURNT
-                || before.map(StatusSummary::of)
-                        .filter(StatusSummary.of(state)::equals)
-                        .isPresent();
-        if (!urgent && now - since < (moreToCome ? MORE_TO_COME_NANOS : QUIET_NANOS)) {
+        if (!urgent && (now - since < QUIET_NANOS || (now - since < MORE_TO_COME_NANOS && isMoreToCome(state)))) {
             changedSinceNanos = Optional.of(since);
             return Outcome.DEFERRED;
         }
@@ -55,6 +51,11 @@ final class StatusDebounce {
         published = Optional.of(state);
         changedSinceNanos = Optional.empty();
         return Outcome.PUBLISHED;
+    }
+
+    private boolean isMoreToCome(GroupState state) {
+        return state.fuse() == Fuse.BURNT
+                || published.map(StatusSummary::of).equals(Optional.of(StatusSummary.of(state)));
     }
 
     /** The result of {@link #update}. */

@@ -48,7 +48,11 @@ public final class MessageCheck {
 
     /** Returns the validation error; empty if the message is valid. */
     public static Optional<String> fault(AgentMessage message) {
-        return range(message).or(() -> unprintable(message));
+        // After a lost zone most messages are probe results, and reflection costs more than all else that they need.
+        return range(message)
+                .or(() -> message.hasProbed()
+                        ? unprintable("subject", message.getProbed().getSubject())
+                        : unprintable(message));
     }
 
     /** Returns a copy in which each unprintable character of free text is replaced by a space. */
@@ -61,7 +65,9 @@ public final class MessageCheck {
                 printable
                         .getOrderResultBuilder()
                         .setDetail(clean(message.getOrderResult().getDetail()));
-            case MEMBER, EVIDENCE, IDLE, PROBED, BODY_NOT_SET -> {}
+            case MEMBER, EVIDENCE, IDLE, PROBED, BODY_NOT_SET -> {
+                return message;
+            }
         }
         return printable.build();
     }

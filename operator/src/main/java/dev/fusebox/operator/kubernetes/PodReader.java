@@ -45,12 +45,13 @@ public final class PodReader {
                 .filter(c -> c.getName().equals(AGENT_CONTAINER))
                 .findFirst();
         ContainersReader containers = new ContainersReader(pod);
+        // Most pods of a cluster are in no group and resemble each other, so common strings are stored once.
         return new PodFact(
                 metadata.getUid(),
-                metadata.getNamespace(),
+                metadata.getNamespace().intern(),
                 metadata.getName(),
-                LabelsAndAnnotations.labels(metadata),
-                Optional.ofNullable(pod.getSpec().getNodeName()).orElse(""),
+                LabelsAndAnnotations.internedLabels(metadata),
+                Optional.ofNullable(pod.getSpec().getNodeName()).orElse("").intern(),
                 "",
                 status.map(PodStatus::getPodIP).orElse(""),
                 agent.flatMap(PodReader::peerPort).orElse(PodFact.DEFAULT_PEER_PORT),

@@ -3,7 +3,6 @@ package dev.fusebox.operator.roster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,12 +64,7 @@ public record PodFact(
     public static final int DEFAULT_PEER_PORT = 7946;
 
     public PodFact {
-        // Most pods of a cluster are in no group and resemble each other, so common strings are stored once.
-        labels = labels.entrySet().stream()
-                .collect(Collectors.toUnmodifiableMap(label -> label.getKey().intern(), label -> label.getValue()
-                        .intern()));
-        namespace = namespace.intern();
-        node = node.intern();
+        labels = Map.copyOf(labels);
     }
 
     /** Returns a copy with that zone. */
@@ -80,7 +74,8 @@ public record PodFact(
 
     /** Returns a copy with that peer endpoint. */
     public PodFact listening(String host, int port, boolean tls) {
-        return with(zone, host, port, tls, diagnoses);
+        boolean same = host.equals(address) && port == peerPort && tls == peerTls;
+        return same ? this : with(zone, host, port, tls, diagnoses);
     }
 
     /** Returns a copy with that diagnosis in place of the one of its kind. An empty text removes the diagnosis. */

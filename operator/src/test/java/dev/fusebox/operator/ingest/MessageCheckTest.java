@@ -2,8 +2,10 @@ package dev.fusebox.operator.ingest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.TextFormat;
 import dev.fusebox.proto.v1.AgentMessage;
+import dev.fusebox.proto.v1.CaseReport;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +35,16 @@ class MessageCheckTest {
         assertThat(fault(hello, 86_400_001, "}}}")).isPresent();
         assertThat(fault("idle { supervisors { reports { fence_milliseconds: ", 1L << 31, "}}}"))
                 .isPresent();
+    }
+
+    @Test
+    void probeResultWithALineBreakInItsOnlyTextIsRefused() throws TextFormat.ParseException {
+        assertThat(fault("probed { subject: '", "a", "'}")).isEmpty();
+        assertThat(fault("probed { subject: '", "a\\n", "'}")).isPresent();
+        assertThat(CaseReport.getDescriptor().getFields())
+                .as("MessageCheck checks no other text of a probe result")
+                .filteredOn(field -> field.getJavaType() == JavaType.STRING || field.getJavaType() == JavaType.MESSAGE)
+                .hasSize(1);
     }
 
     @Test
