@@ -11,7 +11,7 @@ from embedded.failure import Failure
 
 # The program behind each name of ./fusebox measure, below testing/measure.
 MEASUREMENTS = {name: f"{name}/run" for name in ("cost", "hang", "mesh", "monitoring", "training")}
-MEASUREMENTS |= {"flood": "cost/flood", "swarm": "load/run"}
+MEASUREMENTS |= {"flood": "cost/flood", "swarm": "load/run", "control-plane": "load/control-plane"}
 # The class behind each measurement in Java.
 JAVA_MEASUREMENTS = {"calm": "falsealarms.FalseAlarms", "life": "soak.SoakCommand"}
 
@@ -90,7 +90,7 @@ def test_readme_prints_the_test_command_that_ci_runs(root):
 def test_measure_help_lists_every_measurement_with_a_description(measure):
     done = measure("--help")
     assert done.returncode == 0
-    assert sorted(re.findall(r"^  (\w+) +\w", done.stdout, re.MULTILINE)) == sorted(MEASUREMENTS | JAVA_MEASUREMENTS)
+    assert sorted(re.findall(r"^  ([\w-]+) +\w", done.stdout, re.MULTILINE)) == sorted(MEASUREMENTS | JAVA_MEASUREMENTS)
 
 
 @pytest.mark.parametrize("name", MEASUREMENTS)

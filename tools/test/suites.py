@@ -44,11 +44,10 @@ def go() -> Suite:
     return Suite("fusebox-run", command)
 
 
-def junit_on_cluster(name: str, module: str, package: str) -> Suite:
-    """Runs the compiled classes *IT on a new cluster. JUnit's own launcher saves a second Maven build."""
+def junit(name: str, module: str, package: str, set_up: str = "") -> Suite:
+    """Runs the compiled classes *IT. JUnit's own launcher saves a second Maven build."""
     command = f"""
-        trap "./fusebox cluster down" EXIT
-        ./fusebox cluster up
+        {set_up}
         "$JAVA_HOME/bin/java" -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Dfusebox.root=$PWD" \
             -cp "{module}/target/test-classes:{module}/target/classes:$(cat {module}/target/test-classpath)" \
             org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors \
@@ -56,6 +55,10 @@ def junit_on_cluster(name: str, module: str, package: str) -> Suite:
             --select-package={package} --exclude-tag=long "--reports-dir=$REPORTS"
     """
     return Suite(name, command)
+
+
+def junit_on_cluster(name: str, module: str, package: str) -> Suite:
+    return junit(name, module, package, set_up='trap "./fusebox cluster down" EXIT; ./fusebox cluster up')
 
 
 ON_LOOPBACK = [go(), pytest("clients", "agent and not (helm or images or cluster)")]
@@ -76,7 +79,9 @@ def run_all(runner: Runner) -> None:
     if "modules" not in runner.run([modules(with_images=True)], [sources, embedded_cluster]):
         print("The build failed, so the tests that need its programs and images are left out.")
         return
-    runner.run(ON_LOOPBACK, [junit_on_cluster("operator", "operator", "dev.fusebox.operator")])
+    # This suite mostly waits, and has an API server of its own.
+    control_plane = junit("control-plane", "testing/measure/load", "dev.fusebox.load")
+    runner.run(ON_LOOPBACK, [junit_on_cluster("operator", "operator", "dev.fusebox.operator")], [control_plane])
     runner.run([junit_on_cluster("end-to-end", "testing/e2e", "dev.fusebox.e2e")])
     runner.run([pytest("installed", "images or cluster or (agent and helm)")])
 

@@ -1,9 +1,10 @@
-"""Runs etcd and an API server on free loopback ports until SIGTERM, for `./fusebox measure swarm`. Needs no root.
+"""Runs etcd and an API server on free loopback ports until SIGTERM, for testing/measure/load. Needs no root.
 
 FUSEBOX_STATE must name a new folder, so an embedded cluster that is up is not touched. The file admin.kubeconfig
 appears there when the API server is ready.
 """
 
+import random
 import signal
 import socket
 import subprocess
@@ -19,6 +20,8 @@ from .failure import Failure
 from .layout import KUBECONFIG, STATE
 
 _LOOPBACK = "127.0.0.1"
+# Below the ports that the kernel hands out, one of which another program could get before the server binds it.
+_PORTS = range(12_000, 16_000)
 
 
 def serve() -> None:
@@ -66,8 +69,13 @@ def _last_line(name: str) -> str:
 
 
 def _free_ports(count: int) -> list[int]:
-    with ExitStack() as held:
-        return [held.enter_context(socket.create_server((_LOOPBACK, 0))).getsockname()[1] for _ in range(count)]
+    free: list[int] = []
+    for port in random.sample(_PORTS, len(_PORTS)):
+        with suppress(OSError), socket.create_server((_LOOPBACK, port)):
+            free.append(port)
+        if len(free) == count:
+            return free
+    raise Failure(f"fewer than {count} ports from {_PORTS.start} to {_PORTS.stop} are free on loopback")
 
 
 if __name__ == "__main__":

@@ -1,18 +1,12 @@
 package dev.fusebox.load;
 
-import dev.fusebox.harness.command.CommandFailure;
 import dev.fusebox.load.cluster.Layout;
 import dev.fusebox.load.measure.Bound;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command line of {@code ./fusebox measure swarm}. */
@@ -30,14 +24,6 @@ import picocli.CommandLine.Option;
                     + " cluster is used but its programs. Exit code 0: all bounds were met; 1: one was not."
         })
 public final class Main implements Callable<Integer> {
-    /**
-     * Silenced, because each of a thousand agents logs when it attaches. This reference keeps the logger, and so its
-     * level, from being garbage-collected.
-     */
-    private static final Logger AGENT_LOG = Logger.getLogger("dev.fusebox.agent");
-
-    private static final long CLEAN_UP_SECONDS = 60;
-
     @Option(
             names = "--agents",
             paramLabel = "N",
@@ -122,62 +108,12 @@ public final class Main implements Callable<Integer> {
             description = "leave out the changes of the leader, one by SIGTERM and one by SIGKILL")
     private boolean noTakeover;
 
-    @Option(
-            names = "--seed",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "of everything random in the swarm (1)")
-    private long seed;
-
-    @Option(
-            names = "--keep",
-            paramLabel = "DIR",
-            defaultValue = "",
-            description = "keep logs and data in this folder, which must not exist")
-    private String keep = "";
-
-    @Option(names = "--root", required = true, hidden = true)
-    private Path root = Path.of("");
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "print this")
-    private boolean help;
+    @Mixin
+    private final Launch launch = new Launch();
 
     /** Runs the command. */
     public static void main(String[] arguments) {
-        AGENT_LOG.setLevel(Level.OFF);
-        CommandLine line = new CommandLine(new Main())
-                .setParameterExceptionHandler((wrong, words) -> {
-                    System.err.println(
-                            "./fusebox measure swarm: " + wrong.getMessage() + "; see ./fusebox measure swarm --help");
-                    return CommandLine.ExitCode.USAGE;
-                })
-                .setExecutionExceptionHandler((failure, command, result) -> {
-                    if (failure instanceof CommandFailure || failure instanceof IllegalArgumentException) {
-                        System.err.println("./fusebox measure swarm: " + failure.getMessage());
-                    } else {
-                        failure.printStackTrace();
-                    }
-                    return 3;
-                });
-        System.exit(line.execute(arguments));
-    }
-
-    /** Installs a shutdown hook that triggers the normal clean-up. */
-    private static void cleanUpWhenInterrupted(CountDownLatch ended) {
-        Thread runner = Thread.currentThread();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            runner.interrupt();
-            try {
-                if (!ended.await(CLEAN_UP_SECONDS, TimeUnit.SECONDS)) {
-                    System.err.println("./fusebox measure swarm: not everything was cleaned up");
-                }
-            } catch (InterruptedException hurry) {
-                Thread.currentThread().interrupt();
-            }
-        }));
+        Launch.execute(new Main(), arguments);
     }
 
     @Override
@@ -198,13 +134,11 @@ public final class Main implements Callable<Integer> {
         Layout layout = nodes > 0
                 ? new Layout(agents / groupSize, groupSize, namespaces, nodes)
                 : new Layout(agents / groupSize, groupSize, namespaces);
-        CountDownLatch ended = new CountDownLatch(1);
-        cleanUpWhenInterrupted(ended);
-        long begun = System.nanoTime();
         Run run = new Run(
                 new Run.Plan(
                         layout,
-                        root,
+                        launch.root(),
+                        launch.operator(),
                         Duration.ofSeconds(settleSeconds),
                         Duration.ofSeconds(steadySeconds),
                         unrelatedPods,
@@ -215,14 +149,9 @@ public final class Main implements Callable<Integer> {
                         burns,
                         !noTakeover,
                         tls,
-                        seed),
-                text -> System.err.printf("[%5d s] %s%n", (System.nanoTime() - begun) / 1_000_000_000, text));
-        List<Bound> bounds;
-        try {
-            bounds = run.inFolder(keep);
-        } finally {
-            ended.countDown();
-        }
+                        launch.seed()),
+                launch::say);
+        List<Bound> bounds = launch.inFolder(run::in);
         bounds.forEach(bound -> System.out.println(bound.line()));
         return bounds.stream().allMatch(Bound::met) ? 0 : 1;
     }

@@ -24,20 +24,15 @@ import dev.fusebox.load.measure.Steady;
 import dev.fusebox.load.measure.Takeover;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.grpc.InsecureChannelCredentials;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** One run of the load test: set-up, measurements and clean-up. */
 final class Run {
@@ -54,6 +49,7 @@ final class Run {
      * The parameters of a run.
      *
      * @param root the checkout
+     * @param operator the checkout whose operator runs
      * @param settle the time from the last group becoming intact to the measurement
      * @param steady how long the idle operator is measured
      * @param unrelatedPods the number of pods that no group selects
@@ -69,6 +65,7 @@ final class Run {
     record Plan(
             Layout layout,
             Path root,
+            Path operator,
             Duration settle,
             Duration steady,
             int unrelatedPods,
@@ -86,29 +83,14 @@ final class Run {
         this.lines = lines;
     }
 
-    /** Runs with all data and logs in that folder, or in one that is removed at the end if the name is empty. */
-    List<Bound> inFolder(String keep) {
-        try {
-            if (!keep.isEmpty()) {
-                return in(Files.createDirectory(Path.of(keep).toAbsolutePath()));
-            }
-            Path work = Files.createTempDirectory("fusebox-swarm-");
-            try {
-                return in(work);
-            } finally {
-                remove(work);
-            }
-        } catch (IOException failure) {
-            throw new CommandFailure("the folder for data and logs: " + failure, failure);
-        }
-    }
-
-    private List<Bound> in(Path work) {
+    /** Runs with all data and logs in that folder. */
+    List<Bound> in(Path work) {
         Layout layout = plan.layout();
         lines.say("starting etcd and an API server");
         try (ControlPlane plane = new ControlPlane(plan.root(), work);
                 KubernetesClient client = plane.client();
-                Operators operators = new Operators(plan.root(), work, plane, client, plan.tls(), layout.agents())) {
+                Operators operators = new Operators(
+                        plan.operator(), work, plane, client, plan.tls(), layout.agents(), replica -> plane.url())) {
             lines.say("making " + layout.nodes() + " nodes, " + layout.agents() + " pods and " + layout.groups()
                     + " groups in " + layout.namespaces() + " namespaces");
             List<List<Member>> members = new Population(client, layout, plan.tls()).make();
@@ -227,15 +209,5 @@ final class Run {
             }
         }
         lines.say("all agents have started");
-    }
-
-    private static void remove(Path folder) {
-        try (Stream<Path> below = Files.walk(folder)) {
-            for (Path path : below.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        } catch (IOException busy) {
-            throw new UncheckedIOException("left behind: " + folder, busy);
-        }
     }
 }

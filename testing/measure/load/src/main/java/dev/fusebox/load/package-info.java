@@ -1,6 +1,6 @@
 /**
- * {@code ./fusebox measure swarm}: the cost and the latency of real operators and a real API server, under thousands of
- * simulated agents in one process.
+ * Real operators and a real API server, with simulated agents in one process. {@code ./fusebox measure swarm} measures
+ * cost and latency under thousands of agents, and {@code ./fusebox measure control-plane} progress after faults.
  */
 @NullMarked
 package dev.fusebox.load;

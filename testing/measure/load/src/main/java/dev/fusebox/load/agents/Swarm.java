@@ -85,6 +85,13 @@ public final class Swarm implements AutoCloseable {
         group(group).burn(subject, burning);
     }
 
+    /** Returns what opens connections to that host:port from an address of its own, for a pod without a stream. */
+    public Function<ChannelCredentials, ManagedChannel> dialler(String target) {
+        EventLoop loop = loops.next();
+        Wire wire = new Wire(agents.getAndIncrement(), receivedBytes, connections);
+        return security -> open(loop, wire, security, target);
+    }
+
     /** Returns the bytes that all agents have received from operators, including those of TLS and HTTP/2. */
     public long receivedBytes() {
         return receivedBytes.sum();

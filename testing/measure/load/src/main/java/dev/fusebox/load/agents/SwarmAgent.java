@@ -267,12 +267,13 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
 
     @Override
     public void removed(String name) {
+        roster.filter(r -> intact()).ifPresent(r -> group.takenAway(r.groupEpoch()));
         roster = Optional.empty();
     }
 
     @Override
     public void order(RestartOrder order) {
-        throw new IllegalStateException("the swarm's groups only observe, and yet came " + order);
+        group.ordered();
     }
 
     @Override
@@ -307,6 +308,9 @@ final class SwarmAgent implements AgentInfo, OperatorCommandListener {
         }
         boolean begins =
                 roster.filter(r -> r.groupEpoch().equals(newer.groupEpoch())).isEmpty();
+        if (begins && intact()) {
+            roster.ifPresent(old -> group.takenAway(old.groupEpoch()));
+        }
         roster = Optional.of(newer);
         if (begins) {
             fuse = FuseState.FORMING;

@@ -10,8 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -26,7 +29,11 @@ public final class SwarmGroup {
 
     private final EventLoop loop;
     private final Map<MemberId, SwarmAgent> agents = new LinkedHashMap<>();
+    private final Set<GroupEpoch> burnt = ConcurrentHashMap.newKeySet();
+    private final Set<GroupEpoch> takenAway = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger restartOrders = new AtomicInteger();
     private volatile long intactAtNanos;
+    private volatile long intactEpoch;
 
     SwarmGroup(EventLoop loop) {
         this.loop = loop;
@@ -69,6 +76,15 @@ public final class SwarmGroup {
                 }));
     }
 
+    /** Ends the member's agent without a word to the others. */
+    public void end(Member member) {
+        loop.execute(() -> Optional.ofNullable(agents.remove(new MemberId(member.uid())))
+                .ifPresent(agent -> {
+                    agent.lose();
+                    agent.wire().disconnect();
+                }));
+    }
+
     /** Returns whether exactly that many agents are intact with a roster of that size. */
     public boolean isIntact(int members) {
         return CompletableFuture.supplyAsync(
@@ -85,6 +101,34 @@ public final class SwarmGroup {
     /** Returns {@link System#nanoTime()} when members last became intact. */
     public long intactAtNanos() {
         return intactAtNanos;
+    }
+
+    /** Returns the epoch in which members last became intact; 0 before the first. */
+    public long intactEpoch() {
+        return intactEpoch;
+    }
+
+    /** Returns the epochs that the members have burnt. */
+    public Set<GroupEpoch> burnt() {
+        return Set.copyOf(burnt);
+    }
+
+    /** Returns the epochs that the operator ended for a member that was intact in them. */
+    public Set<GroupEpoch> takenAway() {
+        return Set.copyOf(takenAway);
+    }
+
+    void takenAway(GroupEpoch epoch) {
+        takenAway.add(epoch);
+    }
+
+    /** Returns how many restarts in place the operator has ordered. No group of the swarm asks for any. */
+    public int restartOrders() {
+        return restartOrders.get();
+    }
+
+    void ordered() {
+        restartOrders.incrementAndGet();
     }
 
     boolean isReachable(MemberId member) {
@@ -110,6 +154,7 @@ public final class SwarmGroup {
             agent.becomeIntact();
             others.forEach(SwarmAgent::becomeIntact);
             intactAtNanos = System.nanoTime();
+            intactEpoch = roster.groupEpoch().epoch();
         }
     }
 
@@ -149,7 +194,9 @@ public final class SwarmGroup {
         if (intact.isEmpty()) {
             return;
         }
-        burning.accept(intact.get(0).roster().orElseThrow().groupEpoch(), System.nanoTime());
+        GroupEpoch epoch = intact.get(0).roster().orElseThrow().groupEpoch();
+        burnt.add(epoch);
+        burning.accept(epoch, System.nanoTime());
         MemberId origin = intact.get(0).id();
         intact.forEach(a -> a.burn(about, origin, DETECTION_NANOS));
     }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,8 +55,12 @@ public final class ControlPlane implements AutoCloseable {
         return new KubernetesClientBuilder().withConfig(admin).build();
     }
 
-    /** Returns a kubeconfig that authenticates with the given token. */
-    String kubeconfig(String token) {
+    public URI url() {
+        return URI.create(admin.getMasterUrl());
+    }
+
+    /** Returns a kubeconfig that authenticates with the given token, at the API server or a proxy of it. */
+    String kubeconfig(URI server, String token) {
         return """
                 apiVersion: v1
                 kind: Config
@@ -63,7 +68,7 @@ public final class ControlPlane implements AutoCloseable {
                 users: [{name: operator, user: {token: "%s"}}]
                 contexts: [{name: swarm, context: {cluster: swarm, user: operator}}]
                 current-context: swarm
-                """.formatted(admin.getMasterUrl(), admin.getCaCertData(), token);
+                """.formatted(server, admin.getCaCertData(), token);
     }
 
     /** Returns the CPU time of the API server and etcd so far. */

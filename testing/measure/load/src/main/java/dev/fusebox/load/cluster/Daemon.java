@@ -19,6 +19,7 @@ final class Daemon implements AutoCloseable {
     private static final String JOIN =
             "for door in $JOIN; do echo 0 >\"$door\" || exit 1; done; unset JOIN; exec \"$@\"";
     private static final int TERM_SECONDS = 20;
+    private static final int LOG_LINES_SHOWN = 30;
 
     private final String name;
     private final Path log;
@@ -64,10 +65,10 @@ final class Daemon implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Fails with the last line of its log if it has ended. */
+    /** Fails with the end of its log if it has ended. */
     void mustRun() {
         if (!runs()) {
-            throw new CommandFailure(name + " ended with status " + process.exitValue() + ": " + lastLine());
+            throw new CommandFailure(name + " ended with status " + process.exitValue() + ". " + endOfLog());
         }
     }
 
@@ -114,12 +115,13 @@ final class Daemon implements AutoCloseable {
         }
     }
 
-    private String lastLine() {
+    String endOfLog() {
         try {
             List<String> lines = Files.readAllLines(log);
-            return lines.isEmpty() ? "it said nothing" : lines.getLast();
+            return "The end of " + log.getFileName() + ":\n"
+                    + String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size()));
         } catch (IOException unreadable) {
-            return "its log " + log + " cannot be read";
+            return "The log " + log + " cannot be read.";
         }
     }
 }

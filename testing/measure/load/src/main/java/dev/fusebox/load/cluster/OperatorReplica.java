@@ -19,11 +19,12 @@ public final class OperatorReplica implements AutoCloseable {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
 
     private final String name;
-    private final int agentsPort = Ports.free();
-    private final int metricsPort = Ports.free();
-    private final int probesPort = Ports.free();
+    private final int agentsPort;
+    private final int metricsPort;
+    private final int probesPort;
     private final HttpClient http = HttpClient.newHttpClient();
     private final Daemon daemon;
+    private volatile boolean ended;
 
     /**
      * Starts it.
@@ -33,6 +34,7 @@ public final class OperatorReplica implements AutoCloseable {
      */
     OperatorReplica(
             String name,
+            Ports ports,
             Path libraries,
             List<String> options,
             OperatorMemory memory,
@@ -40,6 +42,9 @@ public final class OperatorReplica implements AutoCloseable {
             Path kubeconfig,
             Path work) {
         this.name = name;
+        this.agentsPort = ports.free();
+        this.metricsPort = ports.free();
+        this.probesPort = ports.free();
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(options);
@@ -85,6 +90,18 @@ public final class OperatorReplica implements AutoCloseable {
     /** Returns whether its readiness probe passes. */
     boolean ready() {
         return daemon.runs() && get(probesPort, "/readyz").isPresent();
+    }
+
+    /** Returns whether {@link #end} was called. */
+    boolean wasEnded() {
+        return ended;
+    }
+
+    /** Describes its process, its probes and its role, followed by the end of its log. */
+    public String diagnosis() {
+        boolean live = get(probesPort, "/healthz").isPresent();
+        return "%s: runs=%b live=%b ready=%b leads=%b agents=%d. %s"
+                .formatted(name, runs(), live, ready(), leads(), attachedAgents(), daemon.endOfLog());
     }
 
     /** Returns whether its metrics say that it leads. */
@@ -149,6 +166,7 @@ public final class OperatorReplica implements AutoCloseable {
 
     /** Ends it as a kubelet does, or as a crash; does not wait. */
     public void end(boolean gracefully) {
+        ended = true;
         if (gracefully) {
             daemon.terminate();
         } else {

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -16,6 +17,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -53,18 +55,8 @@ public final class Population {
 
     /** Creates all objects, and returns the members of each group. */
     public List<List<Member>> make() {
-        layout.namespaceNames().forEach(name -> client.resource(new NamespaceBuilder()
-                        .withNewMetadata()
-                        .withName(name)
-                        .endMetadata()
-                        .build())
-                .create());
+        makeNamespacesAndNodes();
         try (ExecutorService workers = Executors.newFixedThreadPool(AT_ONCE)) {
-            all(
-                    workers,
-                    IntStream.range(0, layout.nodes())
-                            .<Callable<Node>>mapToObj(n -> () -> node(n))
-                            .toList());
             List<Member> members = all(
                     workers,
                     IntStream.range(0, layout.agents())
@@ -73,12 +65,24 @@ public final class Population {
             all(
                     workers,
                     IntStream.range(0, layout.groups())
-                            .<Callable<GenericKubernetesResource>>mapToObj(g -> () -> group(g))
+                            .<Callable<GenericKubernetesResource>>mapToObj(g -> () -> group(g, Map.of("minMembers", 2)))
                             .toList());
             return IntStream.range(0, layout.groups())
                     .mapToObj(g -> members.subList(g * layout.groupSize(), (g + 1) * layout.groupSize()))
                     .toList();
         }
+    }
+
+    public void makeNamespacesAndNodes() {
+        layout.namespaceNames().forEach(name -> client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .endMetadata()
+                        .build())
+                .create());
+        inParallel(IntStream.range(0, layout.nodes())
+                .<Callable<Node>>mapToObj(n -> () -> node(n))
+                .toList());
     }
 
     private Node node(int number) {
@@ -107,6 +111,14 @@ public final class Population {
         client.pods().inNamespace(pod.namespace()).withName(pod.name()).delete();
     }
 
+    /** Reports that the pod is not ready, as its kubelet would. */
+    public void markUnready(Member pod) {
+        client.pods().inNamespace(pod.namespace()).withName(pod.name()).editStatus(stored -> {
+            stored.getStatus().getConditions().forEach(condition -> condition.setStatus("False"));
+            return stored;
+        });
+    }
+
     /** Removes a terminating pod, as its kubelet would. */
     public void remove(Member pod) {
         client.pods()
@@ -123,6 +135,9 @@ public final class Population {
                         .withNamespace(layout.namespace(group))
                         .withName(layout.pod(group, member))
                         .addToLabels("app", layout.group(group))
+                        // The operator evicts only a pod that a controller would replace.
+                        .addToOwnerReferences(new OwnerReference(
+                                "apps/v1", false, true, "ReplicaSet", layout.group(group), "owner-" + group))
                         .endMetadata()
                         .withNewSpec()
                         .withNodeName(layout.nodeOf(group, member))
@@ -183,7 +198,8 @@ public final class Population {
                 layout.nodeOf(group, member));
     }
 
-    private GenericKubernetesResource group(int number) {
+    /** Makes one FailureGroup, with these fields of the spec beside the selector. */
+    public GenericKubernetesResource group(int number, Map<String, Object> fields) {
         GenericKubernetesResource group = new GenericKubernetesResource();
         group.setApiVersion("fusebox.dev/v1alpha1");
         group.setKind("FailureGroup");
@@ -191,13 +207,20 @@ public final class Population {
                 .withNamespace(layout.namespace(number))
                 .withName(layout.group(number))
                 .build());
-        group.setAdditionalProperty(
-                "spec",
-                Map.of("selector", Map.of("matchLabels", Map.of("app", layout.group(number))), "minMembers", 2));
+        Map<String, Object> spec = new HashMap<>(fields);
+        spec.put("selector", Map.of("matchLabels", Map.of("app", layout.group(number))));
+        group.setAdditionalProperty("spec", spec);
         return client.genericKubernetesResources(GroupWatch.FAILURE_GROUPS)
                 .inNamespace(layout.namespace(number))
                 .resource(group)
                 .create();
+    }
+
+    public void removeGroup(int number) {
+        client.genericKubernetesResources(GroupWatch.FAILURE_GROUPS)
+                .inNamespace(layout.namespace(number))
+                .withName(layout.group(number))
+                .delete();
     }
 
     private static String now() {
@@ -205,7 +228,7 @@ public final class Population {
     }
 
     /** Runs the tasks with limited parallelism. */
-    static <T> List<T> inParallel(List<Callable<T>> work) {
+    public static <T> List<T> inParallel(List<Callable<T>> work) {
         try (ExecutorService workers = Executors.newFixedThreadPool(AT_ONCE)) {
             return all(workers, work);
         }

@@ -1,5 +1,9 @@
 package dev.fusebox.load.cluster;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -15,9 +19,6 @@ public final class Service implements AutoCloseable {
     /** The operator address that agents are configured with. */
     public static final String ADDRESS = "fusebox-operator.fusebox-system.svc:7443";
 
-    /** A closed port, which refuses connections like a Service without endpoints. */
-    private static final String CLOSED_PORT = "127.0.0.1:1";
-
     private static final int PERIOD_MILLISECONDS = 1_000;
 
     private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(run -> {
@@ -26,11 +27,20 @@ public final class Service implements AutoCloseable {
         return thread;
     });
     private final Supplier<List<OperatorReplica>> replicas;
+
+    /** Holds a port without listening on it, which refuses connections like a Service without endpoints. */
+    private final Socket closedPort = new Socket();
+
     private volatile List<String> endpoints = List.of();
 
     /** Starts polling the readiness of the replicas. */
     public Service(Supplier<List<OperatorReplica>> replicas) {
         this.replicas = replicas;
+        try {
+            closedPort.bind(new InetSocketAddress("127.0.0.1", 0));
+        } catch (IOException none) {
+            throw new UncheckedIOException("no port on loopback is free", none);
+        }
         looks.scheduleWithFixedDelay(this::look, 0, PERIOD_MILLISECONDS, TimeUnit.MILLISECONDS);
     }
 
@@ -40,7 +50,9 @@ public final class Service implements AutoCloseable {
             return target;
         }
         List<String> now = endpoints;
-        return now.isEmpty() ? CLOSED_PORT : now.get(ThreadLocalRandom.current().nextInt(now.size()));
+        return now.isEmpty()
+                ? "127.0.0.1:" + closedPort.getLocalPort()
+                : now.get(ThreadLocalRandom.current().nextInt(now.size()));
     }
 
     private void look() {
@@ -53,5 +65,10 @@ public final class Service implements AutoCloseable {
     @Override
     public void close() {
         looks.shutdownNow();
+        try {
+            closedPort.close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 }

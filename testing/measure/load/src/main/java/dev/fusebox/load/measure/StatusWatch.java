@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,6 +52,13 @@ public final class StatusWatch implements AutoCloseable {
     public long epoch(String key) {
         Seen seen = newest.get(key);
         return seen == null ? 0 : seen.epoch();
+    }
+
+    /** Returns the epochs of that group that were seen burnt. */
+    public List<GroupEpoch> burnt(String key) {
+        return burntAtNanos.keySet().stream()
+                .filter(epoch -> epoch.group().equals(key))
+                .toList();
     }
 
     /** Epochs that were seen burnt. */
