@@ -5,47 +5,45 @@ import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.kubernetes.GroupStore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.RuntimeInfo;
 import io.javaoperatorsdk.operator.api.config.Cloner;
+import io.javaoperatorsdk.operator.health.EventSourceHealthIndicator;
+import io.javaoperatorsdk.operator.health.InformerHealthIndicator;
+import io.javaoperatorsdk.operator.health.InformerWrappingEventSourceHealthIndicator;
+import io.javaoperatorsdk.operator.health.Status;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Runs the watches and the reconciler. Starts once the API server is reachable, and survives later outages. */
+/** Runs the watches and the reconciler. Both keep trying during an outage of the API server. */
 final class ControllerManager implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ControllerManager.class);
     private static final long GROUP_PAGE_SIZE = 100;
 
     /** More writes at once only take longer each, and their buffers then outlive the young generation. */
     private static final int RECONCILE_THREADS = 10;
 
-    private static final long FIRST_WAIT_MILLISECONDS = 250;
+    private static final long POLL_MILLISECONDS = 250;
     private static final long LONGEST_WAIT_MILLISECONDS = 5_000;
 
     /** How long startup waits for the first list. The watches keep trying afterwards. */
     private static final Duration FIRST_LIST_TIMEOUT = Duration.ofSeconds(10);
 
-    private final KubernetesClient client;
     private final Operator operator;
     private volatile boolean synced;
-    private volatile boolean informerFailed;
+    private volatile Optional<String> fault = Optional.empty();
 
     /** Sets up the watches without starting them. An empty {@code namespaces} means all namespaces. */
     ControllerManager(KubernetesClient client, Set<String> namespaces, GroupReconciler reconciler) {
-        this.client = client;
         this.operator = new Operator(o -> o.withKubernetesClient(client)
                 .withCloseClientOnStop(false)
                 .withConcurrentReconciliationThreads(RECONCILE_THREADS)
                 .withStopOnInformerErrorDuringStartup(false)
                 .withCacheSyncTimeout(FIRST_LIST_TIMEOUT)
-                .withInformerStoppedHandler((informer, fault) -> informerStopped(fault))
+                .withInformerStoppedHandler((informer, cause) -> informerStopped(cause))
                 .withResourceCloner(new SharingCloner())
                 .withUseSSAToPatchPrimaryResource(true));
         operator.register(reconciler, config -> {
@@ -65,13 +63,8 @@ final class ControllerManager implements AutoCloseable {
         });
     }
 
-    /** Waits for the API server with back-off, then starts the watches. Returns when they run, or when interrupted. */
-    void start() throws InterruptedException {
-        long bound = FIRST_WAIT_MILLISECONDS;
-        while (!reachable()) {
-            TimeUnit.MILLISECONDS.sleep(1 + ThreadLocalRandom.current().nextLong(bound));
-            bound = Math.min(LONGEST_WAIT_MILLISECONDS, 2 * bound);
-        }
+    /** Starts the watches, and waits a limited time for their first lists. */
+    void start() {
         operator.start();
     }
 
@@ -81,7 +74,7 @@ final class ControllerManager implements AutoCloseable {
      */
     void awaitSynced() throws InterruptedException {
         while (!synced()) {
-            TimeUnit.MILLISECONDS.sleep(FIRST_WAIT_MILLISECONDS);
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLISECONDS);
         }
     }
 
@@ -89,17 +82,22 @@ final class ControllerManager implements AutoCloseable {
     boolean synced() {
         if (!synced) {
             RuntimeInfo now = operator.getRuntimeInfo();
-            synced = now.isStarted() && now.allEventSourcesAreHealthy();
+            synced = now.isStarted()
+                    && now.getRegisteredControllers().stream()
+                            .flatMap(controller ->
+                                    controller
+                                            .getControllerHealthInfo()
+                                            .eventSourceHealthIndicators()
+                                            .values()
+                                            .stream())
+                            .allMatch(ControllerManager::hasSynced);
         }
         return synced;
     }
 
-    /**
-     * Returns whether a watch of FailureGroups has ended for good, which only a restart mends. The other watches retry
-     * after every error.
-     */
-    boolean informerFailed() {
-        return informerFailed;
+    /** Returns why a watch of FailureGroups has ended for good. The other watches retry after every error. */
+    Optional<String> fault() {
+        return fault;
     }
 
     @Override
@@ -107,12 +105,16 @@ final class ControllerManager implements AutoCloseable {
         operator.stop();
     }
 
-    private void informerStopped(@Nullable Throwable fault) {
-        if (fault != null) {
-            LOG.error(
-                    "the watch of FailureGroups has stopped, so /healthz fails until the operator is restarted: {}",
-                    ErrorText.line(fault));
-            informerFailed = true;
+    /** The SDK's own status also demands an open watch, which the complete list does not need. */
+    private static boolean hasSynced(EventSourceHealthIndicator source) {
+        return source instanceof InformerWrappingEventSourceHealthIndicator<?> groups
+                ? groups.informerHealthIndicators().values().stream().allMatch(InformerHealthIndicator::hasSynced)
+                : source.getStatus() != Status.UNHEALTHY;
+    }
+
+    private void informerStopped(@Nullable Throwable cause) {
+        if (cause != null) {
+            fault = Optional.of("the watch of FailureGroups has stopped (" + ErrorText.line(cause) + ")");
         }
     }
 
@@ -124,16 +126,6 @@ final class ControllerManager implements AutoCloseable {
         @Override
         public <R extends HasMetadata> R clone(R object) {
             return object;
-        }
-    }
-
-    private boolean reachable() {
-        try {
-            client.getKubernetesVersion();
-            return true;
-        } catch (KubernetesClientException absent) {
-            LOG.warn("the API server does not answer yet, trying again: {}", ErrorText.line(absent));
-            return false;
         }
     }
 }

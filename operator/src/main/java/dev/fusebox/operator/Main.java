@@ -1,10 +1,12 @@
 package dev.fusebox.operator;
 
+import dev.fusebox.operator.connection.WatchMonitor;
 import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.ingest.AgentAttachGate;
 import dev.fusebox.operator.ingest.AgentGateway;
+import dev.fusebox.operator.kubernetes.DefinitionCheck;
 import dev.fusebox.operator.kubernetes.DeniedPermissions;
 import dev.fusebox.operator.kubernetes.EventQueue;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
@@ -19,9 +21,11 @@ import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.worker.RepairWorker;
 import dev.fusebox.proto.v1.Refusal;
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -98,6 +102,7 @@ public final class Main implements Callable<Integer> {
     private volatile Optional<AgentGateway> gateway = Optional.empty();
     private volatile Optional<GroupReconciler> reconciler = Optional.empty();
     private volatile Optional<ControllerManager> cluster = Optional.empty();
+    private volatile Optional<DefinitionCheck> definition = Optional.empty();
     private volatile Optional<HubLoop> loop = Optional.empty();
 
     /** What {@code --version} prints. */
@@ -149,12 +154,17 @@ public final class Main implements Callable<Integer> {
         DeniedPermissions rights =
                 new DeniedPermissions(missing -> loop.ifPresent(hub -> hub.submit(new HubInput.RightsMissing(
                         missing.stream().collect(Collectors.toMap(RbacPermission::text, RbacPermission::neededIn))))));
-        Supplier<Moment> moments =
-                () -> new Moment(clock.getAsLong(), wall.instant(), leadership.isLeader(), leadership.sinceNanos());
+        WatchMonitor watches = new WatchMonitor(ApiClient.TIMEOUT, clock);
+        Supplier<Moment> moments = () -> new Moment(
+                clock.getAsLong(),
+                wall.instant(),
+                leadership.isLeader() && watches.areCurrent(),
+                leadership.sinceNanos());
+        Liveness liveness = new Liveness(clock);
         ReplicaIdentity configured = ReplicaIdentity.of(System.getenv(), agentsPort);
         Redirects redirects = new Redirects(leadership, configured.address(), new Random());
         String namespace = configured.namespace();
-        try (KubernetesClient client = ApiClient.create();
+        try (KubernetesClient client = ApiClient.create(Config.autoConfigure(null), watches);
                 Candidacy candidacy = new Candidacy(noLeaderElection);
                 EventQueue events = new EventQueue(client, leadership::isLeader, instance, wall);
                 OperatorMetrics monitoring = new OperatorMetrics(
@@ -165,17 +175,16 @@ public final class Main implements Callable<Integer> {
                                 : Optional.empty(),
                         probesPort,
                         version(),
-                        () -> cluster.filter(ControllerManager::synced).isPresent(),
-                        () -> cluster.filter(ControllerManager::informerFailed).isPresent(),
-                        () -> loop.map(HubLoop::lagNanos).orElse(0L));
+                        this::unready,
+                        liveness::fault);
                 HubLoop hub = new HubLoop(
                         Set.copyOf(nodeActionNamespaces),
                         moments,
-                        orders -> new RepairWorker(
+                        orders -> liveness.timed(new RepairWorker(
                                 new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
                                 orders,
                                 leadership::term,
-                                moments)::run,
+                                moments)::run),
                         outputs(monitoring, events));
                 TransportSecurity security = security(client, instance, hub.hub(), monitoring, clock, wall);
                 AgentGateway agents = new AgentGateway(
@@ -189,7 +198,8 @@ public final class Main implements Callable<Integer> {
                         clock)) {
             loop = Optional.of(hub);
             gateway = Optional.of(agents);
-            GroupReconciler groups = new GroupReconciler(leadership::isLeader, hub, events, rights, wall);
+            GroupReconciler groups =
+                    new GroupReconciler(leadership::isLeader, leadership::hasTerm, hub, events, rights, wall);
             reconciler = Optional.of(groups);
             monitoring.watch(hub, groups::writes, leadership);
             LOG.info(
@@ -201,6 +211,14 @@ public final class Main implements Callable<Integer> {
             ReplicaIdentity replica = ReplicaIdentity.of(System.getenv(), agents.port());
             try (ControllerManager running = new ControllerManager(client, Set.copyOf(watchNamespaces), groups)) {
                 cluster = Optional.of(running);
+                liveness.checkHub(hub::lagNanos);
+                liveness.checkElection(candidacy::lagNanos);
+                liveness.check(running::fault);
+                liveness.check(events::fault);
+                liveness.check(() -> watches.abandoned().map(path -> "the watch of " + path + " has stopped"));
+                DefinitionCheck check = new DefinitionCheck(client, Duration.ofSeconds(1));
+                definition = Optional.of(check);
+                check.await();
                 running.start();
                 running.awaitSynced();
                 if (noLeaderElection) {
@@ -214,6 +232,14 @@ public final class Main implements Callable<Integer> {
             }
             handover.ending();
         }
+    }
+
+    private Optional<String> unready() {
+        return cluster.filter(ControllerManager::synced).isPresent()
+                ? Optional.empty()
+                : definition
+                        .flatMap(DefinitionCheck::obstacle)
+                        .or(() -> Optional.of("the operator is still reading from the API server"));
     }
 
     private HubLoop.Outputs outputs(OperatorMetrics monitoring, EventQueue events) {
@@ -282,6 +308,10 @@ public final class Main implements Callable<Integer> {
                             .<Read<Boolean>>map(Read.Found::new)
                             .orElseGet(() -> new Read.Unknown<>("the Lease could not be read")))
                     .orElseGet(() -> new Read.Found<>(alone));
+        }
+
+        long lagNanos() {
+            return candidate.map(LeaderCandidate::lagNanos).orElse(0L);
         }
 
         void start(LeaderCandidate now) {

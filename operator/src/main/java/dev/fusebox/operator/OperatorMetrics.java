@@ -25,15 +25,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executors;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Metrics and probes of the operator's process. */
 final class OperatorMetrics implements AutoCloseable {
-    /** The liveness probe fails if the hub's loop has not completed an iteration for this long. */
-    private static final long STUCK_NANOS = 10_000_000_000L;
-
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Counter dropped = Counter.builder()
             .name("fusebox_ingest_dropped_total")
@@ -62,15 +59,16 @@ final class OperatorMetrics implements AutoCloseable {
      * Starts serving metrics and probes.
      *
      * @param scrapers authorizes requests for metrics; if empty, all requests are allowed
+     * @param unready why {@code /readyz} fails; empty if it succeeds
+     * @param unhealthy the same for {@code /healthz}
      */
     OperatorMetrics(
             int metricsPort,
             Optional<MetricsAuthorizer> scrapers,
             int probesPort,
             String version,
-            BooleanSupplier ready,
-            BooleanSupplier informerFailed,
-            LongSupplier lagNanos)
+            Supplier<Optional<String>> unready,
+            Supplier<Optional<String>> unhealthy)
             throws IOException {
         Info.builder()
                 .name("fusebox_build_info")
@@ -87,15 +85,8 @@ final class OperatorMetrics implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         }));
-        probes.createContext("/healthz", x -> {
-            if (informerFailed.getAsBoolean()) {
-                answer(x, false, "the watch of FailureGroups has stopped");
-            } else {
-                answer(x, lagNanos.getAsLong() < STUCK_NANOS, "the operator's loop has stalled");
-            }
-        });
-        probes.createContext(
-                "/readyz", x -> answer(x, ready.getAsBoolean(), "the operator is still reading from the API server"));
+        probes.createContext("/healthz", x -> answer(x, unhealthy.get()));
+        probes.createContext("/readyz", x -> answer(x, unready.get()));
         probes.start();
     }
 
@@ -245,9 +236,9 @@ final class OperatorMetrics implements AutoCloseable {
         }
     }
 
-    private static void answer(HttpExchange exchange, boolean good, String otherwise) throws IOException {
-        byte[] body = (good ? "ok\n" : otherwise + "\n").getBytes(StandardCharsets.UTF_8);
-        exchange.sendResponseHeaders(good ? 200 : 503, body.length);
+    private static void answer(HttpExchange exchange, Optional<String> fault) throws IOException {
+        byte[] body = (fault.orElse("ok") + "\n").getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(fault.isEmpty() ? 200 : 503, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
     }

@@ -72,7 +72,8 @@ class ControllerManagerTest {
                         key -> reconciler.ifPresent(r -> r.enqueue(key)),
                         (group, event) -> {},
                         (uid, reason) -> {}));
-        groups = new GroupReconciler(this::leads, hub, events, new DeniedPermissions(missing -> {}), Clock.systemUTC());
+        groups = new GroupReconciler(
+                this::leads, () -> leads, hub, events, new DeniedPermissions(missing -> {}), Clock.systemUTC());
         reconciler = Optional.of(groups);
         cluster = new ControllerManager(client, Set.of("shop"), groups);
     }
@@ -89,6 +90,7 @@ class ControllerManagerTest {
 
     @AfterEach
     void stop() {
+        leads = false;
         cluster.close();
         hub.close();
         events.close();
@@ -96,7 +98,7 @@ class ControllerManagerTest {
         api.close();
     }
 
-    private void lead() throws InterruptedException {
+    private void lead() {
         cluster.start();
         beginTerm();
     }
@@ -369,7 +371,7 @@ class ControllerManagerTest {
         assertThat(hub.hub().all()).isEmpty();
         burnt(3);
         await(() -> waitsFor("a person"));
-        assertThat(cluster.informerFailed()).isFalse();
+        assertThat(cluster.fault()).isEmpty();
     }
 
     @Test
@@ -377,8 +379,8 @@ class ControllerManagerTest {
         group("");
         // Metadata is the only part of a group that can still be unreadable.
         api.get(GROUP).orElseThrow().getMetadata().setAdditionalProperty("generation", "first");
-        try (OperatorMetrics probes = new OperatorMetrics(
-                        0, Optional.empty(), 0, "test", () -> true, cluster::informerFailed, () -> 0);
+        try (OperatorMetrics probes =
+                        new OperatorMetrics(0, Optional.empty(), 0, "test", Optional::empty, cluster::fault);
                 HttpClient http = HttpClient.newHttpClient()) {
             HttpRequest healthz = HttpRequest.newBuilder(
                             URI.create("http://127.0.0.1:" + probes.probesPort() + "/healthz"))
@@ -386,7 +388,7 @@ class ControllerManagerTest {
                     .build();
             assertThat(http.send(healthz, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
             cluster.start();
-            await(cluster::informerFailed);
+            await(() -> cluster.fault().isPresent());
             assertThat(http.send(healthz, BodyHandlers.ofString()).statusCode()).isEqualTo(503);
         }
     }
@@ -400,8 +402,6 @@ class ControllerManagerTest {
         Thread candidate = Thread.ofPlatform().daemon().start(synced);
         await(() -> synced.isDone() || candidate.getState() == Thread.State.TIMED_WAITING);
         cluster.start();
-        // A watch over plain HTTP counts as connected from its first event.
-        group("");
         await(synced::isDone);
         assertThat(synced.get()).isTrue();
     }

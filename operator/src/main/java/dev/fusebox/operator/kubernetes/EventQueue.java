@@ -69,6 +69,11 @@ public final class EventQueue implements AutoCloseable {
         waiting.clear();
     }
 
+    /** Returns a message if the thread that writes the events has ended. */
+    public Optional<String> fault() {
+        return thread.isAlive() ? Optional.empty() : Optional.of("the thread that writes events has ended");
+    }
+
     @Override
     public void close() {
         thread.interrupt();
@@ -80,7 +85,7 @@ public final class EventQueue implements AutoCloseable {
             while (true) {
                 EventBacklog.Entry next =
                         waiting.take(1 + ThreadLocalRandom.current().nextLong(bound));
-                if (!write(next)) {
+                if (!writeGuarded(next)) {
                     bound = Math.clamp(2 * bound, FIRST_WAIT_MILLISECONDS, LONGEST_WAIT_MILLISECONDS);
                 } else if (next.failedIn().isPresent()) {
                     // An outage may be over, so the next paused namespace is retried at once.
@@ -89,6 +94,15 @@ public final class EventQueue implements AutoCloseable {
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean writeGuarded(EventBacklog.Entry entry) throws InterruptedException {
+        try {
+            return write(entry);
+        } catch (RuntimeException defect) {
+            LOG.error("internal error: the event {} is dropped; please report this", entry.event(), defect);
+            return true;
         }
     }
 

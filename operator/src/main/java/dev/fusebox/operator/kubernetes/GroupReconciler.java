@@ -38,35 +38,48 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     /** The watch normally confirms a status write within milliseconds. This delay triggers a fallback read. */
     private static final long CONFIRM_SECONDS = 1;
 
+    /** A reconciliation that falls into a gap of the leader's claim is repeated after this time. */
+    private static final long GAP_SECONDS = 1;
+
     private final AtomicLong writes = new AtomicLong();
     private final BooleanSupplier leads;
+    private final BooleanSupplier hasTerm;
     private final HubLoop loop;
     private final GroupSync groups;
     private final DeniedPermissions rights;
     private final StatusTrigger trigger;
     private final Clock wall;
     private volatile Optional<EventSourceContext<FailureGroup>> watched = Optional.empty();
+    private volatile Optional<Thread> cleanup = Optional.empty();
 
     /**
      * Creates a reconciler.
      *
      * @param leads whether this replica may write
+     * @param hasTerm whether it may write, or waits for the renewal of its Lease
      */
     public GroupReconciler(
-            BooleanSupplier leads, HubLoop loop, EventQueue events, DeniedPermissions rights, Clock wall) {
+            BooleanSupplier leads,
+            BooleanSupplier hasTerm,
+            HubLoop loop,
+            EventQueue events,
+            DeniedPermissions rights,
+            Clock wall) {
         this.leads = leads;
+        this.hasTerm = hasTerm;
         this.loop = loop;
         this.groups = new GroupSync(loop.hub(), loop::submit);
         this.rights = rights;
-        this.trigger = new StatusTrigger(groups, leads, events);
+        this.trigger = new StatusTrigger(groups, hasTerm, events);
         this.wall = wall;
     }
 
     /** Reconciles every group and starts {@link LegacyCleanup}. Called when this replica becomes the leader. */
     public void termBegins() {
         reconcileAll();
-        watched.map(w -> new LegacyCleanup(w.getClient(), w.getPrimaryCache(), leads))
-                .ifPresent(Thread.ofVirtual().name("first-release")::start);
+        cleanup.ifPresent(Thread::interrupt);
+        cleanup = watched.map(w -> new LegacyCleanup(w.getClient(), w.getPrimaryCache(), leads, hasTerm))
+                .map(Thread.ofVirtual().name("first-release")::start);
     }
 
     /** Queues every group for reconciliation, after a period in which nothing could be written. */
@@ -97,13 +110,19 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     @Override
     public UpdateControl<FailureGroup> reconcile(FailureGroup copy, Context<FailureGroup> context) {
         if (!leads.getAsBoolean()) {
-            return UpdateControl.noUpdate();
+            return postpone();
         }
         Optional<FailureGroup> current = groups.mustRead(copy)
                 ? Optional.ofNullable(context.getClient().resource(copy).get())
                 : Optional.of(copy);
         return current.flatMap(group -> next(group, context).map(status -> update(group, status)))
                 .orElseGet(UpdateControl::noUpdate);
+    }
+
+    /** Ends a reconciliation that may not write. A follower forgets it, because its next term begins with all groups. */
+    private UpdateControl<FailureGroup> postpone() {
+        UpdateControl<FailureGroup> none = UpdateControl.noUpdate();
+        return hasTerm.getAsBoolean() ? none.rescheduleAfter(GAP_SECONDS, TimeUnit.SECONDS) : none;
     }
 
     /** Passes the group to the hub and returns the desired status; empty if there is none to write. */
@@ -139,10 +158,13 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         return update;
     }
 
-    /** Returns the status patch; empty if the status is up to date or this replica no longer leads. */
+    /** Returns the status patch; empty if the status is up to date. */
     private Optional<UpdateControl<FailureGroup>> patch(FailureGroup group, FailureGroupStatus status) {
-        if (GroupSync.hasStatus(group, status) || !leads.getAsBoolean()) {
+        if (GroupSync.hasStatus(group, status)) {
             return Optional.empty();
+        }
+        if (!leads.getAsBoolean()) {
+            return Optional.of(postpone());
         }
         writes.incrementAndGet();
         FailureGroup document = GroupSync.document(group, status);

@@ -20,19 +20,23 @@ import org.slf4j.LoggerFactory;
  * Removes what version 0.1.0 left on FailureGroups: a finalizer that would block deletion for ever, and the intent of
  * an unfinished action. Runs on the leader, and also covers terminating groups, which the SDK passes to no reconciler.
  */
-record LegacyCleanup(KubernetesClient client, Cache<FailureGroup> groups, BooleanSupplier leads) implements Runnable {
+record LegacyCleanup(
+        KubernetesClient client, Cache<FailureGroup> groups, BooleanSupplier leads, BooleanSupplier hasTerm)
+        implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LegacyCleanup.class);
     private static final String FINALIZER = "fusebox.dev/undo-cordons";
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
     private static final long INTERVAL_SECONDS = 5;
 
-    /** Cleans up periodically until this replica stops leading. */
+    /** Cleans up periodically until the term ends. Skips its turn while the Lease awaits its renewal. */
     @Override
     public void run() {
         try {
-            while (leads.getAsBoolean()) {
-                groups.list(g -> g.hasFinalizer(FINALIZER) || hasIntent(g)).forEach(this::clean);
-                TimeUnit.SECONDS.sleep(INTERVAL_SECONDS);
+            while (hasTerm.getAsBoolean()) {
+                groups.list(g -> g.hasFinalizer(FINALIZER) || hasIntent(g))
+                        .filter(g -> leads.getAsBoolean())
+                        .forEach(this::clean);
+                TimeUnit.SECONDS.sleep(leads.getAsBoolean() ? INTERVAL_SECONDS : 1);
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();

@@ -16,16 +16,17 @@ import java.util.function.BooleanSupplier;
 /**
  * The event source by which the hub triggers the reconciliation of a group. It also handles changes of FailureGroups:
  * it reports deletions and stored epochs to the hub, and emits events for a status change once that is persisted.
+ * It goes on while the Lease awaits its renewal, because the {@link EventQueue} holds the events back.
  */
 final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> implements ResourceEventAware<FailureGroup> {
     private final GroupSync groups;
-    private final BooleanSupplier leads;
+    private final BooleanSupplier hasTerm;
     private final EventQueue events;
 
-    StatusTrigger(GroupSync groups, BooleanSupplier leads, EventQueue events) {
+    StatusTrigger(GroupSync groups, BooleanSupplier hasTerm, EventQueue events) {
         super("hub");
         this.groups = groups;
-        this.leads = leads;
+        this.hasTerm = hasTerm;
         this.events = events;
     }
 
@@ -41,7 +42,7 @@ final class StatusTrigger extends SimpleInboundEventSource<FailureGroup> impleme
         if (now.isMarkedForDeletion()
                 || !metadata.getUid().equals(before.getMetadata().getUid())) {
             onResourceDeleted(before);
-        } else if (leads.getAsBoolean()) {
+        } else if (hasTerm.getAsBoolean()) {
             // Members wait for this, and the reconciliation may be queued behind hundreds of other groups.
             groups.confirmEpoch(now);
             eventsBetween(before, now)

@@ -25,6 +25,7 @@ public final class LeaderCandidate implements AutoCloseable {
     private final LeadershipListener listener;
     private final LongSupplier clock;
     private final Thread thread;
+    private volatile long roundBeganNanos;
     private long leadingSinceNanos;
 
     /**
@@ -45,7 +46,13 @@ public final class LeaderCandidate implements AutoCloseable {
         this.leadership = leadership;
         this.listener = listener;
         this.clock = clock;
+        this.roundBeganNanos = clock.getAsLong();
         this.thread = Thread.ofPlatform().name("election").daemon().unstarted(this::run);
+    }
+
+    /** Returns the nanoseconds since the last round began; the measure of liveness. Thread-safe. */
+    public long lagNanos() {
+        return clock.getAsLong() - roundBeganNanos;
     }
 
     /** Starts the election thread. */
@@ -65,6 +72,7 @@ public final class LeaderCandidate implements AutoCloseable {
 
     /** Reads, claims or renews the Lease once, and updates the role. */
     public void round() {
+        roundBeganNanos = clock.getAsLong();
         try {
             attempt();
         } catch (LeaseStore.Unavailable fault) {

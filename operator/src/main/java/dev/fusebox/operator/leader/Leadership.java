@@ -46,6 +46,12 @@ public final class Leadership {
         return now.role == LeaderElectionRole.LEADING && now.validUntilNanos - clock.getAsLong() > 0;
     }
 
+    /** Returns whether this replica leads, or may lead again in the same term once it has renewed the Lease. */
+    public boolean hasTerm() {
+        LeaderElectionRole now = state.role;
+        return now == LeaderElectionRole.LEADING || now == LeaderElectionRole.SUSPENDED;
+    }
+
     /** Returns this replica's role. */
     public LeaderElectionRole role() {
         return state.role;

@@ -14,11 +14,14 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,6 +86,23 @@ class EventRetryTest {
         fails = note -> false;
         assertThat(written.take()).isEqualTo("shop 1");
         assertThat(written.take()).isEqualTo("shop 2");
+    }
+
+    @Test
+    void eventThatCannotBeHandledDoesNotEndTheQueue() throws InterruptedException {
+        AtomicBoolean first = new AtomicBoolean(true);
+        BooleanSupplier failsOnce = () -> {
+            if (first.getAndSet(false)) {
+                throw new IllegalStateException("a defect");
+            }
+            return true;
+        };
+        events.close();
+        events = new EventQueue(client, failsOnce, "operator-0", Clock.systemUTC());
+        offer("shop", 1);
+        offer("shop", 2);
+        assertThat(written.take()).isEqualTo("shop 2");
+        assertThat(events.fault()).isEmpty();
     }
 
     @Test

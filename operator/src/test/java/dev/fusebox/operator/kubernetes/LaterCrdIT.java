@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -79,6 +80,22 @@ class LaterCrdIT {
             awaitStalledReason(operator, "later", "NotStalled");
             assertThat(group("later").at("/status/epoch").asInt()).isEqualTo(4);
             assertThat(group("later").at("/status/laterCount").asInt()).isEqualTo(6);
+        }
+    }
+
+    @Test
+    void operatorWaitsUnderAnEarlierCrdAndStartsOnceItsOwnIsApplied() throws IOException {
+        ObjectNode earlier = EmbeddedCluster.crd();
+        earlier.withObject("/spec/versions/0/schema/openAPIV3Schema/properties/status/properties")
+                .remove("timeLost");
+        cluster.install(earlier);
+        EmbeddedCluster.eventually(
+                "the earlier schema is published",
+                () -> ServedSchema.missing(api.get(ServedSchema.PATH).body()).equals(List.of("status.timeLost")));
+        try (OperatorProcess operator = new OperatorProcess(cluster.kubeconfig, namespace)) {
+            operator.awaitLog("lacks status.timeLost, so this replica stays unready");
+            cluster.install(EmbeddedCluster.crd());
+            operator.awaitReadyAndHealthy();
         }
     }
 

@@ -51,6 +51,10 @@ final class OperatorProcess implements AutoCloseable {
         });
     }
 
+    void awaitLog(String text) {
+        eventually("the log says: " + text, () -> Files.readString(log).contains(text));
+    }
+
     void awaitReadyAndHealthy() {
         eventually("/readyz and /healthz succeed", () -> succeeds("/readyz") && succeeds("/healthz"));
     }

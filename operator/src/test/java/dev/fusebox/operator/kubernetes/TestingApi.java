@@ -63,11 +63,16 @@ public final class TestingApi implements AutoCloseable {
         server.start();
     }
 
+    /** The port on which it listens. */
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
     /** A client of it, without retries. */
     public KubernetesClient client() {
         return new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(io.fabric8.kubernetes.client.Config.empty())
-                        .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
+                        .withMasterUrl("http://127.0.0.1:" + port())
                         .withRequestRetryBackoffLimit(0)
                         .withRequestTimeout(10_000)
                         .withWatchReconnectInterval(20)
@@ -115,12 +120,16 @@ public final class TestingApi implements AutoCloseable {
 
     private void tell(List<HttpExchange> watchers, String path, String type, GenericKubernetesResource object)
             throws IOException {
-        for (HttpExchange watcher : watchers) {
+        for (HttpExchange watcher : List.copyOf(watchers)) {
             if (!silent && path.startsWith(watcher.getRequestURI().getPath())) {
                 String line = Serialization.asJson(Map.of("type", type, "object", object))
                         .replace("\n", "");
-                watcher.getResponseBody().write((line + "\n").getBytes(StandardCharsets.UTF_8));
-                watcher.getResponseBody().flush();
+                try {
+                    watcher.getResponseBody().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+                    watcher.getResponseBody().flush();
+                } catch (IOException closed) {
+                    this.watchers.remove(watcher);
+                }
             }
         }
     }
@@ -166,8 +175,6 @@ public final class TestingApi implements AutoCloseable {
             exchange.getResponseBody().flush();
             watchers.add(exchange);
             repeat(exchange, query);
-        } else if (path.equals("/version")) {
-            answer(exchange, 200, "{\"major\": \"1\", \"minor\": \"36\"}");
         } else if (verb.equals("create") || verb.equals("update")) {
             write(exchange, path, verb.equals("create"));
         } else if (verb.equals("patch")) {

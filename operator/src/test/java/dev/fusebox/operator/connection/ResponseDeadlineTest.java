@@ -1,4 +1,4 @@
-package dev.fusebox.operator.kubernetes;
+package dev.fusebox.operator.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.fusebox.operator.kubernetes;
+package dev.fusebox.operator.connection;
 
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.fusebox.operator.kubernetes;
+package dev.fusebox.operator.connection;
 
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpRequest;
@@ -20,8 +20,7 @@ import java.util.concurrent.TimeoutException;
 public record ResponseDeadline(Duration after) implements Interceptor {
     @Override
     public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-        boolean watch = String.valueOf(request.uri().getQuery()).contains("watch=true");
-        if (!watch && response.body() instanceof AsyncBody body) {
+        if (!HttpWatches.isWatch(request) && response.body() instanceof AsyncBody body) {
             body.done().orTimeout(after.toNanos(), TimeUnit.NANOSECONDS).whenComplete((all, fault) -> {
                 if (fault instanceof TimeoutException) {
                     body.cancel();

@@ -1,0 +1,31 @@
+package dev.fusebox.operator.connection;
+
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.net.http.HttpClient;
+
+/** Makes fabric8 send everything through a {@link ReconnectingHttpClient}. */
+public final class ReconnectingClientFactory extends JdkHttpClientFactory {
+    private final WatchMonitor watches;
+
+    /** Creates a factory whose clients report to that monitor, and use its timeout. */
+    public ReconnectingClientFactory(WatchMonitor watches) {
+        this.watches = watches;
+    }
+
+    /** Returns the JDK's builder with another {@code build}. fabric8 configures it with TLS and proxy, and calls that. */
+    @Override
+    protected HttpClient.Builder createNewHttpClientBuilder() {
+        HttpClient.Builder jdk = super.createNewHttpClientBuilder();
+        InvocationHandler calls = (builder, method, arguments) -> {
+            if (method.getName().equals("build")) {
+                return new ReconnectingHttpClient(jdk::build, watches);
+            }
+            Object result = method.invoke(jdk, arguments);
+            return result instanceof HttpClient.Builder ? builder : result;
+        };
+        return (HttpClient.Builder)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {HttpClient.Builder.class}, calls);
+    }
+}
