@@ -1608,8 +1608,6 @@ metadata:
     app.kubernetes.io/part-of: fusebox
     app.kubernetes.io/version: "0.3.0"
 spec:
-  # Agents can connect while the operator is still waiting for the API server.
-  publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: fusebox-operator
     app.kubernetes.io/instance: fusebox

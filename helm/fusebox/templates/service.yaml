@@ -5,8 +5,6 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels: {{- include "fusebox.labels" . | nindent 4 }}
 spec:
-  # Agents can connect while the operator is still waiting for the API server.
-  publishNotReadyAddresses: true
   selector: {{- include "fusebox.selector" . | nindent 4 }}
   ports:
   # This port serves both TLS and plain text, so a service mesh must treat it as opaque TCP.

@@ -91,6 +91,18 @@ def test_optional_object_exists_only_when_enabled(render, kind, value):
     assert len(render(f"--set={value}=true").all(kind)) == 1
 
 
+def test_service_sends_agents_only_to_ready_replicas(render):
+    chart = render()
+    assert not chart.one("Service")["spec"].get("publishNotReadyAddresses")
+    assert chart.operator["readinessProbe"]["httpGet"]["path"] == "/readyz"
+
+
+def test_network_policy_lets_a_new_leader_call_its_predecessor(render):
+    policy = render("--set=networkPolicy.enabled=true").one("NetworkPolicy")["spec"]
+    assert policy["policyTypes"] == ["Ingress"]
+    assert any("from" not in rule and {"protocol": "TCP", "port": 7443} in rule["ports"] for rule in policy["ingress"])
+
+
 def test_flow_schema_gives_the_lease_of_the_leader_priority(render):
     assert render().one("FlowSchema")["spec"]["priorityLevelConfiguration"] == {"name": "leader-election"}
 
