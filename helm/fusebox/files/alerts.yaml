@@ -50,6 +50,13 @@ groups:
     annotations:
       summary: "No replica of the Fusebox operator leads."
       description: "Agents still detect failures, but no epoch begins and nothing is repaired. Check the operator's pods and their logs."
+  - alert: FuseboxAgentsWithFormerLeader
+    expr: fusebox_agents_attached > 0 and fusebox_leader == 0 and on() fusebox_leader == 1
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: "Replica {{ $labels.pod }} of the Fusebox operator no longer leads, but still has agents."
+      description: "Their groups begin no epoch and are not repaired. Delete that pod, and check that the replicas reach each other on port 7443."
   - alert: FuseboxCertificateAgeing
     expr: fusebox_certificate_expiry_seconds < 6 * 3600
     for: 10m

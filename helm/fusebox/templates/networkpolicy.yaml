@@ -10,7 +10,7 @@ spec:
     matchLabels: {{- include "fusebox.selector" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-  # Agents can be in any namespace. The kubelet's probes need no rule.
+  # Agents can be in any namespace, and the replicas call each other on the same port. The kubelet's probes need no rule.
   - ports:
     - {protocol: TCP, port: 7443}
     {{- if .Values.metrics.enabled }}

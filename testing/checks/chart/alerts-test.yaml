@@ -62,6 +62,22 @@ tests:
       exp_annotations:
         summary: "No replica of the Fusebox operator leads."
         description: "Agents still detect failures, but no epoch begins and nothing is repaired. Check the operator's pods and their logs."
+- name: a leader keeps its agents in an outage, and still does after another replica has taken over
+  interval: 1m
+  input_series:
+  - {series: 'fusebox_leader{pod="operator-a"}', values: "1x5 0x25"}
+  - {series: 'fusebox_leader{pod="operator-b"}', values: "0x15 1x15"}
+  - {series: 'fusebox_agents_attached{pod="operator-a"}', values: "5x30"}
+  - {series: 'fusebox_agents_attached{pod="operator-b"}', values: "0x15 1x15"}
+  alert_rule_test:
+  - {eval_time: 15m, alertname: FuseboxAgentsWithFormerLeader, exp_alerts: []}
+  - eval_time: 20m
+    alertname: FuseboxAgentsWithFormerLeader
+    exp_alerts:
+    - exp_labels: {severity: warning, pod: operator-a}
+      exp_annotations:
+        summary: "Replica operator-a of the Fusebox operator no longer leads, but still has agents."
+        description: "Their groups begin no epoch and are not repaired. Delete that pod, and check that the replicas reach each other on port 7443."
 - name: everything goes wrong
   interval: 1m
   input_series:

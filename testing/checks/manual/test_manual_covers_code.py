@@ -26,7 +26,7 @@ PLUGIN = "deploy/kubectl-fusebox"
 ENUM_CONSTANT = r"^    ([A-Z_]+),?$"
 OPTION = r"`--([a-z-]+)"
 # Names below fusebox.dev/ that are no labels, annotations or taints for users.
-INTERNAL_NAMES = {"life", "operator", "undo-cordons", "agents-address", "v"}
+INTERNAL_NAMES = {"life", "operator", "undo-cordons", "agents-address", "takeover-token", "v"}
 
 
 def lower_case(names):

@@ -24,7 +24,7 @@ final class Liveness {
     /** The hub makes no requests. */
     private static final Duration HUB = Duration.ofSeconds(10);
 
-    /** A round has up to three requests, of at most 10 s each. */
+    /** A round has up to five requests, of at most 10 s each. */
     private static final Duration ELECTION = Duration.ofMinutes(1);
 
     /** A job has fewer than twenty requests. */

@@ -17,10 +17,13 @@ import dev.fusebox.operator.leader.LeaderCandidate;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.leader.Redirects;
 import dev.fusebox.operator.leader.ReplicaIdentity;
+import dev.fusebox.operator.leader.TakeoverCalls;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.worker.RepairWorker;
 import dev.fusebox.proto.v1.Refusal;
+import dev.fusebox.proto.v1.Takeover;
+import dev.fusebox.proto.v1.TakeoverReply;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -194,7 +197,7 @@ public final class Main implements Callable<Integer> {
                         admission(redirects, hub.hub()),
                         monitoring::dropped,
                         uid -> hub.submit(new HubInput.AgentQuarantined(uid)),
-                        security.services(),
+                        security.services(TakeoverCalls.service(candidacy::onTakeover)),
                         clock)) {
             loop = Optional.of(hub);
             gateway = Optional.of(agents);
@@ -224,7 +227,8 @@ public final class Main implements Callable<Integer> {
                 if (noLeaderElection) {
                     handover.leading(leadership.term());
                 } else {
-                    candidacy.start(replica.candidate(client, rights, leadership, handover, clock, wall));
+                    TakeoverCalls calls = new TakeoverCalls(() -> security.toReplicas(wall));
+                    candidacy.start(replica.candidate(client, rights, calls, leadership, handover, clock, wall));
                 }
                 stop.await();
             } catch (InterruptedException ended) {
@@ -312,6 +316,10 @@ public final class Main implements Callable<Integer> {
 
         long lagNanos() {
             return candidate.map(LeaderCandidate::lagNanos).orElse(0L);
+        }
+
+        TakeoverReply onTakeover(Takeover takeover) {
+            return candidate.map(c -> c.onTakeover(takeover)).orElseGet(TakeoverReply::getDefaultInstance);
         }
 
         void start(LeaderCandidate now) {

@@ -6,19 +6,24 @@ import dev.fusebox.operator.identity.IdentityService;
 import dev.fusebox.operator.identity.PlainTextNotice;
 import dev.fusebox.operator.ingest.TransportCredentials;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Sets up how agents connect: over TLS with certificates that this operator issues, in plain text, or both. */
 final class TransportSecurity implements AutoCloseable {
     private final ServerCredentials credentials;
+    private final boolean plain;
     private final Optional<IdentityService> service;
     private final Optional<CertificateIssuer> issuer;
     private final Optional<PlainTextNotice> notice;
@@ -30,6 +35,7 @@ final class TransportSecurity implements AutoCloseable {
      */
     TransportSecurity(KubernetesClient client, Supplier<Map<String, Long>> namespaces) {
         this.credentials = TransportCredentials.insecure();
+        this.plain = true;
         this.service = Optional.empty();
         this.issuer = Optional.empty();
         this.notice = Optional.of(new PlainTextNotice(client, namespaces));
@@ -54,6 +60,7 @@ final class TransportSecurity implements AutoCloseable {
             Clock wall) {
         CertificateIssuer issuing = new CertificateIssuer(client, namespace, instance, trustDomain, namespaces, wall);
         this.credentials = TransportCredentials.tls(issuing::own, plain, wall, refused);
+        this.plain = plain;
         this.service = Optional.of(new IdentityService(client, issuing, clock));
         this.issuer = Optional.of(issuing);
         this.notice = Optional.empty();
@@ -63,9 +70,22 @@ final class TransportSecurity implements AutoCloseable {
         return credentials;
     }
 
-    /** Returns the additional gRPC services to serve on the agents' port. */
-    List<ServerServiceDefinition> services() {
-        return service.stream().map(IdentityService::definition).toList();
+    /** Returns the transports on which to call another replica, TLS first. */
+    List<ChannelCredentials> toReplicas(Clock wall) {
+        List<ChannelCredentials> all = new ArrayList<>();
+        issuer.flatMap(CertificateIssuer::own).ifPresent(own -> all.add(TransportCredentials.toReplica(own, wall)));
+        if (plain) {
+            all.add(InsecureChannelCredentials.create());
+        }
+        return all;
+    }
+
+    /**
+     * Returns the additional gRPC services to serve on the agents' port: that for replicas, and that for certificates.
+     */
+    List<ServerServiceDefinition> services(ServerServiceDefinition forReplicas) {
+        return Stream.concat(Stream.of(forReplicas), service.stream().map(IdentityService::definition))
+                .toList();
     }
 
     @Override

@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * One random run of a small job under {@code fusebox-run}, with two or three faults so close together that they meet
- * each other and the barrier. It ends as soon as the faults are over and the job goes on.
+ * each other and the barrier. Every third seed begins with a fault of the control plane in addition. The run ends as
+ * soon as the faults are over and the job goes on.
  *
  * @param violations broken invariants, wrong actions, and a job that does not go on
  * @param epochs the latest epoch in which a command started
@@ -33,7 +34,9 @@ record JobSeed(int seed, List<String> faults, List<String> violations, long epoc
             // In one seed of ten, the faults meet the first epoch.
             boolean early = world.random.nextInt(10) == 0;
             if (world.runUntil(early ? () -> !group.pods().isEmpty() : job::goesOn, RECOVERY_SECONDS)) {
+                double end = seed % 3 == 2 ? injectControlPlaneFault(world, group, faults) : 0;
                 injectFaults(world, group, faults);
+                world.run(Math.max(0, end - world.now()));
             }
             if (!awaitSteadyJob(world, job)) {
                 violations.add("the job does not go on: it waits for "
@@ -55,6 +58,16 @@ record JobSeed(int seed, List<String> faults, List<String> violations, long epoc
                 world.random.nextInt(4) == 0);
         world.log(size + " pods, " + settings);
         return settings;
+    }
+
+    /** Injects the fault, and returns when it ends. */
+    private static double injectControlPlaneFault(World world, SimGroup group, List<String> names) {
+        Fault fault = world.pick(Fault.ofControlPlane());
+        double seconds = world.random.nextDouble(5, 60);
+        names.add(fault.getClass().getSimpleName());
+        world.log("%s for %d ms".formatted(names.getLast(), (int) (1_000 * seconds)));
+        fault.inject(world, group.pod(0), seconds);
+        return world.now() + seconds;
     }
 
     /** Injects the faults, and runs until the last has ended. Half of them hit the pod that the one before hit. */

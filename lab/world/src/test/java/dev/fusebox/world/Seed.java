@@ -4,6 +4,7 @@ import dev.fusebox.world.cluster.SimGroup;
 import dev.fusebox.world.cluster.SimPod;
 import dev.fusebox.world.cluster.World;
 import dev.fusebox.world.fault.Fault;
+import dev.fusebox.world.fault.LeaderCutOff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,13 +12,14 @@ import java.util.stream.Stream;
 
 /**
  * One random run with two faults at once. Consecutive seeds go through all pairs of kinds; the seed also draws the
- * settings, the victims and the times.
+ * settings, the victims and the times. Every third seed adds a fault of the control plane.
  *
  * @param violations wrong actions, repairs that did not come, and what is left in the end
  */
 record Seed(String faults, List<String> violations, int actions, double seconds, String timeline) {
     static final List<List<Fault>> PAIRS = pairs();
     private static final int RECOVERY_SECONDS = 240;
+    private static final int FOR_EVER_SECONDS = 3_600;
 
     static Seed run(int seed) {
         try (World world = new World(seed, 8)) {
@@ -45,16 +47,36 @@ record Seed(String faults, List<String> violations, int actions, double seconds,
                     fault.inject(world, victim, seconds);
                 });
             }
+            String names = name(pair.get(0)) + " + " + name(pair.get(1));
+            // Each pass through the pairs gives the third fault to other pairs.
+            if ((seed + seed / PAIRS.size()) % 3 == 2) {
+                names += " + " + addControlPlaneFault(world, victims.getFirst(), Math.min(ends[0], ends[1]));
+            }
             world.run(Math.max(ends[0], ends[1]) + 30);
             world.runUntil(() -> leftovers(world, group).isEmpty(), RECOVERY_SECONDS);
             return new Seed(
-                    name(pair.get(0)) + " + " + name(pair.get(1)),
+                    names,
                     Stream.concat(world.referee.violations().stream(), leftovers(world, group).stream())
                             .toList(),
                     world.referee.actions().size(),
                     world.now(),
                     world.timeline());
         }
+    }
+
+    /** Schedules a fault that begins before the others end, and returns its name. */
+    private static String addControlPlaneFault(World world, SimPod victim, double latestEnd) {
+        Fault fault = world.pick(Fault.ofControlPlane());
+        double start = world.random.nextDouble(Math.min(60, latestEnd));
+        // A leader that stays cut off must not delay a repair, so that fault may outlast the run.
+        double seconds = fault instanceof LeaderCutOff && world.random.nextBoolean()
+                ? FOR_EVER_SECONDS
+                : world.random.nextDouble(latestEnd - start) + 20;
+        world.after(start, () -> {
+            world.log(name(fault) + " for " + (int) seconds + " s");
+            fault.inject(world, victim, seconds);
+        });
+        return name(fault);
     }
 
     private static SimGroup group(World world) {

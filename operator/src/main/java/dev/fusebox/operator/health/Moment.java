@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param nanos monotonic
  * @param leading whether this replica may begin a job: it holds the leader's Lease, and its watches are up to date
- * @param leadingSinceNanos since when it has held the Lease without interruption
+ * @param leadingSinceNanos the start of its term, or a later time after a gap in its leadership
  */
 public record Moment(long nanos, Instant wall, boolean leading, long leadingSinceNanos) {
     /** Returns the whole seconds since that monotonic time. */

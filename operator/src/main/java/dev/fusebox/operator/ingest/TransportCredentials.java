@@ -3,10 +3,13 @@ package dev.fusebox.operator.ingest;
 import dev.fusebox.identity.CertificateCheck;
 import dev.fusebox.identity.CertificateRejection;
 import dev.fusebox.identity.Credential;
+import dev.fusebox.identity.SpiffeId;
 import dev.fusebox.identity.transport.TlsOrPlainNegotiator;
+import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.InternalNettyServerCredentials;
+import io.grpc.netty.NettySslContextChannelCredentials;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
@@ -54,6 +57,19 @@ public final class TransportCredentials {
             InstantSource clock,
             Consumer<CertificateRejection> refused) {
         return credentials(new TransportCredentials(own, clock, refused)::context, acceptsPlain);
+    }
+
+    /** Returns credentials for a call to another replica, which must show the operator's certificate. */
+    public static ChannelCredentials toReplica(Credential own, InstantSource clock) {
+        try {
+            return NettySslContextChannelCredentials.create(GrpcSslContexts.configure(
+                            SslContextBuilder.forClient(), PROVIDER)
+                    .protocols("TLSv1.3")
+                    .trustManager(new CertificateCheck(own.authorities(), SpiffeId::isOperator, clock, refusal -> {}))
+                    .build());
+        } catch (SSLException unusable) {
+            throw new IllegalStateException("this Java cannot make connections in TLS", unusable);
+        }
     }
 
     private static ServerCredentials credentials(Supplier<Optional<SslContext>> tls, boolean acceptsPlain) {

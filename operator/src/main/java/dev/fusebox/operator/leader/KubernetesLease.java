@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 final class KubernetesLease implements LeaseStore {
     static final String NAME = "fusebox-operator";
     static final String ADDRESS = "fusebox.dev/agents-address";
+    static final String TOKEN = "fusebox.dev/takeover-token";
     private static final String RESOURCE = "leases.coordination.k8s.io";
     private static final String WITHOUT =
             "no replica leads; grant it, or run a single replica with --no-leader-election";
@@ -86,7 +87,7 @@ final class KubernetesLease implements LeaseStore {
                         .withNamespace(namespace)
                         .withName(NAME)
                         .withResourceVersion(over.orElse(null))
-                        .withAnnotations(Map.of(ADDRESS, claim.address()))
+                        .withAnnotations(Map.of(ADDRESS, claim.address(), TOKEN, claim.token()))
                         .build())
                 .withNewSpec()
                 .withHolderIdentity(claim.holder())
@@ -99,11 +100,12 @@ final class KubernetesLease implements LeaseStore {
 
     private static LeaseRecord claim(Lease lease) {
         Optional<LeaseSpec> spec = Optional.ofNullable(lease.getSpec());
+        Map<String, String> annotations =
+                Optional.ofNullable(lease.getMetadata().getAnnotations()).orElse(Map.of());
         return new LeaseRecord(
                 spec.map(LeaseSpec::getHolderIdentity).orElse(""),
-                Optional.ofNullable(lease.getMetadata().getAnnotations())
-                        .map(a -> a.get(ADDRESS))
-                        .orElse(""),
+                annotations.getOrDefault(ADDRESS, ""),
+                annotations.getOrDefault(TOKEN, ""),
                 spec.map(LeaseSpec::getLeaseTransitions).orElse(0),
                 spec.map(LeaseSpec::getLeaseDurationSeconds).orElse(0),
                 lease.getMetadata().getResourceVersion());

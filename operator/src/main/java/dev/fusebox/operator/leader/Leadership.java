@@ -48,8 +48,7 @@ public final class Leadership {
 
     /** Returns whether this replica leads, or may lead again in the same term once it has renewed the Lease. */
     public boolean hasTerm() {
-        LeaderElectionRole now = state.role;
-        return now == LeaderElectionRole.LEADING || now == LeaderElectionRole.SUSPENDED;
+        return state.role.hasTerm();
     }
 
     /** Returns this replica's role. */
@@ -62,7 +61,10 @@ public final class Leadership {
         return state.term;
     }
 
-    /** Returns the monotonic time since which this replica has led without interruption. Valid only while it leads. */
+    /**
+     * Returns the monotonic time from which the warm-up counts: the start of the term, or later after a gap in the
+     * leadership. Valid only while this replica leads.
+     */
     public long sinceNanos() {
         return state.sinceNanos;
     }
@@ -70,6 +72,10 @@ public final class Leadership {
     /** Returns the host:port at which the leader accepts agents, if it is another replica and known to be alive. */
     public Optional<String> leaderAddress() {
         return state.leaderAddress;
+    }
+
+    long validUntilNanos() {
+        return state.validUntilNanos;
     }
 
     void leads(long term, long sinceNanos, long validUntilNanos) {
@@ -80,6 +86,12 @@ public final class Leadership {
         State now = state;
         state = new State(
                 LeaderElectionRole.SUSPENDED, now.term, now.sinceNanos, now.validUntilNanos, Optional.empty());
+    }
+
+    void undecided() {
+        State now = state;
+        state = new State(
+                LeaderElectionRole.UNDECIDED, now.term, now.sinceNanos, now.validUntilNanos, Optional.empty());
     }
 
     void follows(Optional<String> leaderAddress) {

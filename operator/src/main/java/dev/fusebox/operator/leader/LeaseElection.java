@@ -1,6 +1,9 @@
 package dev.fusebox.operator.leader;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -10,8 +13,10 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A claim is valid for {@link #VALID_NANOS} from the start of the request that wrote it. A rival takes over no
  * earlier than the Lease's duration after it saw that write. So there are never two leaders, as long as clock rates
- * differ by less than the ratio of the two. Earlier releases write a duration of 15 s, and always wait that long. Not
- * thread-safe.
+ * differ by less than the ratio of the two. Earlier releases write a duration of 15 s, and always wait that long.
+ *
+ * <p>A rival counts only the time in which it could read the Lease, because the holder probably could not renew it in
+ * the rest. So the holder keeps its term through an outage of the API server. Not thread-safe.
  */
 final class LeaseElection {
     /** How long a rival must see the Lease unchanged before it takes over. */
@@ -26,11 +31,27 @@ final class LeaseElection {
     /** Agents are not redirected to a holder that has not renewed for this long. A live one renews every 1 to 2 s. */
     static final long ALIVE_NANOS = 5_000_000_000L;
 
+    /** The time that a read takes beyond this counts as an outage. */
+    private static final long SLOW_READ_NANOS = 2_000_000_000L;
+
     private final String self;
     private final String address;
     private Optional<LeaseRecord> seen = Optional.empty();
-    private long changedNanos;
+
+    /** For how long this replica has seen the Lease unchanged, without outages. */
+    private long unchangedNanos;
+
     private long readNanos;
+
+    /** Whether a request has failed since the last read. */
+    private boolean blind;
+
+    /** The last claim of another replica, until that one releases it or this one announces the takeover. */
+    private Optional<LeaseRecord> rival = Optional.empty();
+
+    /** The address that a successor has announced, until the next read. */
+    private Optional<String> announced = Optional.empty();
+
     private Optional<LeaseRecord> own = Optional.empty();
     private long validUntilNanos;
     private boolean observed;
@@ -47,14 +68,25 @@ final class LeaseElection {
         this.address = address;
     }
 
-    /** Records the Lease as just read. */
-    void observe(Optional<LeaseRecord> claim, long nowNanos) {
+    /**
+     * Records the Lease as just read.
+     *
+     * @param begunNanos when the request started
+     */
+    void observe(Optional<LeaseRecord> claim, long begunNanos, long nowNanos) {
         boolean same = claim.map(LeaseRecord::version).equals(seen.map(LeaseRecord::version));
         if (!same || seen.isEmpty()) {
-            changedNanos = nowNanos;
+            unchangedNanos = 0;
+        } else if (!blind) {
+            unchangedNanos += begunNanos - readNanos + Math.min(nowNanos - begunNanos, SLOW_READ_NANOS);
+        }
+        if (claim.isPresent() && !claim.get().holder().equals(self)) {
+            rival = claim.filter(other -> !other.released());
         }
         seen = claim;
         readNanos = nowNanos;
+        blind = false;
+        announced = Optional.empty();
         observed = true;
         highestTerm = Math.max(highestTerm, claim.map(LeaseRecord::term).orElse(0L));
         // A replaced claim is over, even if the Lease is free now. A newer version of this replica's claim comes from a
@@ -62,17 +94,52 @@ final class LeaseElection {
         own = own.flatMap(mine -> claim.filter(c -> c.holder().equals(self) && c.term() == mine.term()));
     }
 
+    /** Records that a request has failed. */
+    void failed() {
+        blind = true;
+    }
+
+    /** Returns whether a request has failed since the last read. */
+    boolean isBlind() {
+        return blind;
+    }
+
+    /** Returns whether this replica's claim has that token. */
+    boolean hasToken(String token) {
+        return own.filter(mine -> !token.isEmpty()
+                        && MessageDigest.isEqual(
+                                mine.token().getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8)))
+                .isPresent();
+    }
+
+    /** Gives up this replica's claim, because the replica at that address has announced that it took over. */
+    void replacedBy(String successorAddress) {
+        own = Optional.empty();
+        announced = Optional.of(successorAddress);
+    }
+
+    /** Returns the claim of another replica that this replica's claim has replaced, once. */
+    Optional<LeaseRecord> takePredecessor() {
+        if (own.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<LeaseRecord> replaced = rival;
+        rival = Optional.empty();
+        return replaced;
+    }
+
     /** Returns the claim to write now; empty if another replica may hold the Lease. */
-    Optional<LeaseRecord> claim(long nowNanos) {
+    Optional<LeaseRecord> claim() {
         if (own.isPresent()) {
             return own;
         }
         boolean free = seen.isEmpty()
                 || seen.get().released()
                 || seen.get().holder().equals(self)
-                || nowNanos - changedNanos >= durationNanos(seen.get());
+                || unchangedNanos >= durationNanos(seen.get());
         return free
-                ? Optional.of(new LeaseRecord(self, address, highestTerm + 1, DURATION_SECONDS, ""))
+                ? Optional.of(new LeaseRecord(
+                        self, address, UUID.randomUUID().toString(), highestTerm + 1, DURATION_SECONDS, ""))
                 : Optional.empty();
     }
 
@@ -97,7 +164,7 @@ final class LeaseElection {
      * @param begunNanos when the request started
      */
     void wrote(LeaseRecord written, long begunNanos, long nowNanos) {
-        observe(Optional.of(written), nowNanos);
+        observe(Optional.of(written), begunNanos, nowNanos);
         own = Optional.of(written);
         validUntilNanos = begunNanos + VALID_NANOS;
     }
@@ -118,17 +185,18 @@ final class LeaseElection {
 
     /** Returns the record that releases the Lease. */
     LeaseRecord release(LeaseRecord mine) {
-        return new LeaseRecord("", "", mine.term(), DURATION_SECONDS, "");
+        return new LeaseRecord("", "", "", mine.term(), DURATION_SECONDS, "");
     }
 
     /**
-     * Returns the address of another replica that held the Lease at the last read, and had renewed it recently. Time
-     * without a read does not count: during an outage of the API server, that replica still serves the agents.
+     * Returns the address of another replica that held the Lease at the last read, and had renewed it recently. While
+     * requests fail, any holder counts: during an outage of the API server, it still serves the agents.
      */
     Optional<String> leaderAddress() {
-        return seen.filter(c -> !c.released() && !c.holder().equals(self))
-                .filter(c -> readNanos - changedNanos < ALIVE_NANOS)
-                .map(LeaseRecord::address)
+        return announced
+                .or(() -> seen.filter(c -> !c.released() && !c.holder().equals(self))
+                        .filter(c -> blind || unchangedNanos < ALIVE_NANOS)
+                        .map(LeaseRecord::address))
                 .filter(a -> !a.isEmpty());
     }
 }

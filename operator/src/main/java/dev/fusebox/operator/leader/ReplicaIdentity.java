@@ -34,12 +34,19 @@ public record ReplicaIdentity(String identity, String namespace, String address)
     public LeaderCandidate candidate(
             KubernetesClient client,
             DeniedPermissions rights,
+            TakeoverSender sender,
             Leadership leadership,
             LeadershipListener listener,
             LongSupplier clock,
             Clock wall) {
         return new LeaderCandidate(
-                new KubernetesLease(client, namespace, rights, wall), identity, address, leadership, listener, clock);
+                new KubernetesLease(client, namespace, rights, wall),
+                identity,
+                address,
+                sender,
+                leadership,
+                listener,
+                clock);
     }
 
     private static String ownAddress() {

@@ -43,14 +43,14 @@ class KubernetesLeaseTest {
     }
 
     private static LeaseRecord claim(String holder, long term) {
-        return new LeaseRecord(holder, holder + ":7443", term, 7, "");
+        return new LeaseRecord(holder, holder + ":7443", "token-" + term, term, 7, "");
     }
 
     @Test
     void leaderLeaseCanBeCreatedReadAndReplaced() throws Exception {
         assertThat(lease.read()).isEmpty();
         LeaseRecord first = lease.write(claim("a", 1), Optional.empty()).orElseThrow();
-        assertThat(first).isEqualTo(new LeaseRecord("a", "a:7443", 1, 7, first.version()));
+        assertThat(first).isEqualTo(new LeaseRecord("a", "a:7443", "token-1", 1, 7, first.version()));
         assertThat(lease.read()).contains(first);
         LeaseRecord second =
                 lease.write(claim("b", 2), Optional.of(first.version())).orElseThrow();
@@ -74,7 +74,7 @@ class KubernetesLeaseTest {
     @Test
     void leaderLeaseWrittenWithoutAHolderIsReadAsReleased() throws Exception {
         LeaseRecord first = lease.write(claim("a", 1), Optional.empty()).orElseThrow();
-        lease.write(new LeaseRecord("", "", 1, 7, ""), Optional.of(first.version()));
+        lease.write(new LeaseRecord("", "", "", 1, 7, ""), Optional.of(first.version()));
         assertThat(lease.read().orElseThrow().released()).isTrue();
     }
 

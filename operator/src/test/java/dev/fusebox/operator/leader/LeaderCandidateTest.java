@@ -2,6 +2,7 @@ package dev.fusebox.operator.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,7 @@ class LeaderCandidateTest {
     @ParameterizedTest
     @CsvSource({"15, 15", "0, 15", "3600, 15", "1, 7"})
     void followerWaitsForTheLeaseDurationThatTheHolderWroteWithinBounds(int written, int waited) {
-        lease.stored = Optional.of(new LeaseRecord("old", "old:7443", 1, written, "v0"));
+        lease.stored = Optional.of(new LeaseRecord("old", "old:7443", "", 1, written, "v0"));
         b.candidate.round();
         b.passes(waited - 0.1);
         b.candidate.round();
@@ -137,15 +138,92 @@ class LeaderCandidateTest {
     }
 
     @Test
-    void suspendedLeaderFollowsIfAnotherReplicaClaimsTheLeaseFirstAfterAnOutage() {
+    void suspendedLeaderFollowsIfAnotherReplicaHasClaimedTheLeaseAfterAnOutage() {
         aLeads();
         lease.away = true;
         live(60);
         lease.away = false;
         b.candidate.round();
+        b.passes(7);
+        b.candidate.round();
         a.candidate.round();
         assertThat(b.leadership.isLeader()).isTrue();
         assertThat(a.told).containsExactly("leading 1", "suspended", "following");
+    }
+
+    @Test
+    void followerThatReadsFirstAfterAnOutageLeavesTheLeaseToTheLeader() {
+        aLeads();
+        lease.away = true;
+        live(60);
+        lease.away = false;
+        b.candidate.round();
+        b.passes(6.9);
+        b.candidate.round();
+        a.candidate.round();
+        assertThat(a.told).containsExactly("leading 1", "suspended", "resumed");
+        assertThat(b.told).containsExactly("following");
+    }
+
+    @Test
+    void followerWhoseReadHungDoesNotCountThatTimeAgainstTheLeader() {
+        aLeads();
+        b.passes(3);
+        lease.beforeRead = () -> b.passes(4.9);
+        b.candidate.round();
+        assertThat(b.told).containsExactly("following");
+    }
+
+    @Test
+    void followerTakesOverFromAVanishedLeaderAlthoughEveryThirdReadFails() {
+        aLeads();
+        for (int second = 1; second <= 22; second++) {
+            lease.away = second % 3 == 0;
+            b.passes(1);
+            b.candidate.round();
+        }
+        assertThat(b.told).containsExactly("following", "leading 2");
+    }
+
+    @Test
+    void followerTakesOverFromAVanishedLeaderAlthoughEveryReadIsSlow() {
+        aLeads();
+        lease.beforeRead = () -> b.passes(4);
+        for (int round = 0; round < 4; round++) {
+            b.candidate.round();
+        }
+        assertThat(b.told).containsExactly("following", "leading 2");
+    }
+
+    @Test
+    void followerThatLosesTheApiServerWithoutALeaderSendsAgentsToTheService() {
+        aLeads();
+        a.candidate.close();
+        lease.beforeRead = () -> lease.away = true;
+        b.candidate.round();
+        Redirects redirects = new Redirects(b.leadership, "b:7443", new Random(1));
+        assertThat(redirects.onAttach().orElseThrow().getLeaderAddress()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.9, false", "4, true", "4.9, true"})
+    void listenerHearsResumedIfTheClaimExpiredDuringARenewal(double seconds, boolean resumed) {
+        aLeads();
+        a.passes(1);
+        lease.beforeWrite = () -> a.passes(seconds);
+        a.candidate.round();
+        assertThat(a.leadership.isLeader()).isTrue();
+        assertThat(a.told).isEqualTo(resumed ? List.of("leading 1", "resumed") : List.of("leading 1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 1, 58", "100, 10, 40", "100, 30, 0", "100, 600, 0", "10, 1, 16"})
+    void gapInTheLeadershipLeavesAtLeastTwiceItsLengthOfTheWarmUp(int ledSeconds, int gapSeconds, int warmSeconds) {
+        aLeads();
+        live(ledSeconds);
+        a.passes(5 + gapSeconds);
+        a.candidate.round();
+        assertThat(a.nowNanos - a.leadership.sinceNanos()).isEqualTo(warmSeconds * 1_000_000_000L);
     }
 
     @Test

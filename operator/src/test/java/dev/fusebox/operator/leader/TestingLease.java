@@ -8,6 +8,7 @@ final class TestingLease implements LeaseStore {
     boolean away;
     boolean loseAnswers;
     Runnable beforeWrite = () -> {};
+    Runnable beforeRead = () -> {};
     int writes;
     private int versions;
 
@@ -16,6 +17,7 @@ final class TestingLease implements LeaseStore {
         if (away) {
             throw new Unavailable("away", new IllegalStateException());
         }
+        beforeRead.run();
         return stored;
     }
 
@@ -31,7 +33,7 @@ final class TestingLease implements LeaseStore {
         versions++;
         writes++;
         stored = Optional.of(new LeaseRecord(
-                claim.holder(), claim.address(), claim.term(), claim.durationSeconds(), "v" + versions));
+                claim.holder(), claim.address(), claim.token(), claim.term(), claim.durationSeconds(), "v" + versions));
         if (loseAnswers) {
             throw new Unavailable("lost", new IllegalStateException());
         }

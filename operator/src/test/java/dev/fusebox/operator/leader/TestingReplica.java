@@ -1,5 +1,6 @@
 package dev.fusebox.operator.leader;
 
+import dev.fusebox.proto.v1.Takeover;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,12 +9,25 @@ final class TestingReplica implements LeadershipListener {
     final List<String> told = new ArrayList<>();
     final Leadership leadership;
     final LeaderCandidate candidate;
+
+    /** The announcements of takeovers that this replica has sent. */
+    final List<Call> calls = new ArrayList<>();
+
     long nowNanos;
+
+    record Call(String address, Takeover takeover, Runnable settled) {}
 
     TestingReplica(String name, LeaseStore store, long startNanos) {
         nowNanos = startNanos;
         leadership = new Leadership(() -> nowNanos);
-        candidate = new LeaderCandidate(store, name, name + ":7443", leadership, this, () -> nowNanos);
+        candidate = new LeaderCandidate(
+                store,
+                name,
+                name + ":7443",
+                (address, takeover, settled) -> calls.add(new Call(address, takeover, settled)),
+                leadership,
+                this,
+                () -> nowNanos);
     }
 
     void passes(double seconds) {

@@ -18,6 +18,15 @@ public final class ApiServer implements ApiRequests {
     /** Requests whose path contains one of these are answered with 403. */
     public final Set<String> forbidden = new HashSet<>();
 
+    /** Whether the operator's requests hang until their timeout while it cannot reach the API server. */
+    public boolean outagesHang;
+
+    /** Each request of the operator takes between half of this time and all of it. */
+    public double latencySeconds;
+
+    /** The share of the operator's requests that are answered with 429 or 503. */
+    public double refusedShare;
+
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean up = true;
 
@@ -31,6 +40,11 @@ public final class ApiServer implements ApiRequests {
 
     public boolean isUp() {
         return up;
+    }
+
+    /** Returns whether the operator's requests are neither slow nor refused. */
+    boolean keepsUp() {
+        return latencySeconds == 0 && refusedShare == 0;
     }
 
     public void setUp(boolean now) {

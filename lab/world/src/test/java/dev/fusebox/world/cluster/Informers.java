@@ -21,13 +21,22 @@ import java.util.TreeMap;
 final class Informers {
     private static final long DELAY_NANOS = World.nanos(0.003);
 
+    /** The operator reconnects a watch that has answered no ping for this long. */
+    private static final int SILENCE_SECONDS = 6;
+
     private final World world;
     private final Replica replica;
     private final GroupSync sync;
     private final List<ApiServerModel.Change> undelivered = new ArrayList<>();
     private final Map<String, FailureGroup> cache = new TreeMap<>();
     private final Set<String> queued = new HashSet<>();
+
+    /** The groups whose slow status write is under way. The SDK reconciles a group only after its previous write. */
+    private final Set<String> writing = new HashSet<>();
+
     private boolean connected = true;
+    private boolean dead;
+    private int silentSeconds;
 
     Informers(World world, Replica replica) {
         this.world = world;
@@ -50,15 +59,29 @@ final class Informers {
         }
     }
 
+    void silence() {
+        dead = true;
+    }
+
+    boolean isSilent() {
+        return connected && (dead || replica.link.hangs());
+    }
+
     private void checkConnection() {
-        // After an outage, the back-off ends at a random time.
-        connected = world.api.isUp() && (connected || world.random.nextInt(4) == 0);
+        silentSeconds = isSilent() ? silentSeconds + 1 : 0;
+        if (silentSeconds >= SILENCE_SECONDS || !connected) {
+            dead = false;
+            // After an outage, the back-off ends at a random time.
+            connected = replica.link.isOpen() && world.random.nextInt(4) == 0 && !replica.link.refuses();
+        } else {
+            connected = isSilent() || replica.link.isOpen();
+        }
         replica.submit(new HubInput.LeaseWatch(connected, replica.process.nowNanos()));
         deliver();
     }
 
     private void deliver() {
-        while (connected && !undelivered.isEmpty()) {
+        while (connected && !isSilent() && !replica.link.cutOff && !undelivered.isEmpty()) {
             deliver(undelivered.removeFirst());
         }
     }
@@ -122,7 +145,7 @@ final class Informers {
             return;
         }
         String path = SimGroup.path(copy.getMetadata().getName());
-        if (!world.api.isUp() || world.operators.groupsDelayed) {
+        if (!replica.link.isOpen() || world.operators.groupsDelayed || writing.contains(key)) {
             enqueue(key, World.nanos(1));
         } else if (!sync.mustRead(copy)) {
             reconcile(copy, path);
@@ -135,16 +158,24 @@ final class Informers {
         sync.sync(group, replica.process.nowNanos(), world.wall())
                 .filter(status -> !GroupSync.hasStatus(group, status))
                 .map(status -> GroupSync.document(group, status))
-                .ifPresent(document -> replica.process.after(DELAY_NANOS, () -> {
-                    boolean written = world.api
-                            .patch(
-                                    path + "/status?fieldManager=fusebox-operator&force=true",
-                                    ApiServerModel.APPLY,
-                                    document)
-                            .good();
-                    if (!written || !GroupSync.life(document).equals(GroupSync.life(group))) {
-                        replica.process.after(World.nanos(1), () -> enqueue(GroupSync.key(group)));
-                    }
-                }));
+                .ifPresent(document -> write(group, path, document));
+    }
+
+    private void write(FailureGroup group, String path, FailureGroup document) {
+        String key = GroupSync.key(group);
+        long latencyNanos = World.nanos(replica.link.latencySeconds());
+        if (latencyNanos > 0) {
+            writing.add(key);
+        }
+        replica.process.after(DELAY_NANOS + latencyNanos, () -> {
+            writing.remove(key);
+            String target = path + "/status?fieldManager=fusebox-operator&force=true";
+            boolean written = replica.link
+                    .answer(() -> world.api.patch(target, ApiServerModel.APPLY, document))
+                    .good();
+            if (!written || !GroupSync.life(document).equals(GroupSync.life(group))) {
+                replica.process.after(World.nanos(1), () -> enqueue(key));
+            }
+        });
     }
 }

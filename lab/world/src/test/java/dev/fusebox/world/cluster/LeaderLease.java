@@ -20,7 +20,8 @@ record LeaderLease(ApiRequests requests) implements LeaseStore {
     @Override
     public Optional<LeaseRecord> write(LeaseRecord claim, Optional<String> over) throws Unavailable {
         String lease = "{'metadata':{'name':'fusebox-operator','resourceVersion':'" + over.orElse("") + "'},'holder':'"
-                + claim.holder() + "','address':'" + claim.address() + "','term':" + claim.term() + ",'seconds':"
+                + claim.holder() + "','address':'" + claim.address() + "','token':'" + claim.token() + "','term':"
+                + claim.term() + ",'seconds':"
                 + claim.durationSeconds() + "}";
         return record(requests.send(
                 over.isPresent() ? "PUT" : "POST",
@@ -40,6 +41,7 @@ record LeaderLease(ApiRequests requests) implements LeaseStore {
         return Optional.of(new LeaseRecord(
                 lease.path("holder").asText(),
                 lease.path("address").asText(),
+                lease.path("token").asText(),
                 lease.path("term").asLong(),
                 lease.path("seconds").asInt(),
                 lease.at("/metadata/resourceVersion").asText()));

@@ -65,6 +65,8 @@ final class RepairDeadlines {
             block(group, policy.stormCooldownSeconds());
         }
         if (!world.api.isUp()
+                || !world.api.keepsUp()
+                || world.operators.leader().filter(Replica::hasSilentWatches).isPresent()
                 || !group.allowsActions()
                 || actions.getOrDefault(group, 0) >= policy.maxActions()
                 || world.operators.requestsFail

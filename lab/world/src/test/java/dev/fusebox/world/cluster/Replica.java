@@ -27,6 +27,8 @@ public final class Replica implements LeadershipListener {
     final SimProcess process;
     final Leadership leadership;
     final Hub hub;
+    final ApiLink link;
+    final ReplicaElection election;
 
     private final World world;
     private final Redirects redirects;
@@ -42,10 +44,11 @@ public final class Replica implements LeadershipListener {
         leadership = new Leadership(process::nowNanos);
         redirects = new Redirects(leadership, name + ":7443", world.random.split());
         hub = new Hub(Set.of("job", "other"), now(), this::execute);
+        link = new ApiLink(world);
         informers = new Informers(world, this);
         worker = new ReplicaWorker(world, this);
         process.after(0, this::tick);
-        process.after(World.nanos(0.1), this::elect);
+        election = new ReplicaElection(world, this, worker);
     }
 
     /** Stops the process for that long, as a long garbage collection does. */
@@ -53,6 +56,23 @@ public final class Replica implements LeadershipListener {
         world.log("operator " + name + " pauses");
         process.setFrozen(true);
         world.after(seconds, () -> process.setFrozen(false));
+    }
+
+    /** Cuts this replica alone off from the API server, for that long. */
+    public void cutOff(double seconds) {
+        world.log("operator " + name + " loses the API server");
+        link.cutOff = true;
+        world.after(seconds, () -> link.cutOff = false);
+    }
+
+    /** Ends the connections of the watches without an error. */
+    public void silenceWatches() {
+        world.log("the watches of operator " + name + " go silent");
+        informers.silence();
+    }
+
+    public int attachedAgents() {
+        return streams.size();
     }
 
     /** Kills the process, which its kubelet starts again. */
@@ -71,6 +91,16 @@ public final class Replica implements LeadershipListener {
     void end() {
         process.end();
         worker.end();
+        election.end();
+    }
+
+    boolean isRepairing() {
+        return worker.isRunning();
+    }
+
+    /** Returns whether the watches seem connected, but deliver nothing. */
+    boolean hasSilentWatches() {
+        return informers.isSilent();
     }
 
     Moment now() {
@@ -95,11 +125,6 @@ public final class Replica implements LeadershipListener {
     private void tick() {
         turn();
         process.after(hub.nextDeadlineNanos() - process.nowNanos(), this::tick);
-    }
-
-    private void elect() {
-        worker.candidate.round();
-        process.after(World.nanos(world.random.nextDouble(1, 1.1)), this::elect);
     }
 
     private void execute(HubEffect effect) {
@@ -156,15 +181,19 @@ public final class Replica implements LeadershipListener {
     }
 
     @Override
-    public void suspended() {}
+    public void suspended() {
+        world.log("operator " + name + " is suspended");
+    }
 
     @Override
     public void resumed() {
+        world.log("operator " + name + " resumes");
         informers.reconcileAll();
     }
 
     @Override
     public void following() {
+        world.log("operator " + name + " follows");
         submit(new HubInput.RoleChanged(false));
         List.copyOf(streams.values()).forEach(stream -> refuse(stream, redirects.toLeader(streams.size())));
     }

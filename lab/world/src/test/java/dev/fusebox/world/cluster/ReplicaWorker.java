@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.kubernetes.ApiRequests;
 import dev.fusebox.operator.kubernetes.KubernetesApi;
-import dev.fusebox.operator.kubernetes.Read;
-import dev.fusebox.operator.leader.LeaderCandidate;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.worker.RepairWorker;
@@ -16,10 +14,8 @@ import java.util.Map;
 /** Runs a replica's jobs. Each request and order takes time, and may meet a {@link RequestFault}. */
 final class ReplicaWorker implements ApiRequests, Orders {
     private static final double ONE_WAY_SECONDS = 0.002;
-    private static final int TIMEOUT_SECONDS = 5;
     private static final int AWAY_SECONDS = 120;
 
-    final LeaderCandidate candidate;
     private final World world;
     private final Replica replica;
     private final Coroutine thread;
@@ -30,14 +26,8 @@ final class ReplicaWorker implements ApiRequests, Orders {
         this.world = world;
         this.replica = replica;
         thread = new Coroutine(replica.process);
-        candidate = new LeaderCandidate(
-                new LeaderLease(this),
-                replica.name,
-                replica.name + ":7443",
-                replica.leadership,
-                replica,
-                replica.process::nowNanos);
-        KubernetesApi api = new KubernetesApi(this, "fusebox-system", replica.name, this::holdsLease, world::wall);
+        KubernetesApi api = new KubernetesApi(
+                this, "fusebox-system", replica.name, () -> replica.election.holdsLease(), world::wall);
         worker = new RepairWorker(api, this, replica.leadership::term, replica::now);
     }
 
@@ -56,26 +46,23 @@ final class ReplicaWorker implements ApiRequests, Orders {
         answers.put(result.getId(), result.getOutcome());
     }
 
-    private Read<Boolean> holdsLease() {
-        return candidate
-                .holdsLease()
-                .<Read<Boolean>>map(Read.Found::new)
-                .orElseGet(() -> new Read.Unknown<>("no Lease"));
+    /** Returns whether the caller is a job. */
+    boolean isRunning() {
+        return thread.isRunning();
     }
 
     @Override
     public Reply send(String method, String path, String type, String body) {
-        if (!thread.isRunning()) {
-            // The election's own requests.
-            return world.api.send(method, path, type, body);
-        }
         RequestFault fault = begin(method + " " + path);
         Reply reply =
                 switch (fault) {
                     case REQUEST_LOST -> Reply.NONE;
                     case SERVER_ERROR -> new Reply(500, MissingNode.getInstance());
                     case THROTTLED -> new Reply(429, MissingNode.getInstance());
-                    default -> world.referee.byOperator(path, () -> world.api.send(method, path, type, body));
+                    default ->
+                        replica.link.send(
+                                thread,
+                                () -> world.referee.byOperator(path, () -> world.api.send(method, path, type, body)));
                 };
         if (fault == RequestFault.STALE_READ && method.equals("GET") && reply.good()) {
             reply = new Reply(200, world.api.model.earlier(path).deepCopy());
@@ -124,7 +111,7 @@ final class ReplicaWorker implements ApiRequests, Orders {
             default -> {}
         }
         boolean lost = fault == RequestFault.REQUEST_LOST || fault == RequestFault.REPLY_LOST;
-        thread.sleep(lost ? TIMEOUT_SECONDS : 2 * ONE_WAY_SECONDS);
+        thread.sleep(lost ? ApiLink.TIMEOUT_SECONDS : 2 * ONE_WAY_SECONDS);
         return !lost;
     }
 }

@@ -31,7 +31,19 @@ public interface Fault {
                 new LeaderLost());
     }
 
-    /** Returns all kinds that need no job, the {@link #failures} first. */
+    /**
+     * Returns the kinds that a third of the seeds add to their other faults. As pairs, they would cost too many seeds.
+     */
+    static List<Fault> ofControlPlane() {
+        return List.of(
+                new LeaderCutOff(),
+                new ApiServerSlow(),
+                new WatchesSilent(),
+                new ApiServerOverloaded(),
+                new ShortOutages());
+    }
+
+    /** Returns the kinds that come in pairs, the {@link #failures} first. None needs a job. */
     static List<Fault> all() {
         return List.of(
                 new NodeLost(),
