@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The watches and the reconciler with the operator's own client, while connections die or the Lease is renewed late. */
+/** The watches and the reconciler with the operator's client, while connections die or a renewal is late. */
 class ControlPlaneFaultsTest {
     private static final String GROUPS = "/apis/fusebox.dev/v1alpha1/namespaces/shop/failuregroups";
     private static final String GROUP = GROUPS + "/cart";

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
-/** The operator's own client, with a short timeout, connected to a {@link TestingApi} through a {@link TestingProxy}. */
+/** The operator's client, with a short timeout, connected to a {@link TestingApi} through a {@link TestingProxy}. */
 final class TestingConnection implements AutoCloseable {
     final TestingApi api = new TestingApi();
     final TestingProxy proxy = new TestingProxy(api.port());

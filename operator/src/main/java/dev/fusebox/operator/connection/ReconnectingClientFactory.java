@@ -14,7 +14,7 @@ public final class ReconnectingClientFactory extends JdkHttpClientFactory {
         this.watches = watches;
     }
 
-    /** Returns the JDK's builder with another {@code build}. fabric8 configures it with TLS and proxy, and calls that. */
+    /** Returns the JDK's builder with another {@code build}. fabric8 calls that after it has configured TLS. */
     @Override
     protected HttpClient.Builder createNewHttpClientBuilder() {
         HttpClient.Builder jdk = super.createNewHttpClientBuilder();

@@ -20,7 +20,7 @@ final class SilenceTimer {
         this.path = path;
     }
 
-    /** Starts once the API server has accepted the watch. {@code onTick} receives the number of silent ticks in a row. */
+    /** Starts once the API server has accepted the watch. {@code onTick} receives the silent ticks in a row. */
     void start(IntConsumer onTick) {
         long openedNanos = watches.nowNanos();
         heardNanos = openedNanos;

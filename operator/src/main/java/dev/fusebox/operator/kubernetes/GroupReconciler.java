@@ -119,7 +119,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
                 .orElseGet(UpdateControl::noUpdate);
     }
 
-    /** Ends a reconciliation that may not write. A follower forgets it, because its next term begins with all groups. */
+    /** Ends a reconciliation that may not write. A follower drops it, because a term begins with all groups. */
     private UpdateControl<FailureGroup> postpone() {
         UpdateControl<FailureGroup> none = UpdateControl.noUpdate();
         return hasTerm.getAsBoolean() ? none.rescheduleAfter(GAP_SECONDS, TimeUnit.SECONDS) : none;
