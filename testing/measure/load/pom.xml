@@ -11,7 +11,7 @@
   </parent>
   <artifactId>fusebox-load</artifactId>
   <name>Fusebox load test</name>
-  <description>Measures the operator under the streams of thousands of agents, and under faults of the API server.</description>
+  <description>Measures the operator under thousands of agents, and under faults of the API server.</description>
 
   <dependencies>
     <dependency>

@@ -29,8 +29,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * Many pods start at once on a slow API server, and all ask one replica for a certificate. Each has a token from the API
- * server and the agent's own {@link CertificateEnrolment}, with its deadline and back-off.
+ * Many pods start at once on a slow API server, and all ask one replica for a certificate. Each has a token from the
+ * API server and the agent's own {@link CertificateEnrolment}, with its deadline and back-off.
  */
 public record CertificateRush(Testbed bed, Lines lines) {
     private static final String NAMESPACE = Testbed.LAYOUT.namespace(0);

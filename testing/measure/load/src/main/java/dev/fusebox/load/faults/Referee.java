@@ -38,7 +38,7 @@ final class Referee {
         this.figures = figures;
     }
 
-    /** Waits for the goals, and reports the longest time of each kind. One that is never reached takes infinitely long. */
+    /** Waits for the goals, and reports the longest time of each kind: infinity if one is never reached. */
     void demand(List<Goal> goals, long faultEndedNanos) {
         Map<Goal.Kind, Double> seconds = new EnumMap<>(Goal.Kind.class);
         List<Goal> open = new ArrayList<>(goals);

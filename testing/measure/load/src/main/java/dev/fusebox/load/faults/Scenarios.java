@@ -63,7 +63,7 @@ public final class Scenarios {
             round(drawn.remove(), true);
             rounds++;
         } while (System.nanoTime() - begun < duration.toNanos());
-        lines.say(rounds + " faults changed the leader " + (bed.lease.terms() - 1) + " times");
+        lines.say("after " + rounds + " faults, the Lease has had " + bed.lease.terms() + " terms");
         end();
     }
 
@@ -148,8 +148,14 @@ public final class Scenarios {
         String old = bed.lease.holder();
         long begun = System.nanoTime();
         fault.begin(bed);
+        // The old leader still hears of these failures, but can store nothing about them.
+        List<Goal> goals = new ArrayList<>(List.of(workload.burnGroup()));
+        if (withRepairs) {
+            goals.add(workload.breakPod());
+        }
+        int agents = workload.agents() - (withRepairs ? 1 : 0);
         boolean moved = Poll.within(patience, POLL.multipliedBy(5), () -> bed.operators.all().stream()
-                .anyMatch(replica -> !replica.name().equals(old) && replica.attachedAgents() >= workload.agents()));
+                .anyMatch(replica -> !replica.name().equals(old) && replica.attachedAgents() >= agents));
         double seconds = moved ? (System.nanoTime() - begun) / 1e9 : Double.POSITIVE_INFINITY;
         if (!moved) {
             lines.say(bed.operators.diagnosis());
@@ -157,7 +163,8 @@ public final class Scenarios {
         figures.accept(
                 new Bound("the agents of a cut-off leader are with the new one", seconds, MOST_MOVE_SECONDS, "s"));
         long movedNanos = System.nanoTime();
-        referee.demand(failGroups(withRepairs), movedNanos);
+        goals.addAll(failGroups(withRepairs));
+        referee.demand(goals, movedNanos);
         restore();
     }
 

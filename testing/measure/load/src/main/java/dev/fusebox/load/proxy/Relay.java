@@ -93,7 +93,6 @@ final class Relay extends SimpleChannelInboundHandler<FullHttpRequest> {
     /** Copies bytes in both directions from now on, beginning with the API server's answer to the upgrade. */
     private void tunnel(Upstream.Request request, Channel client) throws IOException {
         try (Socket server = upstream.upgrade(request)) {
-            client.closeFuture().addListener(closed -> server.close());
             client.eventLoop()
                     .submit(() -> {
                         client.pipeline().replace(this, "tunnel", new ToServer(server));
@@ -125,6 +124,11 @@ final class Relay extends SimpleChannelInboundHandler<FullHttpRequest> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) throws IOException {
             server.getOutputStream().write(ByteBufUtil.getBytes(bytes));
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) throws IOException {
+            server.close();
         }
     }
 }
