@@ -1,6 +1,6 @@
 package dev.fusebox.operator.identity;
 
-import java.util.LinkedHashMap;
+import dev.fusebox.operator.health.BoundedMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -16,7 +16,7 @@ public final class CallerLimits {
     private static final long FORGIVEN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final LongSupplier clock;
-    private final Map<String, Caller> callers = new LinkedHashMap<>();
+    private final Map<String, Caller> callers = new BoundedMap<>(MAX_CALLERS);
 
     private static final class Caller {
         int underWay;
@@ -45,9 +45,6 @@ public final class CallerLimits {
     public synchronized boolean tryAcquire(String address) {
         long now = clock.getAsLong();
         Caller caller = callers.computeIfAbsent(address, unknown -> new Caller(now));
-        if (callers.size() > MAX_CALLERS) {
-            callers.remove(callers.keySet().iterator().next());
-        }
         if (caller.underWay >= MAX_AT_ONCE || caller.forgivenAtNanos - now > (MAX_REFUSED - 1) * FORGIVEN_NANOS) {
             return false;
         }

@@ -2,6 +2,7 @@ package dev.fusebox.operator.identity;
 
 import com.google.protobuf.ByteString;
 import dev.fusebox.identity.SpiffeId;
+import dev.fusebox.operator.health.BoundedMap;
 import dev.fusebox.operator.kubernetes.ErrorText;
 import dev.fusebox.proto.v1.CertificateReply;
 import dev.fusebox.proto.v1.CertificateRequest;
@@ -26,9 +27,8 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
 import java.security.spec.X509EncodedKeySpec;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -37,12 +37,15 @@ import java.util.function.LongSupplier;
 /**
  * Answers agents' certificate requests. The identity comes from the token; only the public key is copied from the
  * request. A few requests are processed at a time, more are queued, and the rest are refused and must retry.
+ *
+ * <p>An agent gives up after 5 s and asks again. So a cancelled request leaves the queue, and the newest request goes
+ * first: under overload, the oldest one would always expire during its token review, and no agent would get an answer.
  */
 public final class IdentityService extends IdentityGrpc.IdentityImplBase implements AutoCloseable {
     private static final int MAX_TOKEN = 8_192;
     private static final int MAX_KEY_BYTES = 512;
     private static final int P256_BITS = 256;
-    private static final int THREADS = 4;
+    static final int THREADS = 8;
     private static final int QUEUE_CAPACITY = 1_000;
 
     /** Minimum time between two certificates for a pod. It needs one every 12 hours, or more if its agent restarts. */
@@ -50,19 +53,33 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
 
     private static final int PODS_REMEMBERED = 10_000;
 
-    private static final Context.Key<String> CALLER = Context.keyWithDefault("caller", "");
+    static final Context.Key<String> CALLER = Context.keyWithDefault("caller", "");
 
     private final TokenVerifier tokens;
     private final CertificateIssuer issuer;
     private final LongSupplier clock;
     private final ThreadPoolExecutor threads;
     private final CallerLimits limits;
-    private final Map<String, Long> last = new LinkedHashMap<>();
+    private final Map<String, Long> last = new BoundedMap<>(PODS_REMEMBERED);
 
     /** Resolves a token to its pod. */
     interface TokenVerifier {
         /** Returns the token's pod. May block. */
         SpiffeId.Pod pod(String token) throws TokenCheck.InvalidTokenException;
+    }
+
+    /** An executor's queue that is a stack. */
+    private static final class NewestFirst extends LinkedBlockingDeque<Runnable> {
+        private static final long serialVersionUID = 1L;
+
+        NewestFirst() {
+            super(QUEUE_CAPACITY);
+        }
+
+        @Override
+        public boolean offer(Runnable task) {
+            return offerFirst(task);
+        }
     }
 
     /**
@@ -84,7 +101,7 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
                 THREADS,
                 10,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(QUEUE_CAPACITY),
+                new NewestFirst(),
                 Thread.ofPlatform().name("certificates-", 0).daemon().factory());
         threads.allowCoreThreadTimeOut(true);
     }
@@ -111,8 +128,17 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
                     .asRuntimeException());
             return;
         }
+        Context call = Context.current();
+        Runnable task = call.wrap(() -> answer(request, caller, answer));
         try {
-            threads.execute(() -> answer(request, caller, answer));
+            threads.execute(task);
+            call.addListener(
+                    cancelled -> {
+                        if (threads.remove(task)) {
+                            limits.end(caller, false);
+                        }
+                    },
+                    Runnable::run);
         } catch (RejectedExecutionException full) {
             limits.end(caller, false);
             answer.onError(Status.RESOURCE_EXHAUSTED
@@ -150,6 +176,10 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
             throw new TokenCheck.InvalidTokenException("the token is too long");
         }
         SpiffeId.Pod pod = tokens.pod(request.getToken());
+        if (Context.current().isCancelled()) {
+            // The pod's pause does not begin, so its next request succeeds. The review counts against the caller.
+            throw new TokenCheck.InvalidTokenException("the request was cancelled");
+        }
         if (!mayHaveAnother(pod.uid())) {
             throw new TokenCheck.InvalidTokenException("this pod was given a certificate a moment ago");
         }
@@ -170,9 +200,6 @@ public final class IdentityService extends IdentityGrpc.IdentityImplBase impleme
         }
         last.remove(uid);
         last.put(uid, now);
-        if (last.size() > PODS_REMEMBERED) {
-            last.remove(last.keySet().iterator().next());
-        }
         return true;
     }
 
