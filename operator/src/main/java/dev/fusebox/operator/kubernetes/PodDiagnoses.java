@@ -34,7 +34,7 @@ final class PodDiagnoses {
     private static final PodDiagnosis NOT_ASKED = new PodDiagnosis(
             Kind.NO_AGENT,
             "label the pod template or namespace fusebox.dev/inject=true (Kubernetes 1.36 or later) and replace the pod,"
-                    + " or add the snippet from the ConfigMap fusebox-sidecar");
+                    + " or add the snippet from the chart's ConfigMap RELEASE-sidecar");
     private static final PodDiagnosis OPTED_OUT = new PodDiagnosis(
             Kind.NO_AGENT,
             "the pod has the label fusebox.dev/inject=false; remove it, or exclude the pod from the selector");
@@ -53,8 +53,8 @@ final class PodDiagnoses {
                     + " fusebox.dev/restart-in-place=false, or remove the rule from the snippet");
     private static final PodDiagnosis BURSTABLE = new PodDiagnosis(
             Kind.LOWER_QOS_CLASS,
-            "the agent makes this Guaranteed pod Burstable; use sidecar-guaranteed.yaml from the ConfigMap"
-                    + " fusebox-sidecar, or replace an injected pod");
+            "the agent makes this Guaranteed pod Burstable; use sidecar-guaranteed.yaml from the chart's ConfigMap"
+                    + " RELEASE-sidecar, or replace an injected pod");
     private static final PodDiagnosis COUNTED_RESTARTS = new PodDiagnosis(
             Kind.COUNTED_RESTARTS,
             "with restartPolicy OnFailure, a restart in place counts against the Job's backoffLimit once per"

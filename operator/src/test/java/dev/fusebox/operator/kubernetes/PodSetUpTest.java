@@ -50,7 +50,8 @@ class PodSetUpTest {
 
     @Test
     void podWithoutAnAgentGetsADiagnosisOfWhyItWasNotInjected() {
-        assertThat(pod("", APP, "").diagnosis(Kind.NO_AGENT).orElseThrow()).contains("fusebox.dev/inject=true");
+        assertThat(pod("", APP, "").diagnosis(Kind.NO_AGENT).orElseThrow())
+                .contains("fusebox.dev/inject=true", "ConfigMap RELEASE-sidecar");
         assertThat(pod(", labels: {fusebox.dev/inject: 'false'}", APP, "").diagnosis(Kind.NO_AGENT))
                 .hasValue(
                         "the pod has the label fusebox.dev/inject=false; remove it, or exclude the pod from the selector");
