@@ -1408,6 +1408,10 @@ rules:
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]
   verbs: [create]
+# Namespaces with the label fusebox.dev/inject get the CA certificates before their first pod.
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -11,6 +11,13 @@
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]
   verbs: [create]` }}
+{{- if not .Values.watchNamespaces }}
+{{- $rules = print $rules `
+# Namespaces with the label fusebox.dev/inject get the CA certificates before their first pod.
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [list]` }}
+{{- end }}
 {{- include "fusebox.grant" (dict "root" $ "name" (printf "%s-identity" $name) "namespace" "" "rules" $rules) }}
 {{- end }}
 {{- if .Values.metrics.authorization }}

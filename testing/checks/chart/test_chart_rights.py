@@ -93,6 +93,12 @@ def test_identity_grants_token_reviews_and_only_the_secret_of_the_authorities(re
     assert (rule["namespace"], rule["resourceNames"]) == ("fusebox-system", ["fusebox-authorities"])
 
 
+def test_operator_lists_namespaces_only_with_identity_in_the_whole_cluster(render):
+    assert render().verbs("namespaces") == {None: {"get", "list"}}
+    assert render("--set=identity.enabled=false").verbs("namespaces") == {None: {"get"}}
+    assert render("--set=watchNamespaces={team-a}").verbs("namespaces") == {None: {"get"}}
+
+
 def test_operator_without_identity_may_neither_review_tokens_nor_read_secrets(render):
     chart = render("--set=identity.enabled=false")
     assert chart.verbs("tokenreviews") == chart.verbs("secrets") == {}

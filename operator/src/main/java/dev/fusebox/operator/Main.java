@@ -4,6 +4,7 @@ import dev.fusebox.operator.connection.WatchMonitor;
 import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.identity.LabelledNamespaces;
 import dev.fusebox.operator.ingest.AgentAttachGate;
 import dev.fusebox.operator.ingest.AgentGateway;
 import dev.fusebox.operator.kubernetes.DefinitionCheck;
@@ -289,11 +290,13 @@ public final class Main implements Callable<Integer> {
                         client,
                         ReplicaIdentity.of(System.getenv(), agentsPort).namespace(),
                         instance,
-                        hub::namespaces,
+                        watchNamespaces.isEmpty()
+                                ? new LabelledNamespaces(client, hub::namespaces, clock)
+                                : hub::namespaces,
                         monitoring::refused,
                         clock,
                         wall))
-                .orElseGet(() -> new TransportSecurity(client, hub::certifiableNamespaces));
+                .orElseGet(() -> new TransportSecurity(client, hub::certifiableNamespaces, wall));
     }
 
     /** Holds the leader candidate once it exists. Closed after everything that writes, and before the client. */

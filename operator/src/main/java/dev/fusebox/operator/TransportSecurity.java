@@ -3,7 +3,7 @@ package dev.fusebox.operator;
 import dev.fusebox.identity.CertificateRejection;
 import dev.fusebox.operator.identity.CertificateIssuer;
 import dev.fusebox.operator.identity.IdentityService;
-import dev.fusebox.operator.identity.PlainTextNotice;
+import dev.fusebox.operator.identity.PublishingLoop;
 import dev.fusebox.operator.ingest.TransportCredentials;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.grpc.ChannelCredentials;
@@ -26,19 +26,19 @@ final class TransportSecurity implements AutoCloseable {
     private final boolean plain;
     private final Optional<IdentityService> service;
     private final Optional<CertificateIssuer> issuer;
-    private final Optional<PlainTextNotice> notice;
+    private final Optional<PublishingLoop> notice;
 
     /**
      * Sets up plain text only.
      *
      * @param namespaces namespaces with agents that would otherwise wait for certificates
      */
-    TransportSecurity(KubernetesClient client, Supplier<Map<String, Long>> namespaces) {
+    TransportSecurity(KubernetesClient client, Supplier<Map<String, Long>> namespaces, Clock wall) {
         this.credentials = TransportCredentials.insecure();
         this.plain = true;
         this.service = Optional.empty();
         this.issuer = Optional.empty();
-        this.notice = Optional.of(new PlainTextNotice(client, namespaces));
+        this.notice = Optional.of(PublishingLoop.ofPlainTextNotice(client, namespaces, wall));
     }
 
     /**
@@ -92,6 +92,6 @@ final class TransportSecurity implements AutoCloseable {
     public void close() {
         service.ifPresent(IdentityService::close);
         issuer.ifPresent(CertificateIssuer::close);
-        notice.ifPresent(PlainTextNotice::close);
+        notice.ifPresent(PublishingLoop::close);
     }
 }

@@ -169,9 +169,13 @@ public final class Hub {
         return leading ? agentPods.namespaces() : Map.of();
     }
 
-    /** Returns {@link #certifiableNamespaces} plus all namespaces that have a group. */
+    /**
+     * Returns the namespaces that have such agents or a group. A follower has them too, so that a pod needs no leader
+     * for its certificate. Its numbers are constant and differ from a leader's, so the leader has the last word.
+     */
     public Map<String, Long> namespaces() {
-        Map<String, Long> all = new HashMap<>(certifiableNamespaces());
+        Map<String, Long> all = new HashMap<>(agentPods.namespaces());
+        all.replaceAll((namespace, number) -> leading ? number : -1);
         groups.all().forEach(group -> all.putIfAbsent(group.spec().namespace(), 0L));
         return all;
     }

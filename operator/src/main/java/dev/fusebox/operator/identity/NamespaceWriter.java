@@ -20,7 +20,7 @@ final class NamespaceWriter {
     /**
      * Creates a writer that has written nothing yet.
      *
-     * @param namespaces the namespaces that need the object, each with a number that grows with every new pod
+     * @param namespaces the namespaces that need the object, each with a number whose change causes a new write
      * @param write writes to one namespace; after a {@link KubernetesClientException} the next run retries
      */
     NamespaceWriter(Supplier<Map<String, Long>> namespaces, Consumer<String> write) {
