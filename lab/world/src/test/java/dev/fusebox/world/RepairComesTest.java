@@ -268,7 +268,8 @@ class RepairComesTest extends Scenario {
 
     private void failOnce(String request, RequestFault fault) {
         world.operators.requestFaults = () -> {
-            if (!world.operators.requests.getLast().contains(request)) {
+            String last = world.operators.requests.getLast();
+            if (!last.contains(request) || last.contains("dryRun")) {
                 return RequestFault.NONE;
             }
             world.operators.requestFaults = () -> RequestFault.NONE;

@@ -12,6 +12,8 @@ public enum Answer {
     REFUSED,
     /** Nothing was done: the API server is overloaded, or an admission webhook asks for a retry. */
     THROTTLED,
+    /** Nothing was done: an admission webhook or policy denies the request, or a webhook fails. */
+    NOT_ADMITTED,
     /** Nothing was done: the operator lacks the right. */
     FORBIDDEN,
     /** The outcome is unknown: no answer came, or one that does not say. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
+import java.util.regex.Pattern;
 
 /** Sends single requests to the API server, without hidden retries, and returns the raw status code. */
 public interface ApiRequests {
@@ -28,6 +29,11 @@ public interface ApiRequests {
     record Reply(int code, JsonNode body) {
         private static final int TOO_MANY_REQUESTS = 429;
         private static final int UNPROCESSABLE = 422;
+
+        /** Admission can answer with any code, so only the message tells it from a missing right or a conflict. */
+        private static final Pattern ADMISSION =
+                Pattern.compile("admission webhook \"|failed calling webhook \"|ValidatingAdmissionPolicy '");
+
         /** Stands for a request that got no response. */
         public static final Reply NONE = new Reply(0, MissingNode.getInstance());
 
@@ -36,10 +42,18 @@ public interface ApiRequests {
             return code >= HttpURLConnection.HTTP_OK && code < HttpURLConnection.HTTP_MULT_CHOICE;
         }
 
-        /** Returns the outcome of a write, derived from the status code. */
+        /** Returns the API server's explanation of a failure; empty if it gave none. */
+        String message() {
+            return body.path("message").asText();
+        }
+
+        /** Returns the outcome of a write. */
         Answer answer() {
             if (good()) {
                 return Answer.DONE;
+            }
+            if (code != TOO_MANY_REQUESTS && ADMISSION.matcher(message()).find()) {
+                return Answer.NOT_ADMITTED;
             }
             return switch (code) {
                 case HttpURLConnection.HTTP_NOT_FOUND -> Answer.ABSENT;
@@ -50,6 +64,9 @@ public interface ApiRequests {
                             ? Answer.REFUSED
                             : Answer.THROTTLED;
                 case HttpURLConnection.HTTP_FORBIDDEN, HttpURLConnection.HTTP_UNAUTHORIZED -> Answer.FORBIDDEN;
+                // The API server refuses every eviction of a pod that several budgets select.
+                case HttpURLConnection.HTTP_INTERNAL_ERROR ->
+                    message().contains("more than one PodDisruptionBudget") ? Answer.REFUSED : Answer.UNCERTAIN;
                 default -> Answer.UNCERTAIN;
             };
         }

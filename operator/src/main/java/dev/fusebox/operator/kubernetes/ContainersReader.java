@@ -14,6 +14,7 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -42,18 +43,22 @@ final class ContainersReader {
     /** Returns the containers' state. The end or restart of another container is not attributed to the application. */
     PodFact.Containers fact() {
         Optional<ContainerStatus> application = application().flatMap(this::status);
-        boolean comingBack = Stream.concat(
+        OptionalInt comingBack = Stream.concat(
                         pod.getSpec().getContainers().stream(),
                         pod.getSpec().getInitContainers().stream().filter(c -> "Always".equals(c.getRestartPolicy())))
-                .anyMatch(c -> end(c).filter(e -> comesBack(c, e)).isPresent());
+                .filter(c -> end(c).filter(e -> comesBack(c, e)).isPresent())
+                .mapToInt(c -> restarts(status(c.getName())))
+                .max();
         return new PodFact.Containers(
                 application.flatMap(ContainersReader::end).isPresent(),
                 comingBack,
-                application
-                        .map(c -> Objects.requireNonNullElse(c.getRestartCount(), 0))
-                        .orElse(0),
+                restarts(application),
                 failure(),
                 workers.stream().anyMatch(c -> !comesBack(c, 0)));
+    }
+
+    private static int restarts(Optional<ContainerStatus> container) {
+        return container.map(ContainerStatus::getRestartCount).orElse(0);
     }
 
     /** Returns the state of the container that runs the pod's command. */

@@ -6,6 +6,7 @@ import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeMark;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.RepairHistory;
@@ -38,7 +39,7 @@ public final class KubernetesApi {
      */
     public record GroupNow(Optional<GroupSpec> spec, Optional<RepairHistory> history, long leaderEpoch) {}
 
-    private final ApiRequests requests;
+    private final RepairRequests requests;
     private final NodeRepairLock nodeLock;
     private final Supplier<Instant> wall;
     private final String namespace;
@@ -63,11 +64,24 @@ public final class KubernetesApi {
             String instance,
             Supplier<Read<Boolean>> leading,
             Supplier<Instant> wall) {
-        this.requests = requests;
-        this.nodeLock = new NodeRepairLock(requests, instance, wall);
+        this.requests = new RepairRequests(requests, false);
+        this.nodeLock = new NodeRepairLock(this.requests, instance, wall);
         this.wall = wall;
         this.namespace = namespace;
         this.leading = leading;
+    }
+
+    private KubernetesApi(KubernetesApi real) {
+        this.requests = new RepairRequests(real.requests.server(), true);
+        this.nodeLock = real.nodeLock;
+        this.wall = real.wall;
+        this.namespace = real.namespace;
+        this.leading = real.leading;
+    }
+
+    /** Returns an adapter whose actions get the API server's answer, and change nothing. */
+    public KubernetesApi dryRun() {
+        return new KubernetesApi(this);
     }
 
     /** Reads a pod. */
@@ -96,20 +110,14 @@ public final class KubernetesApi {
         return leading.get();
     }
 
-    /** Asks what an eviction would answer, without evicting. */
-    public Answer tryEviction(String ns, String pod, String uid) {
-        // Admission webhooks see only the query's dryRun, and would have side effects without it.
-        Reply reply =
-                evict(ns, pod, "?dryRun=All", Map.of("preconditions", Map.of("uid", uid), "dryRun", List.of("All")));
-        // The API server always answers 500 if several PodDisruptionBudgets select the pod.
-        boolean cannot = reply.code() == HttpURLConnection.HTTP_INTERNAL_ERROR
-                && reply.body().path("kind").asText().equals("Status");
-        return cannot ? Answer.REFUSED : reply.answer();
-    }
-
     /** Evicts the pod if it still has that UID and version. */
     public Answer evict(String ns, String pod, String uid, String resourceVersion) {
-        return evict(ns, pod, "", Map.of("preconditions", preconditions(uid, resourceVersion)))
+        Map<String, Object> eviction = Map.of(
+                "apiVersion", "policy/v1",
+                "kind", "Eviction",
+                "metadata", Map.of("name", pod, "namespace", ns),
+                "deleteOptions", Map.of("preconditions", preconditions(uid, resourceVersion)));
+        return requests.post("/api/v1/namespaces/" + ns + "/pods/" + pod + "/eviction", eviction)
                 .answer();
     }
 
@@ -138,11 +146,11 @@ public final class KubernetesApi {
                 .answer();
     }
 
-    /** Leaves the marker on the node and acts on it, if it still has that version. */
-    public Answer act(Action action, String template, String resourceVersion, String marker) {
+    /** Leaves the mark on the node and acts on it, if it still has that version. */
+    public Answer act(Action action, String resourceVersion, NodeMark mark) {
         String node = action.node();
         String uid = action.uid();
-        Map<String, String> annotation = Map.of(NodeFact.MARKER, marker);
+        Map<String, String> annotation = Map.of(NodeFact.MARKER, mark.text());
         return switch (action.kind()) {
             case CORDON -> patchNode(node, resourceVersion, uid, annotation, Map.of("unschedulable", true));
             case TAINT -> {
@@ -154,11 +162,11 @@ public final class KubernetesApi {
                         : now.answer();
             }
             case REMEDIATION_TEMPLATE -> {
-                Map<String, String> mark = Map.of(NodeFact.REMEDIATED, marker + " " + template);
-                Answer marked = patchNode(node, resourceVersion, uid, mark, Map.of());
+                Answer marked =
+                        patchNode(node, resourceVersion, uid, Map.of(NodeFact.REMEDIATED, mark.text()), Map.of());
                 yield marked == Answer.DONE
-                        ? RemediationTemplateInstance.of(requests, namespace, template, node)
-                                .map(instance -> instance.make(uid, marker.replaceFirst(".*/", "")))
+                        ? RemediationTemplateInstance.of(requests, namespace, mark.template(), node)
+                                .map(instance -> instance.make(uid, mark.id()))
                                 .orElse(Answer.ABSENT)
                         : marked;
             }
@@ -177,9 +185,12 @@ public final class KubernetesApi {
         annotations.put(NodeFact.MARKER, null);
         Map<String, @Nullable Object> spec = new HashMap<>();
         List<JsonNode> taints = taints(now.body());
-        if (taints.size() < now.body().at("/spec/taints").size()) {
+        boolean tainted = taints.size() < now.body().at("/spec/taints").size();
+        if (tainted) {
             spec.put("taints", taints);
-        } else if (marks.has(NodeFact.MARKER) && !takenOver) {
+        }
+        Optional<NodeMark> mark = NodeMark.parse(marks.path(NodeFact.MARKER).asText());
+        if (mark.filter(found -> found.isOfCordon(tainted)).isPresent() && !takenOver) {
             spec.put("unschedulable", null);
         }
         if (marks.has(NodeFact.REMEDIATED) && !takenOver) {
@@ -242,20 +253,6 @@ public final class KubernetesApi {
     /** Returns the lock that operators share to repair nodes. */
     public NodeRepairLock nodeLock() {
         return nodeLock;
-    }
-
-    private Reply evict(String ns, String pod, String query, Map<String, Object> options) {
-        return requests.post(
-                "/api/v1/namespaces/" + ns + "/pods/" + pod + "/eviction" + query,
-                Map.of(
-                        "apiVersion",
-                        "policy/v1",
-                        "kind",
-                        "Eviction",
-                        "metadata",
-                        Map.of("name", pod, "namespace", ns),
-                        "deleteOptions",
-                        options));
     }
 
     private Answer patchNode(

@@ -68,7 +68,7 @@ public final class NodeRepairLock {
         return switch (answer) {
             case DONE -> State.HELD;
             case CONFLICT -> State.HELD_BY_OTHER;
-            case FORBIDDEN, ABSENT, REFUSED, THROTTLED, UNCERTAIN -> State.UNKNOWN;
+            case FORBIDDEN, ABSENT, REFUSED, THROTTLED, NOT_ADMITTED, UNCERTAIN -> State.UNKNOWN;
         };
     }
 

@@ -3,6 +3,7 @@ package dev.fusebox.operator.repair;
 import dev.fusebox.operator.health.BoundedMap;
 import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeMark;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.Lease;
@@ -15,15 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Watches the nodes that carry Fusebox's mark, and proposes to give them back. The mark outlives group and leader. */
 final class HeldNodes {
-    /** {@code namespace/name/id}, and for a remediation its template. */
-    private static final Pattern MARKER = Pattern.compile("([^/ ]+/[^/ ]+)/[^/ ]+( .+)?");
-
     /** A drain evicts all pods at once, and asks again every 5 s. */
     private static final int DRAIN_SECONDS = 30;
 
@@ -63,12 +59,12 @@ final class HeldNodes {
         nodes.keySet().removeIf(name -> cluster.facts().node(name).isEmpty());
         List<Job> due = new ArrayList<>();
         for (NodeFact node : cluster.facts().nodes()) {
-            Matcher marker = MARKER.matcher(node.marker());
-            if (!marker.matches()) {
+            Optional<NodeMark> mark = NodeMark.parse(node.marker());
+            if (mark.isEmpty()) {
                 nodes.computeIfPresent(node.name(), (name, held) -> released(held, now));
                 continue;
             }
-            RemediationPolicy policy = policies.apply(marker.group(1));
+            RemediationPolicy policy = policies.apply(mark.get().group());
             Held held = nodes.computeIfAbsent(node.name(), name -> new Held());
             boolean well = cluster.lease(node.name()) == Lease.FRESH && ReleaseRule.isWell(node, policy);
             held.relapses += held.wellNanos.isPresent() && !well ? 1 : 0;
@@ -77,10 +73,10 @@ final class HeldNodes {
                     new ReleaseRule(held.wellNanos.map(now::secondsSince).orElse(-1L), held.relapses);
             // Kubernetes does not record who evicts. A drain differs from a descheduler in taking most pods at once.
             held.evictions.keySet().removeIf(ownEvictions::containsKey);
-            boolean ownCordon = node.unschedulable() && !node.tainted() && marker.group(2) == null;
+            boolean ownCordon = node.unschedulable() && mark.get().isOfCordon(node.tainted());
             boolean drained = ownCordon && held.evictions.size() > held.spared;
             if ((drained || rule.allows(node, policy)) && held.retry.isDue(now.nanos())) {
-                due.add(new Job.Release(marker.group(1), node, rule, drained));
+                due.add(new Job.Release(mark.get().group(), node, rule, drained));
             }
         }
         return due;

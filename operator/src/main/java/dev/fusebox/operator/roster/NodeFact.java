@@ -30,9 +30,9 @@ public record NodeFact(
     /** Label or annotation with which a pod or node opts out. */
     public static final String EXCLUDE = "fusebox.dev/exclude-from-remediation";
 
-    /** The node annotation that names the Fusebox action that cordoned or tainted the node. */
+    /** The node annotation that has the {@link NodeMark} of a cordon or a taint. */
     public static final String MARKER = "fusebox.dev/cordoned-by";
 
-    /** The node annotation that names the Fusebox action and the template that remediate it, separated by a space. */
+    /** The node annotation that has the {@link NodeMark} of a remediation. */
     public static final String REMEDIATED = "fusebox.dev/remediated-by";
 }

@@ -3,6 +3,7 @@ package dev.fusebox.operator.roster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -50,14 +51,15 @@ public record PodFact(
      * The state of a pod's containers.
      *
      * @param terminated whether the application's container has ended and is not running again
-     * @param comingBack whether any container, including the agent, has ended and will be restarted by the kubelet
+     * @param comingBack the highest restart count among the containers, including the agent, that have ended and will
+     *     be restarted by the kubelet; empty if there is none
      * @param restarts the restart count of the application's container
      * @param failure why the pod failed, such as {@code Evicted}; empty if it has not failed
      * @param mayFinish whether a container can complete successfully without being restarted
      */
-    public record Containers(boolean terminated, boolean comingBack, int restarts, String failure, boolean mayFinish) {
+    public record Containers(boolean terminated, OptionalInt comingBack, int restarts, String failure, boolean mayFinish) {
         /** Containers that are running, have never restarted, and are not meant to finish. */
-        public static final Containers RUNNING = new Containers(false, false, 0, "", false);
+        public static final Containers RUNNING = new Containers(false, OptionalInt.empty(), 0, "", false);
     }
 
     /** The default port on which agents listen for peers. */

@@ -1,6 +1,5 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import java.time.Instant;
 import java.util.List;
@@ -10,7 +9,7 @@ public final class TimingRule {
     /** By this time after a burn it is known how the failed member ended. One that has finished causes no restart. */
     public static final int FATE_SECONDS = 5;
 
-    /** After this many restarts, the kubelet's back-off counts against the patience. */
+    /** After this many restarts of the container that ended, the kubelet's back-off counts against the patience. */
     private static final int KUBELET_RESTARTS = 3;
 
     private TimingRule() {}
@@ -34,8 +33,7 @@ public final class TimingRule {
         found.add(Reason.WARMING_UP, now.limits().cluster().leadingSeconds() < Limits.WARM_UP_SECONDS);
         found.add(Reason.LOOP_LATE, now.limits().cluster().loopLate());
         if (!now.onNode()) {
-            PodFact.Containers containers = now.pod().containers();
-            boolean restarts = containers.comingBack() && containers.restarts() < KUBELET_RESTARTS;
+            boolean restarts = now.pod().containers().comingBack().orElse(KUBELET_RESTARTS) < KUBELET_RESTARTS;
             int patienceSeconds = now.isFate() ? FATE_SECONDS : policy.patienceSeconds();
             found.add(Reason.KUBELET_RESTARTS, restarts && !now.isFate() && !now.isNodeBroken());
             found.add(Reason.WITHIN_PATIENCE, now.evidence().failedSeconds() < patienceSeconds);

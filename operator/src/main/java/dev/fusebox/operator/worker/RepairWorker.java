@@ -11,6 +11,7 @@ import dev.fusebox.operator.repair.Orders;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeMark;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.Action;
@@ -84,7 +85,9 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         Read<PodFact> pod = api.pod(plan.pod().namespace(), plan.pod().name());
         Read<NodeFact> node = api.node(action.node());
         require(found(api.leading()), Reason.NOT_LEADING);
-        rehearse(plan, found(node));
+        require(pod.found().isPresent(), Reason.READ_NOT_FRESH);
+        String version = plan.onNode() ? node.version() : pod.version();
+        rehearse(plan, found(node), version);
         // The group is read last, so that only the record comes between the owner's wish and the effect.
         Read<GroupNow> group = api.group(plan.spec().key());
         Situation now = new Situation(
@@ -113,29 +116,33 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         }
         RepairHistory history = now.history().orElseThrow().current(now.spec(), now.now());
         if (!history.contains(now.id(), now.now())) {
+            requireFresh(plannedNanos);
             RepairHistory.Entry entry = new RepairHistory.Entry(now.id(), action.name(), action.uid(), now.now());
             save(now.spec(), history.with(entry, now.policy()), group.version());
         }
-        require(clock.get().secondsSince(plannedNanos) < PLAN_SECONDS, Reason.READ_NOT_FRESH);
+        requireFresh(plannedNanos);
         LOG.info("group={} id={} {} of {}: {}", now.spec().key(), now.id(), action.name(), action.object(), now.why());
-        return action.kind() == Action.Kind.RESTART
-                ? order(now, found(group).leaderEpoch())
-                : send(now, now.onNode() ? node.version() : pod.version());
+        return action.kind() == Action.Kind.RESTART ? order(now, found(group).leaderEpoch()) : send(now, version);
     }
 
     /** Finds what would refuse the action, before it counts against the budget. */
-    private void rehearse(Situation plan, NodeFact node) throws Blocked {
-        if (plan.action().kind() == Action.Kind.EVICT) {
-            result(api.tryEviction(
-                    plan.pod().namespace(), plan.pod().name(), plan.pod().uid()));
-        } else if (plan.action().kind() == Action.Kind.REMEDIATION_TEMPLATE) {
+    private void rehearse(Situation plan, NodeFact node, String version) throws Blocked {
+        Action.Kind kind = plan.action().kind();
+        if (kind == Action.Kind.REMEDIATION_TEMPLATE) {
             String template = plan.policy().template();
             require(result(api.findTemplate(template)).equals(Result.DONE), Reason.TEMPLATE_MISSING);
             // Another group may have used another template.
-            String used = node.marker().contains(" ") ? node.marker().replaceFirst(".* ", "") : template;
+            String used = NodeMark.parse(node.marker())
+                    .map(NodeMark::template)
+                    .filter(named -> !named.isEmpty())
+                    .orElse(template);
             Read<String> existing = api.remediation(used, node.name());
             require(existing.found().isEmpty(), Reason.ALREADY_CORDONED);
             require(existing instanceof Read.Absent<String>, Reason.READ_NOT_FRESH);
+        }
+        // Mode DryRun is for use before the rights are granted. It only asks the disruption budgets.
+        if (isDryRun(plan) ? kind == Action.Kind.EVICT : kind != Action.Kind.RESTART) {
+            require(result(request(api.dryRun(), plan, version)).equals(Result.DONE), Reason.READ_NOT_FRESH);
         }
     }
 
@@ -150,13 +157,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
 
     private Result send(Situation now, String version) throws Blocked {
         PodFact pod = now.pod();
-        String marker = now.spec().key() + "/" + now.id();
-        Answer answer =
-                switch (now.action().kind()) {
-                    case EVICT -> api.evict(pod.namespace(), pod.name(), pod.uid(), version);
-                    case DELETE -> api.delete(pod.namespace(), pod.name(), pod.uid(), version);
-                    default -> api.act(now.action(), now.policy().template(), version, marker);
-                };
+        Answer answer = request(api, now, version);
         // Without a reply, the object itself shows whether the request arrived.
         boolean arrived = answer == Answer.UNCERTAIN
                 && switch (now.action().kind()) {
@@ -165,9 +166,28 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                     case REMEDIATION_TEMPLATE ->
                         found(api.remediation(now.policy().template(), pod.node()))
                                 .equals(now.id());
-                    default -> found(api.node(pod.node())).marker().equals(marker);
+                    default -> found(api.node(pod.node())).marker().equals(mark(now).text());
                 };
         return arrived ? Result.DONE : result(answer);
+    }
+
+    private static Answer request(KubernetesApi server, Situation now, String version) {
+        PodFact pod = now.pod();
+        return switch (now.action().kind()) {
+            case EVICT -> server.evict(pod.namespace(), pod.name(), pod.uid(), version);
+            case DELETE -> server.delete(pod.namespace(), pod.name(), pod.uid(), version);
+            default -> server.act(now.action(), version, mark(now));
+        };
+    }
+
+    private static NodeMark mark(Situation now) {
+        Action.Kind kind = now.action().kind();
+        String template = kind == Action.Kind.REMEDIATION_TEMPLATE ? now.policy().template() : "";
+        return new NodeMark(now.spec().key(), now.id(), kind == Action.Kind.TAINT, template);
+    }
+
+    private void requireFresh(long plannedNanos) throws Blocked {
+        require(clock.get().secondsSince(plannedNanos) < PLAN_SECONDS, Reason.READ_NOT_FRESH);
     }
 
     private Result updateHistory(GroupSpec planned) throws Blocked {
@@ -207,6 +227,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
             case DONE -> Result.DONE;
             case ABSENT -> Result.TARGET_GONE;
             case REFUSED -> throw new Blocked(Reason.PDB_BLOCKED);
+            case NOT_ADMITTED -> throw new Blocked(Reason.ADMISSION_REFUSED);
             case FORBIDDEN -> throw new Blocked(Reason.RIGHTS_MISSING);
             case CONFLICT, THROTTLED, UNCERTAIN -> throw new Blocked(Reason.READ_NOT_FRESH);
         };

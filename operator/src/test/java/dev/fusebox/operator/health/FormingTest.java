@@ -14,6 +14,7 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.Roster;
 import dev.fusebox.proto.v1.RosterMember;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -290,7 +291,7 @@ class FormingTest {
     }
 
     private static PodFact.Containers restarted(PodFact pod, int times) {
-        return new PodFact.Containers(false, false, pod.containers().restarts() + times, "", false);
+        return new PodFact.Containers(false, OptionalInt.empty(), pod.containers().restarts() + times, "", false);
     }
 
     private static Roster newestRoster(VirtualCluster cluster) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,7 @@ class PodFactReporterTest {
                 new TestingPod(uid)
                         .on("node-" + uid)
                         .ending(ending)
-                        .containers(new PodFact.Containers(false, false, restarts, "", false))
+                        .containers(new PodFact.Containers(false, OptionalInt.empty(), restarts, "", false))
                         .fact());
     }
 

@@ -15,6 +15,7 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.Roster;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -93,7 +94,7 @@ class RestartRulesTest {
     private static VirtualCluster burntByOneThatMayHaveFinished() {
         VirtualCluster cluster = new VirtualCluster().pods(3);
         cluster.pods.replaceAll((uid, pod) -> TestingPod.like(pod)
-                .containers(new PodFact.Containers(false, false, 0, "", true))
+                .containers(new PodFact.Containers(false, OptionalInt.empty(), 0, "", true))
                 .fact());
         cluster.formed().controller.spec(enforcing());
         cluster.run(100);

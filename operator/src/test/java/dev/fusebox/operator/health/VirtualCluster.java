@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -72,7 +73,7 @@ final class VirtualCluster {
 
     /** Sets the restart count of the application's container. */
     void restarted(int number, int times) {
-        PodFact.Containers containers = new PodFact.Containers(false, false, times, "", false);
+        PodFact.Containers containers = new PodFact.Containers(false, OptionalInt.empty(), times, "", false);
         pods.computeIfPresent(
                 uid(number),
                 (uid, pod) -> TestingPod.like(pod).containers(containers).fact());

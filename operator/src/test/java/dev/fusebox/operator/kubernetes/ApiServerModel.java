@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * An API server in memory, as far as remediation can tell: objects with UID and resourceVersion, optimistic locks, preconditions, merge,
+ * An API server in memory, as far as remediation can tell: objects with UID and resourceVersion, optimistic locks, preconditions, dry runs, merge,
  * JSON and strategic patches, server-side apply with owned fields, status subresources, evictions with budgets, graceful deletion,
  * finalizers, expired versions. Not thread-safe.
  */
@@ -36,6 +36,9 @@ public final class ApiServerModel implements ApiRequests {
     private long version = 1000;
     private long oldestVersion = 900;
     private int uids;
+
+    /** Whether the request under way is a dry run. */
+    private boolean dryRun;
 
     /** What became of one object; an empty side is none. */
     public record Change(String path, JsonNode before, JsonNode after) {}
@@ -90,12 +93,22 @@ public final class ApiServerModel implements ApiRequests {
         String[] parts = pathAndQuery.split("\\?", 2);
         String query = parts.length == 2 ? parts[1] : "";
         JsonNode json = parse(body);
+        // A deletion with a body takes its options from there alone.
+        dryRun = method.equals("DELETE") && !body.isEmpty() ? json.has("dryRun") : query.contains("dryRun=All");
+        try {
+            return handle(method, parts[0], query, type, json);
+        } finally {
+            dryRun = false;
+        }
+    }
+
+    private Reply handle(String method, String path, String query, String type, JsonNode json) {
         return switch (method) {
-            case "GET" -> query.contains("watch=") ? watched(query) : found(parts[0]);
-            case "POST" -> parts[0].endsWith("/eviction") ? evict(parts[0], query, json) : create(parts[0], json);
-            case "PUT" -> replace(parts[0], json);
-            case "PATCH" -> patch(parts[0], query, type, json);
-            case "DELETE" -> delete(parts[0], json);
+            case "GET" -> query.contains("watch=") ? watched(query) : found(path);
+            case "POST" -> path.endsWith("/eviction") ? evict(path, query, json) : create(path, json);
+            case "PUT" -> replace(path, json);
+            case "PATCH" -> patch(path, query, type, json);
+            case "DELETE" -> delete(path, json);
             default -> error(405);
         };
     }
@@ -199,6 +212,7 @@ public final class ApiServerModel implements ApiRequests {
                 || pod.findValuesAsText("reason").contains("EvictionByEvictionAPI")) {
             return new Reply(201, MissingNode.getInstance());
         }
+        dryRun = false;
         disruptionsAllowed.computeIfPresent(namespace, (n, left) -> ending ? left : left - 1);
         ObjectNode marked = pod.deepCopy();
         marked.withObject("/status")
@@ -245,6 +259,9 @@ public final class ApiServerModel implements ApiRequests {
 
     /** Empty removes it. */
     private JsonNode put(String path, Optional<ObjectNode> object) {
+        if (dryRun) {
+            return object.<JsonNode>map(ObjectNode::deepCopy).orElse(MissingNode.getInstance());
+        }
         version++;
         ObjectNode old = objects.get(path);
         if (old != null) {

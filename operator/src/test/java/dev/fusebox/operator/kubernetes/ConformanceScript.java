@@ -93,11 +93,27 @@ abstract class ConformanceScript {
         JsonNode pod = requests().post(PODS, pod(name)).body();
         assertThat(api().evict("default", name, SOMEBODY, version(pod))).isEqualTo(Answer.CONFLICT);
         assertThat(api().evict("default", name, uid(pod), "1")).isEqualTo(Answer.CONFLICT);
-        assertThat(api().tryEviction("default", name, uid(pod))).isEqualTo(Answer.DONE);
+        assertThat(api().dryRun().evict("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
         assertThat(requests().get(PODS + "/" + name).body().at("/metadata").has("deletionTimestamp"))
                 .isFalse();
         assertThat(api().evict("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
         assertThat(api().evict("default", name + "-none", uid(pod), "1")).isEqualTo(Answer.ABSENT);
+    }
+
+    @Test
+    void apiServerChangesNothingOnADryRunOfADeletionOrACreation() {
+        String name = name();
+        JsonNode pod = requests().post(PODS, pod(name)).body();
+        assertThat(api().dryRun().delete("default", name, uid(pod), "1")).isEqualTo(Answer.CONFLICT);
+        assertThat(api().dryRun().delete("default", name, uid(pod), version(pod)))
+                .isEqualTo(Answer.DONE);
+        assertThat(version(requests().get(PODS + "/" + name).body())).isEqualTo(version(pod));
+
+        assertThat(new RepairRequests(requests(), true)
+                        .post(MAPS, map(name, "1", ""))
+                        .answer())
+                .isEqualTo(Answer.DONE);
+        assertThat(requests().get(MAPS + "/" + name).answer()).isEqualTo(Answer.ABSENT);
     }
 
     /** That is how the drain of a dead node shows. */
@@ -112,7 +128,7 @@ abstract class ConformanceScript {
                         ApiRequests.MERGE_PATCH,
                         Map.of("metadata", Map.of("finalizers", List.of("example.com/test"))));
         requests().delete(path, Map.of());
-        assertThat(api().tryEviction("default", name, uid)).isEqualTo(Answer.DONE);
+        assertThat(api().dryRun().evict("default", name, uid, api().pod("default", name).version())).isEqualTo(Answer.DONE);
         assertThat(api().pod("default", name).found().orElseThrow().evicted()).isFalse();
         assertThat(api().evict("default", name, uid, api().pod("default", name).version()))
                 .isEqualTo(Answer.DONE);
@@ -131,7 +147,7 @@ abstract class ConformanceScript {
                         Map.of("status", Map.of("phase", "Running")));
         protect(name);
         JsonNode pod = requests().get(PODS + "/" + name).body();
-        assertThat(api().tryEviction("default", name, uid(pod))).isEqualTo(Answer.REFUSED);
+        assertThat(api().dryRun().evict("default", name, uid(pod), version(pod))).isEqualTo(Answer.REFUSED);
         assertThat(api().evict("default", name, uid(pod), version(pod))).isEqualTo(Answer.REFUSED);
         assertThat(requests().get(PODS + "/" + name).good()).isTrue();
     }

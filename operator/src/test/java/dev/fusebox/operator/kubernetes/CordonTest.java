@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.NodeMark;
 import dev.fusebox.operator.rules.Action;
 import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.rules.ReleaseRule;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes are changed only as they were seen; cordons and taints are taken back only where the marker is ours. */
@@ -53,9 +55,8 @@ class CordonTest {
     private Answer close(boolean taints, String uid, String version) {
         return api("a").act(
                         new Action(taints ? Action.Kind.TAINT : Action.Kind.CORDON, "n1", uid, "n1"),
-                        "",
                         version,
-                        MARKER);
+                        new NodeMark("shop/cart", "intent-1", taints, ""));
     }
 
     private Result undo(String name) {
@@ -81,7 +82,7 @@ class CordonTest {
         assertThat(api("a").release("n1", uid, "1", false)).isEqualTo(Answer.CONFLICT);
         assertThat(node().found().orElseThrow().marker()).isEmpty();
         assertThat(close(taints, uid, version)).isEqualTo(Answer.DONE);
-        assertThat(node().found().orElseThrow().marker()).isEqualTo(MARKER);
+        assertThat(node().found().orElseThrow().marker()).isEqualTo(taints ? MARKER + ".taint" : MARKER);
     }
 
     @ParameterizedTest
@@ -120,13 +121,35 @@ class CordonTest {
         return api("a").release("n1", node().found().orElseThrow().uid(), node().version(), false);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        // Earlier releases wrote a taint's mark like a cordon's.
+        "shop/cart/1,       false, false",
+        "shop/cart/1,       true,  true",
+        "shop/cart/1.taint, true,  true",
+        "shop/cart/1.taint, false, true"
+    })
+    void releaseLiftsACordonOnlyIfNeitherMarkNorNodeShowsATaint(String mark, boolean tainted, boolean cordonStays) {
+        List<?> taints = tainted ? List.of(Map.of("key", KubernetesApi.TAINT)) : List.of();
+        server.patch(
+                NODE,
+                ApiRequests.MERGE_PATCH,
+                Map.of(
+                        "metadata", Map.of("annotations", Map.of(NodeFact.MARKER, mark)),
+                        "spec", Map.of("unschedulable", true, "taints", taints)));
+        assertThat(release()).isEqualTo(Answer.DONE);
+        assertThat(node().found().orElseThrow())
+                .extracting(NodeFact::marker, NodeFact::tainted, NodeFact::unschedulable)
+                .containsExactly("", false, cordonStays);
+    }
+
     private Answer remediate(String id) {
         Action action = new Action(
                 Action.Kind.REMEDIATION_TEMPLATE,
                 "n1",
                 node().found().orElseThrow().uid(),
                 "n1");
-        return api("a").act(action, TEMPLATE, node().version(), "shop/cart/" + id);
+        return api("a").act(action, node().version(), new NodeMark("shop/cart", id, false, TEMPLATE));
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -165,11 +166,11 @@ class PodReaderTest {
     @Test
     void exitedContainerCountsAsTerminatedAlsoDuringItsBackOff() {
         assertThat(containers("{name: app, restartCount: 0, state: {terminated: {exitCode: 3}}}", ""))
-                .isEqualTo(new PodFact.Containers(true, true, 0, "", false));
+                .isEqualTo(new PodFact.Containers(true, OptionalInt.of(0), 0, "", false));
         assertThat(containers(
                         "{name: app, restartCount: 4, state: {waiting: {}}, lastState: {terminated: {exitCode: 3}}}",
                         ""))
-                .isEqualTo(new PodFact.Containers(true, true, 4, "", false));
+                .isEqualTo(new PodFact.Containers(true, OptionalInt.of(4), 4, "", false));
     }
 
     @ParameterizedTest
@@ -195,7 +196,7 @@ class PodReaderTest {
                   containers: [{name: app, %s}]
                 status: {containerStatuses: [{name: app, state: {terminated: {exitCode: %d}}}]}
                 """.formatted(ofPod, ofContainer, exitCode), Pod.class);
-        assertThat(PodReader.fact(pod).containers().comingBack()).isEqualTo(comesBack);
+        assertThat(PodReader.fact(pod).containers().comingBack().isPresent()).isEqualTo(comesBack);
     }
 
     @ParameterizedTest
@@ -218,7 +219,7 @@ class PodReaderTest {
         assertThat(containers(
                         "{name: app, restartCount: 1, %s, lastState: {terminated: {exitCode: 3}}}".formatted(RUNNING),
                         ""))
-                .isEqualTo(new PodFact.Containers(false, false, 1, "", false));
+                .isEqualTo(new PodFact.Containers(false, OptionalInt.empty(), 1, "", false));
     }
 
     @Test
@@ -227,7 +228,7 @@ class PodReaderTest {
         String proxy = "{name: proxy, restartCount: 2, %s}".formatted(RUNNING);
         String application = "{name: app, restartCount: 1, %s}".formatted(RUNNING);
         assertThat(containers(application + ", " + helper, proxy))
-                .isEqualTo(new PodFact.Containers(false, true, 1, "", false));
+                .isEqualTo(new PodFact.Containers(false, OptionalInt.of(7), 1, "", false));
         assertThat(pod(
                                 ", annotations: {kubectl.kubernetes.io/default-container: side}",
                                 application + ", " + helper,
@@ -235,7 +236,7 @@ class PodReaderTest {
                                 "")
                         .containers())
                 .as("its owner says that it is the application")
-                .isEqualTo(new PodFact.Containers(true, true, 7, "", false));
+                .isEqualTo(new PodFact.Containers(true, OptionalInt.of(7), 7, "", false));
     }
 
     @Test
@@ -243,7 +244,7 @@ class PodReaderTest {
         assertThat(containers(
                         "{name: app, restartCount: 1, %s}".formatted(RUNNING),
                         "{name: fusebox-agent, restartCount: 7, state: {terminated: {exitCode: 88}}}"))
-                .isEqualTo(new PodFact.Containers(false, true, 1, "", false));
+                .isEqualTo(new PodFact.Containers(false, OptionalInt.of(7), 1, "", false));
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package dev.fusebox.operator.roster;
 
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** A pod that runs well in the namespace shop, but for what a test says otherwise. */
 public final class TestingPod {
@@ -120,7 +121,7 @@ public final class TestingPod {
 
     public TestingPod failed(String how) {
         finished = true;
-        containers = new PodFact.Containers(true, false, containers.restarts(), how, false);
+        containers = new PodFact.Containers(true, OptionalInt.empty(), containers.restarts(), how, false);
         return this;
     }
 

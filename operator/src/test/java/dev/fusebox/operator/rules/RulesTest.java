@@ -185,6 +185,8 @@ class RulesTest {
         allowed(s -> s.node().failedSeconds = 0);
         blocked("KubeletRestarts", s -> s.failed().backingOff(2));
         allowed(s -> s.failed().backingOff(3));
+        blocked("KubeletRestarts", s -> s.failed().sidecarBackingOff(2));
+        allowed(s -> s.failed().sidecarBackingOff(3));
         allowed(s -> s.backingOff(0));
         allowed(s -> s.burnt().backingOff(0).failedSeconds = 5);
         blocked("WithinPatience", s -> s.burnt().failedSeconds = 4);

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -112,9 +113,15 @@ final class Scene {
         return this;
     }
 
+    /** The application runs and has never restarted, and a sidecar waits for its next start. */
+    Scene sidecarBackingOff(int restarts) {
+        pod.containers(new PodFact.Containers(false, OptionalInt.of(restarts), 0, "", false));
+        return this;
+    }
+
     /** The container waits for its next start. */
     Scene backingOff(int restarts) {
-        pod.containers(new PodFact.Containers(true, true, restarts, "", false));
+        pod.containers(new PodFact.Containers(true, OptionalInt.of(restarts), restarts, "", false));
         return this;
     }
 

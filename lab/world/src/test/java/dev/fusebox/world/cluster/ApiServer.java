@@ -27,6 +27,9 @@ public final class ApiServer implements ApiRequests {
     /** The share of the operator's requests that are answered with 429 or 503. */
     public double refusedShare;
 
+    /** Writes whose path contains one of these meet an admission webhook that is down. */
+    public final Set<String> failingWebhooks = new HashSet<>();
+
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean up = true;
 
@@ -34,6 +37,10 @@ public final class ApiServer implements ApiRequests {
     public Reply send(String method, String path, String type, String body) {
         if (forbidden.stream().anyMatch(path::contains)) {
             return new Reply(403, MissingNode.getInstance());
+        }
+        if (!method.equals("GET") && failingWebhooks.stream().anyMatch(path::contains)) {
+            String status = "{'kind':'Status','message':'failed calling webhook \\'a.example\\''}";
+            return new Reply(500, ApiServerModel.parse(status.replace('\'', '"')));
         }
         return up ? model.send(method, path, type, body) : Reply.NONE;
     }

@@ -1,0 +1,43 @@
+package dev.fusebox.operator.roster;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The value of the annotation by which Fusebox holds a node: {@code namespace/name/id} for a cordon, with
+ * {@code .taint} appended for a taint, and with a space and the template for a remediation.
+ *
+ * <p>Releases up to 0.2.0 wrote a taint's mark like a cordon's. They read the suffix as a part of the id, so they
+ * still release such a node.
+ *
+ * @param group as {@code namespace/name}
+ * @param id of the action
+ * @param taint whether the action is known to be a taint
+ * @param template empty unless the action is a remediation
+ */
+public record NodeMark(String group, String id, boolean taint, String template) {
+    private static final Pattern FORM = Pattern.compile("([^/ ]+/[^/ ]+)/([^/ ]+?)(\\.taint)?(?: (.+))?");
+
+    /** Returns the mark; empty if the text is empty or has an unknown form. */
+    public static Optional<NodeMark> parse(String text) {
+        Matcher parts = FORM.matcher(text);
+        return parts.matches()
+                ? Optional.of(new NodeMark(
+                        parts.group(1),
+                        parts.group(2),
+                        parts.group(3) != null,
+                        Optional.ofNullable(parts.group(4)).orElse("")))
+                : Optional.empty();
+    }
+
+    /** Returns the annotation's value. */
+    public String text() {
+        return group + "/" + id + (taint ? ".taint" : "") + (template.isEmpty() ? "" : " " + template);
+    }
+
+    /** Returns whether the action was a cordon, given whether the node has Fusebox's taint now. */
+    public boolean isOfCordon(boolean tainted) {
+        return !taint && !tainted && template.isEmpty();
+    }
+}
