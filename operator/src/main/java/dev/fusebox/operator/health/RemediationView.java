@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * @param stall why the group waits for a person, if it does
  * @param against reasons that block every action, regardless of the member
  * @param done actions that ended, newest first
+ * @param actionDue whether the rules allow an action now that is neither done nor known to be refused. The decisions
+ *     cannot tell, because they show a change only once it has lasted
  */
 public record RemediationView(
         RemediationPolicy policy,
@@ -27,10 +29,11 @@ public record RemediationView(
         Set<String> abandoned,
         Optional<Stall> stall,
         List<Reason> against,
-        List<Done> done) {
+        List<Done> done,
+        boolean actionDue) {
     /** The view of a group with no decisions and no actions. */
     public static final RemediationView EMPTY =
-            new RemediationView(RemediationPolicy.DEFAULT, List.of(), Set.of(), Optional.empty(), List.of(), List.of());
+            new RemediationView(RemediationPolicy.DEFAULT, List.of(), Set.of(), Optional.empty(), List.of(), List.of(), false);
 
     /** Returns the decisions, those about pods first: users ask about the pod, unless it has no action. */
     public Stream<Decision> podsFirst() {
@@ -41,7 +44,7 @@ public record RemediationView(
 
     /** Returns a copy with the given policy, and with {@code waiting} as its stall if it has none. */
     public RemediationView under(RemediationPolicy newer, Optional<Stall> waiting) {
-        return new RemediationView(newer, decisions, abandoned, stall.or(() -> waiting), against, done);
+        return new RemediationView(newer, decisions, abandoned, stall.or(() -> waiting), against, done, actionDue);
     }
 
     /**
@@ -71,14 +74,7 @@ public record RemediationView(
             /** The operator refuses agents of the group, because it has as many as it can serve. */
             AGENT_LIMIT_REACHED,
             /** The operator lacks a right that it needs. */
-            RIGHTS_MISSING;
-
-            /**
-             * Returns whether this blocks all actions of the group. The other kinds concern one pod or the next epoch.
-             */
-            public boolean stopsActions() {
-                return this == BUDGET_EXHAUSTED || this == RIGHTS_MISSING;
-            }
+            RIGHTS_MISSING
         }
     }
 

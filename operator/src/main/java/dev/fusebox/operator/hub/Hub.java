@@ -119,13 +119,7 @@ public final class Hub {
             schedule.next();
             groups.tick(schedule);
         }
-        for (ManagedGroup group : groups.drainDirty()) {
-            try {
-                evaluate(group);
-            } catch (RuntimeException defect) {
-                effects.accept(new HubEffect.Defect(defect));
-            }
-        }
+        evaluateDirty();
         send(probeAssignments.due(agentStates::isAttached));
         if (tick) {
             attached = agentStates.attachedCount();
@@ -304,6 +298,16 @@ public final class Hub {
         podUids.forEach(uid -> groups.of(uid).forEach(groups::markDirty));
     }
 
+    private void evaluateDirty() {
+        for (ManagedGroup group : groups.drainDirty()) {
+            try {
+                evaluate(group);
+            } catch (RuntimeException defect) {
+                effects.accept(new HubEffect.Defect(defect));
+            }
+        }
+    }
+
     private void evaluate(ManagedGroup group) {
         GroupController controller = group.controller();
         controller.apiServerStored(epochStoredNanos);
@@ -343,6 +347,10 @@ public final class Hub {
         });
         heldNodes = (int)
                 facts.nodes().stream().filter(node -> !node.marker().isEmpty()).count();
+        if (job.filter(Job.Repair.class::isInstance).isPresent()) {
+            // The status that allows the repair goes out first.
+            evaluateDirty();
+        }
         job.map(HubEffect.RunJob::new).ifPresent(effects);
     }
 

@@ -40,7 +40,9 @@ final class StatusDebounce {
         }
         boolean urgent = before.filter(t -> t.life().equals(state.life())).isEmpty();
         long since = changedSinceNanos.orElse(now);
-        if (!urgent && (now - since < QUIET_NANOS || (now - since < MORE_TO_COME_NANOS && isMoreToCome(state)))) {
+        // RemediationAllowed must turn True before the repair's requests are sent.
+        boolean atOnce = urgent || StatusSummary.allowsRepairAgain(before.orElseThrow(), state);
+        if (!atOnce && (now - since < QUIET_NANOS || (now - since < MORE_TO_COME_NANOS && isMoreToCome(state)))) {
             changedSinceNanos = Optional.of(since);
             return Outcome.DEFERRED;
         }

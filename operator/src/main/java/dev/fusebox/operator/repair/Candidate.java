@@ -50,8 +50,18 @@ final class Candidate {
     }
 
     Optional<Job> job(long nowNanos) {
-        boolean due = byRules.isEmpty() && retry.isDue(nowNanos) && !is(Result.DONE) && !is(Result.DRY_RUN);
-        return due ? Optional.of(new Job.Repair(situation, nowNanos)) : Optional.empty();
+        return isOpen() && retry.isDue(nowNanos) ? Optional.of(new Job.Repair(situation, nowNanos)) : Optional.empty();
+    }
+
+    /** Returns whether the rules allow the action, and the status does not show a refusal of its last attempt. */
+    boolean isDue() {
+        boolean refused = shown().blockedBy().isPresent()
+                && shown().blockedBy().equals(byWorker.flatMap(Result::blockedBy));
+        return isOpen() && !refused;
+    }
+
+    private boolean isOpen() {
+        return byRules.isEmpty() && !is(Result.DONE) && !is(Result.DRY_RUN);
     }
 
     void ended(Job.Repair job, Result result, long nowNanos) {

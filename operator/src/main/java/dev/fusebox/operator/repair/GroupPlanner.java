@@ -187,14 +187,16 @@ public final class GroupPlanner {
     }
 
     /** Returns what the status shows, without a stall. */
-    RemediationView view(GroupSpec spec, Optional<Reason> lackingRight, Instant wall) {
+    RemediationView view(GroupSpec spec, boolean lacksAllRights, Instant wall) {
         List<Reason> reasons = new ArrayList<>(against);
         if (historyFails) {
             reasons.add(Reason.LEDGER_UNKNOWN);
         }
         history.filter(stored -> stored.current(spec, wall).isSpent(spec.remediation(), wall))
                 .ifPresent(spent -> reasons.add(Reason.BUDGET_EXHAUSTED));
-        lackingRight.ifPresent(reasons::add);
+        if (lacksAllRights) {
+            reasons.add(Reason.RIGHTS_MISSING);
+        }
         Set<String> abandoned = onPods.values().stream()
                 .filter(Candidate::isAbandoned)
                 .map(candidate -> candidate.shown().podUid())
@@ -205,7 +207,8 @@ public final class GroupPlanner {
                 abandoned,
                 Optional.empty(),
                 reasons,
-                done);
+                done,
+                candidates().anyMatch(Candidate::isDue));
     }
 
     private Stream<Candidate> candidates() {

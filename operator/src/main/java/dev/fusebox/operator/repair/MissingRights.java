@@ -2,6 +2,7 @@ package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.RemediationView.Stall;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
 import dev.fusebox.operator.roster.RemediationPolicy.PodAction;
@@ -59,10 +60,7 @@ final class MissingRights {
 
     /** Returns the stall to report on a group that needs these rights; empty if no right is missing. */
     Optional<Stall> stall(String namespace, Stream<Job.Ask> needs) {
-        List<String> ofWatches = watches.entrySet().stream()
-                .filter(right -> right.getValue().isEmpty() || right.getValue().equals(namespace))
-                .map(Map.Entry::getKey)
-                .toList();
+        List<String> ofWatches = watchesOf(namespace).toList();
         List<Job.Ask> missing = needs.filter(this::isMissing).toList();
         if (ofWatches.isEmpty() && missing.isEmpty()) {
             return Optional.empty();
@@ -76,7 +74,33 @@ final class MissingRights {
         return Optional.of(new Stall(Stall.Kind.RIGHTS_MISSING, message));
     }
 
-    boolean isMissing(Job.Ask right) {
+    /**
+     * Returns whether missing rights leave the group none of the actions that its spec names.
+     *
+     * @param restartsInPlace whether a Restart may need no eviction
+     * @param mayActOnNodes whether the group's namespace may
+     */
+    boolean barsEveryAction(GroupSpec spec, boolean restartsInPlace, boolean mayActOnNodes) {
+        // Every action needs its pod and its node. A pod's own report of its failure needs no Lease.
+        if (watchesOf(spec.namespace()).anyMatch(right -> !right.contains(" leases"))) {
+            return true;
+        }
+        RemediationPolicy policy = spec.remediation();
+        List<Job.Ask> onPods = onPods(spec, true).toList();
+        boolean onNodes = policy.nodeAction() != NodeAction.NONE;
+        boolean anyLeft = (policy.podAction() == PodAction.RESTART && restartsInPlace)
+                || !onPods.stream().allMatch(this::isMissing)
+                || (onNodes && mayActOnNodes && onNodes(spec).noneMatch(this::isMissing));
+        return policy.mode() == Mode.ENFORCE && (onNodes || !onPods.isEmpty()) && !anyLeft;
+    }
+
+    private Stream<String> watchesOf(String namespace) {
+        return watches.entrySet().stream()
+                .filter(right -> right.getValue().isEmpty() || right.getValue().equals(namespace))
+                .map(Map.Entry::getKey);
+    }
+
+    private boolean isMissing(Job.Ask right) {
         return known.containsKey(right) && known.get(right).missing();
     }
 
@@ -95,11 +119,14 @@ final class MissingRights {
     }
 
     private static Stream<Job.Ask> rights(GroupSpec spec, boolean withFallback) {
-        if (spec.remediation().mode() != Mode.ENFORCE) {
-            return Stream.empty();
-        }
+        return spec.remediation().mode() == Mode.ENFORCE
+                ? Stream.concat(onPods(spec, withFallback), onNodes(spec))
+                : Stream.empty();
+    }
+
+    /** Returns one right for each kind of action on pods. */
+    private static Stream<Job.Ask> onPods(GroupSpec spec, boolean withFallback) {
         PodAction ofPod = spec.remediation().podAction();
-        NodeAction ofNode = spec.remediation().nodeAction();
         boolean evicts = ofPod == PodAction.EVICT
                 || ofPod == PodAction.RESTART && withFallback
                 || spec.fate() == Fate.RESTART_PODS;
@@ -110,7 +137,13 @@ final class MissingRights {
         if (ofPod == PodAction.DELETE) {
             needs.add(new Job.Ask("delete", "pods", spec.namespace(), "podActions.enabled=true"));
         }
-        if (ofNode != NodeAction.NONE) {
+        return needs.build();
+    }
+
+    /** Returns all rights that the action on nodes needs. */
+    private static Stream<Job.Ask> onNodes(GroupSpec spec) {
+        Stream.Builder<Job.Ask> needs = Stream.builder();
+        if (spec.remediation().nodeAction() != NodeAction.NONE) {
             needs.add(new Job.Ask("patch", "nodes", "", "nodeActions.enabled=true"));
         }
         String[] template = spec.remediation().template().split("/");

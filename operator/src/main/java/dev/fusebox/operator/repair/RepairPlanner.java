@@ -45,8 +45,9 @@ public final class RepairPlanner {
             return spec.remediation().mode() != Mode.OBSERVE;
         }
 
+        /** Returns whether some pod may be restarted in place. */
         boolean restartsInPlace() {
-            return state.selected().stream().allMatch(PodFact::restartsInPlace);
+            return state.selected().isEmpty() || state.selected().stream().anyMatch(PodFact::restartsInPlace);
         }
     }
 
@@ -115,10 +116,9 @@ public final class RepairPlanner {
     public RemediationView view(Group group) {
         ClusterView view = cluster.orElseThrow();
         GroupSpec spec = group.spec();
-        Optional<Reason> lacking = Optional.of(Reason.RIGHTS_MISSING)
-                .filter(reason ->
-                        !group.restartsInPlace() && MissingRights.wanted(spec).anyMatch(rights::isMissing));
-        RemediationView shown = group.planner().view(spec, lacking, view.now().wall());
+        boolean barred = rights.barsEveryAction(
+                spec, group.restartsInPlace(), view.figures().allowsNodeActions(spec.namespace()));
+        RemediationView shown = group.planner().view(spec, barred, view.now().wall());
         return shown.under(
                 spec.remediation(),
                 Stalls.of(group, shown.decisions(), view)

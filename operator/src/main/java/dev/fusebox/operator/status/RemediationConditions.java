@@ -37,7 +37,8 @@ final class RemediationConditions {
     }
 
     /**
-     * Returns RemediationAllowed. Checks the settings, then the rules for each case, then those that block all cases.
+     * Returns RemediationAllowed. It is True whenever the planner has an action for the worker in mode Enforce.
+     * Otherwise it names the first obstacle: a setting, a stall that blocks all cases, a rule for one case, or for all.
      */
     static ConditionDraft allowed(GroupState state) {
         RemediationView view = state.remediation();
@@ -52,8 +53,13 @@ final class RemediationConditions {
                     ConditionReason.PAUSED,
                     "Repairs are paused (" + requests + "). To allow them again, run kubectl fusebox resume.");
         }
-        Optional<RemediationView.Stall> stall =
-                view.stall().filter(s -> s.kind().stopsActions());
+        if (view.actionDue()) {
+            return willing(state);
+        }
+        // A stall only lends its message to a reason that blocks every action.
+        Optional<RemediationView.Stall> stall = view.stall().filter(s -> view.against().stream()
+                .map(Reason::text)
+                .anyMatch(ConditionReason.of(s.kind())::equals));
         if (stall.isPresent()) {
             return not(ConditionReason.of(stall.get().kind()), stall.get().message());
         }

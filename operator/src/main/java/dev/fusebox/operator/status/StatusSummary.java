@@ -22,4 +22,13 @@ public record StatusSummary(
                         .map(draft -> draft.status() + draft.reason())
                         .toList());
     }
+
+    /** Returns whether a repair may begin in the state {@code now}, while RemediationAllowed was False before. */
+    public static boolean allowsRepairAgain(GroupState before, GroupState now) {
+        return now.remediation().actionDue() && isAllowed(now) && !isAllowed(before);
+    }
+
+    private static boolean isAllowed(GroupState state) {
+        return RemediationConditions.allowed(state).status().equals("True");
+    }
 }

@@ -231,7 +231,7 @@ class PodReplacementsTest {
         Set<String> uids =
                 IntStream.range(0, members).mapToObj(VirtualCluster::uid).collect(Collectors.toSet());
         cluster.controller.remediation(new RemediationView(
-                RemediationPolicy.DEFAULT, List.of(), uids, Optional.empty(), List.of(), List.of()));
+                RemediationPolicy.DEFAULT, List.of(), uids, Optional.empty(), List.of(), List.of(), false));
     }
 
     @Test

@@ -82,7 +82,7 @@ class StatusDebounceTest {
     }
 
     private static RemediationView view(Set<String> told, Optional<RemediationView.Stall> stall) {
-        return new RemediationView(RemediationPolicy.DEFAULT, List.of(), told, stall, List.of(), List.of());
+        return new RemediationView(RemediationPolicy.DEFAULT, List.of(), told, stall, List.of(), List.of(), false);
     }
 
     private static List<String> pods(int number) {

@@ -68,6 +68,34 @@ class MissingRightsTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "EVICT,   CORDON, '',                   true,  true",
+        "EVICT,   CORDON, create pods/eviction, true,  false",
+        "EVICT,   CORDON, create pods/eviction, false, false",
+        "EVICT,   CORDON, patch nodes,          true,  false",
+        "EVICT,   CORDON, patch nodes,          false, true",
+        "DELETE,  NONE,   create pods/eviction, true,  true",
+        "RESTART, CORDON, '',                   true,  false",
+        "NONE,    NONE,   '',                   true,  false"
+    })
+    void groupIsBarredOnlyIfNoneOfItsActionsHasItsRights(
+            PodAction ofPod, NodeAction ofNode, String right, boolean mayActOnNodes, boolean barred) {
+        GroupSpec spec = group(Mode.ENFORCE, ofPod, ofNode, Fate.NOTIFY);
+        given.add(right);
+        told(spec);
+        assertThat(rights.barsEveryAction(spec, true, mayActOnNodes)).isEqualTo(barred);
+    }
+
+    @Test
+    void groupIsBarredWithoutTheWatchOfNodesButNotWithoutThatOfTheirLeases() {
+        GroupSpec spec = group(Mode.ENFORCE, PodAction.RESTART, NodeAction.NONE, Fate.NOTIFY);
+        rights.watches(Map.of("list leases.coordination.k8s.io in namespace kube-node-lease", ""));
+        assertThat(rights.barsEveryAction(spec, true, true)).isFalse();
+        rights.watches(Map.of("list nodes", ""));
+        assertThat(rights.barsEveryAction(spec, true, true)).isTrue();
+    }
+
     @Test
     void missingPermissionForARemediationTemplateNamesItsResourceAndChartValue() {
         given.add("patch nodes");

@@ -41,7 +41,7 @@ class RemediationConditionsTest {
     }
 
     private static RemediationView view(RemediationPolicy policy, Reason... against) {
-        return new RemediationView(policy, List.of(), Set.of(), Optional.empty(), List.of(against), List.of());
+        return new RemediationView(policy, List.of(), Set.of(), Optional.empty(), List.of(against), List.of(), false);
     }
 
     @Test
@@ -104,22 +104,41 @@ class RemediationConditionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "BUDGET_EXHAUSTED,BudgetExhausted,True",
-        "PDB_BLOCKED,PDBBlocked,False",
-        "REFORM_MANUAL,ReformManual,False",
-        "MEMBERS_CANNOT_START,MembersCannotStart,False",
-        "REPLACEMENTS_CANNOT_START,ReplacementsCannotStart,False",
-        "RIGHTS_MISSING,RightsMissing,True"
+        "BUDGET_EXHAUSTED,BudgetExhausted",
+        "PDB_BLOCKED,PDBBlocked",
+        "REFORM_MANUAL,ReformManual",
+        "MEMBERS_CANNOT_START,MembersCannotStart",
+        "REPLACEMENTS_CANNOT_START,ReplacementsCannotStart",
+        "RIGHTS_MISSING,RightsMissing"
     })
-    void groupThatNeedsManualActionIsStalledAndNotReconciling(Kind kind, String reason, boolean stopsActions) {
+    void groupThatNeedsManualActionIsStalledAndNotReconciling(Kind kind, String reason) {
         FailureGroupStatus status = first(burnt(stalled(kind, "set fusebox.dev/resume")));
         says(condition(status, "Stalled"), "True", reason);
         assertThat(condition(status, "Stalled").getMessage()).isEqualTo("set fusebox.dev/resume");
         says(condition(status, "Reconciling"), "False", reason);
-        says(
-                condition(status, "RemediationAllowed"),
-                stopsActions ? "False" : "True",
-                stopsActions ? reason : "Allowed");
+        says(condition(status, "RemediationAllowed"), "True", "Allowed");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BUDGET_EXHAUSTED", "RIGHTS_MISSING"})
+    void stallThatBlocksEveryActionGivesRemediationAllowedItsReasonAndMessage(Reason against) {
+        var stall = new RemediationView.Stall(Kind.valueOf(against.name()), "what to do");
+        Condition allowed = allowed(view(policy(Mode.ENFORCE), against).under(policy(Mode.ENFORCE), Optional.of(stall)));
+        says(allowed, "False", against.text());
+        assertThat(allowed.getMessage()).isEqualTo("what to do");
+    }
+
+    @Test
+    void remediationAllowedIsTrueWhileAnActionIsDueWhateverBlocksOthers() {
+        RemediationView due = new RemediationView(
+                policy(Mode.ENFORCE),
+                List.of(blocks("a", "WithinPatience")),
+                Set.of(),
+                Optional.empty(),
+                List.of(Reason.BUDGET_EXHAUSTED),
+                List.of(),
+                true);
+        says(allowed(due), "True", "Allowed");
     }
 
     @Test

@@ -39,7 +39,7 @@ class WhyTest {
 
     private static RemediationView done(RemediationView.Done... done) {
         return new RemediationView(
-                policy(Mode.ENFORCE), List.of(), Set.of(), Optional.empty(), List.of(), List.of(done));
+                policy(Mode.ENFORCE), List.of(), Set.of(), Optional.empty(), List.of(), List.of(done), false);
     }
 
     private static IncidentStatus incident(FailureGroupStatus status) {
@@ -193,7 +193,7 @@ class WhyTest {
     @Test
     void incidentKeepsItsRepairAfterTheCaseClosesOrTheOperatorRestarts() {
         FailureGroupStatus before = first(burnt(new RemediationView(
-                policy(Mode.ENFORCE), List.of(allows("a")), Set.of(), Optional.empty(), List.of(), List.of(DONE))));
+                policy(Mode.ENFORCE), List.of(allows("a")), Set.of(), Optional.empty(), List.of(), List.of(DONE), false)));
         GroupState later = state(1, Fuse.BURNT, List.of(A, B), List.of(), RemediationView.EMPTY);
         FailureGroupStatus after = next(later, before);
         assertThat(incident(after)).usingRecursiveComparison().isEqualTo(incident(before));

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 /** Knows what really happened. Judges the operator's actions by the rules of the test of ordinary life. */
 public final class Referee {
+    final ConditionReferee condition = new ConditionReferee();
+
     private final World world;
     private final RepairDeadlines deadlines;
     private final List<OperatorAction> actions = new ArrayList<>();
@@ -66,10 +68,11 @@ public final class Referee {
     /** Returns the wrong actions so far. */
     public List<String> wrongActions() {
         History history = new History(lost.all(), taken.all(), forbidden.all());
-        return new ActionChecker()
-                .check(actions, history, "").stream()
-                        .map(fault -> "wrong action: " + fault.text())
-                        .toList();
+        return Stream.concat(
+                        new ActionChecker().check(actions, history, "").stream().map(fault -> fault.text()),
+                        condition.violations().stream())
+                .map(text -> "wrong action: " + text)
+                .toList();
     }
 
     /** Returns the wrong actions, and the repairs that did not come in time. */

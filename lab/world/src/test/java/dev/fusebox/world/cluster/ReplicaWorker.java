@@ -6,6 +6,7 @@ import dev.fusebox.operator.kubernetes.ApiRequests;
 import dev.fusebox.operator.kubernetes.KubernetesApi;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.Orders;
+import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.worker.RepairWorker;
 import dev.fusebox.proto.v1.OrderResult;
 import java.util.HashMap;
@@ -32,9 +33,12 @@ final class ReplicaWorker implements ApiRequests, Orders {
     }
 
     void start(Job job) {
+        world.referee.condition.jobBegins(job, replica.hub);
         thread.start(() -> {
             thread.sleep(0);
-            replica.submit(new HubInput.JobEnded(job, worker.run(job)));
+            Result result = worker.run(job);
+            world.referee.condition.jobEnded(job, result);
+            replica.submit(new HubInput.JobEnded(job, result));
         });
     }
 
