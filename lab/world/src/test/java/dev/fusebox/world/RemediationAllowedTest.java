@@ -46,7 +46,7 @@ class RemediationAllowedTest extends Scenario {
 
     @Test
     void conditionIsTrueForACordonWhileTheEvictionWaitsAndThenNamesThatWait() {
-        SimGroup group = start(BOTH + ",'patienceSeconds':90");
+        SimGroup group = start(BOTH + ",'patienceSeconds':90,'minIntervalSeconds':0");
         List<String> seen = conditionAtActions(group);
         node.powerOff();
         expectAfter(80, "held n0");

@@ -32,8 +32,8 @@ public record RemediationView(
         List<Done> done,
         boolean actionDue) {
     /** The view of a group with no decisions and no actions. */
-    public static final RemediationView EMPTY =
-            new RemediationView(RemediationPolicy.DEFAULT, List.of(), Set.of(), Optional.empty(), List.of(), List.of(), false);
+    public static final RemediationView EMPTY = new RemediationView(
+            RemediationPolicy.DEFAULT, List.of(), Set.of(), Optional.empty(), List.of(), List.of(), false);
 
     /** Returns the decisions, those about pods first: users ask about the pod, unless it has no action. */
     public Stream<Decision> podsFirst() {

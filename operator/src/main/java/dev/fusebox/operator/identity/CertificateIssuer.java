@@ -49,8 +49,8 @@ public final class CertificateIssuer implements AutoCloseable {
         this.wall = wall;
         NamespaceWriter writer = new NamespaceWriter(
                 namespaces, namespaceOfAgents -> store.publish(namespaceOfAgents, authorities.orElseThrow()));
-        this.loop = new PublishingLoop(
-                this::refresh, writer, "new agents wait for certificates, trying again: {}", wall);
+        this.loop =
+                new PublishingLoop(this::refresh, writer, "new agents wait for certificates, trying again: {}", wall);
     }
 
     /** Returns this replica's own credential; empty until the API server has been reached. */

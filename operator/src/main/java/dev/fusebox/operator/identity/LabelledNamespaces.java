@@ -61,9 +61,8 @@ public final class LabelledNamespaces implements Supplier<Map<String, Long>> {
             labelled = client.namespaces().withLabel("fusebox.dev/inject", "true").list().getItems().stream()
                     .map(Namespace::getMetadata)
                     .filter(metadata -> metadata.getDeletionTimestamp() == null)
-                    .collect(Collectors.toMap(
-                            ObjectMeta::getName,
-                            metadata -> (long) metadata.getUid().hashCode()));
+                    .collect(Collectors.toMap(ObjectMeta::getName, metadata ->
+                            (long) metadata.getUid().hashCode()));
             failing = false;
         } catch (KubernetesClientException refused) {
             if (!failing) {

@@ -113,10 +113,14 @@ public final class KubernetesApi {
     /** Evicts the pod if it still has that UID and version. */
     public Answer evict(String ns, String pod, String uid, String resourceVersion) {
         Map<String, Object> eviction = Map.of(
-                "apiVersion", "policy/v1",
-                "kind", "Eviction",
-                "metadata", Map.of("name", pod, "namespace", ns),
-                "deleteOptions", Map.of("preconditions", preconditions(uid, resourceVersion)));
+                "apiVersion",
+                "policy/v1",
+                "kind",
+                "Eviction",
+                "metadata",
+                Map.of("name", pod, "namespace", ns),
+                "deleteOptions",
+                Map.of("preconditions", preconditions(uid, resourceVersion)));
         return requests.post("/api/v1/namespaces/" + ns + "/pods/" + pod + "/eviction", eviction)
                 .answer();
     }

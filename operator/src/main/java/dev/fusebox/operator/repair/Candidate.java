@@ -55,8 +55,8 @@ final class Candidate {
 
     /** Returns whether the rules allow the action, and the status does not show a refusal of its last attempt. */
     boolean isDue() {
-        boolean refused = shown().blockedBy().isPresent()
-                && shown().blockedBy().equals(byWorker.flatMap(Result::blockedBy));
+        boolean refused =
+                shown().blockedBy().isPresent() && shown().blockedBy().equals(byWorker.flatMap(Result::blockedBy));
         return isOpen() && !refused;
     }
 

@@ -57,7 +57,8 @@ public record PodFact(
      * @param failure why the pod failed, such as {@code Evicted}; empty if it has not failed
      * @param mayFinish whether a container can complete successfully without being restarted
      */
-    public record Containers(boolean terminated, OptionalInt comingBack, int restarts, String failure, boolean mayFinish) {
+    public record Containers(
+            boolean terminated, OptionalInt comingBack, int restarts, String failure, boolean mayFinish) {
         /** Containers that are running, have never restarted, and are not meant to finish. */
         public static final Containers RUNNING = new Containers(false, OptionalInt.empty(), 0, "", false);
     }

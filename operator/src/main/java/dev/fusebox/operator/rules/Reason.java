@@ -52,7 +52,8 @@ public enum Reason {
     NODE_LEASE_HELD_BY_OTHER("another operator repairs the node, so Fusebox waits until it has finished"),
     NODE_LEASE_UNKNOWN("the node's lock in medik8s-leases is unavailable; set the chart's nodeActions.sharedLeases"),
     PDB_BLOCKED("a PodDisruptionBudget refuses the eviction, so Fusebox keeps asking; check that budget"),
-    ADMISSION_REFUSED("an admission webhook or policy refuses the request, so Fusebox keeps asking; see the operator's log"),
+    ADMISSION_REFUSED(
+            "an admission webhook or policy refuses the request, so Fusebox keeps asking; see the operator's log"),
     RIGHTS_MISSING("the operator lacks the right; set the chart's podActions.enabled or nodeActions.enabled"),
     TEMPLATE_MISSING("the remediationTemplate does not exist; create it in the operator's namespace"),
     RESTART_REFUSED("the pod's agent refuses the restart; see its log, or set podAction to Evict");

@@ -57,9 +57,8 @@ final class RemediationConditions {
             return willing(state);
         }
         // A stall only lends its message to a reason that blocks every action.
-        Optional<RemediationView.Stall> stall = view.stall().filter(s -> view.against().stream()
-                .map(Reason::text)
-                .anyMatch(ConditionReason.of(s.kind())::equals));
+        Optional<RemediationView.Stall> stall = view.stall()
+                .filter(s -> view.against().stream().map(Reason::text).anyMatch(ConditionReason.of(s.kind())::equals));
         if (stall.isPresent()) {
             return not(ConditionReason.of(stall.get().kind()), stall.get().message());
         }

@@ -166,7 +166,8 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                     case REMEDIATION_TEMPLATE ->
                         found(api.remediation(now.policy().template(), pod.node()))
                                 .equals(now.id());
-                    default -> found(api.node(pod.node())).marker().equals(mark(now).text());
+                    default ->
+                        found(api.node(pod.node())).marker().equals(mark(now).text());
                 };
         return arrived ? Result.DONE : result(answer);
     }
@@ -182,7 +183,8 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
 
     private static NodeMark mark(Situation now) {
         Action.Kind kind = now.action().kind();
-        String template = kind == Action.Kind.REMEDIATION_TEMPLATE ? now.policy().template() : "";
+        String template =
+                kind == Action.Kind.REMEDIATION_TEMPLATE ? now.policy().template() : "";
         return new NodeMark(now.spec().key(), now.id(), kind == Action.Kind.TAINT, template);
     }
 

@@ -291,7 +291,8 @@ class FormingTest {
     }
 
     private static PodFact.Containers restarted(PodFact pod, int times) {
-        return new PodFact.Containers(false, OptionalInt.empty(), pod.containers().restarts() + times, "", false);
+        return new PodFact.Containers(
+                false, OptionalInt.empty(), pod.containers().restarts() + times, "", false);
     }
 
     private static Roster newestRoster(VirtualCluster cluster) {

@@ -156,7 +156,8 @@ class RestartRulesTest {
                 Set.of(),
                 Optional.empty(),
                 List.of(Reason.STORM_ACTIVE),
-                List.of(), false));
+                List.of(),
+                false));
         cluster.run(100);
         assertThat(cluster.state().remediation().against()).containsExactly(Reason.STORM_ACTIVE);
         assertThat(cluster.state().remediation().policy().pauseRequests()).containsExactly("upgrade");

@@ -29,12 +29,18 @@ class HubTest {
 
     @Test
     void followerPublishesTheAuthoritiesOncePerNamespaceAndAgainWhenItLeads() {
-        hub.receive(new HubInput.PodChanged(new TestingPod("a").in("shop").certifiable(true).fact()), NOW);
+        hub.receive(
+                new HubInput.PodChanged(
+                        new TestingPod("a").in("shop").certifiable(true).fact()),
+                NOW);
         var asFollower = hub.namespaces();
         assertThat(asFollower).containsOnlyKeys("shop");
         assertThat(hub.certifiableNamespaces()).as("the notice of plain text").isEmpty();
 
-        hub.receive(new HubInput.PodChanged(new TestingPod("b").in("shop").certifiable(true).fact()), NOW);
+        hub.receive(
+                new HubInput.PodChanged(
+                        new TestingPod("b").in("shop").certifiable(true).fact()),
+                NOW);
         assertThat(hub.namespaces()).isEqualTo(asFollower);
 
         hub.receive(new HubInput.RoleChanged(true), NOW);

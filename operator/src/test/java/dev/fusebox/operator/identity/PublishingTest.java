@@ -55,10 +55,11 @@ class PublishingTest {
                 kind: ConfigMap
                 metadata: {name: fusebox-authorities, namespace: shop}
                 """);
-        try (var _ = PublishingLoop.ofPlainTextNotice(client, () -> Map.of("shop", 1L), Clock.systemUTC())) {
-            await().atMost(DEADLINE)
-                    .untilAsserted(() -> assertThat(Serialization.asJson(api.get(path).orElseThrow()))
-                            .contains("\"plain-text\""));
+        PublishingLoop loop = PublishingLoop.ofPlainTextNotice(client, () -> Map.of("shop", 1L), Clock.systemUTC());
+        try (loop) {
+            await().atMost(DEADLINE).untilAsserted(() -> assertThat(
+                            Serialization.asJson(api.get(path).orElseThrow()))
+                    .contains("\"plain-text\""));
         }
     }
 
@@ -72,7 +73,8 @@ class PublishingTest {
             }
         };
         NamespaceWriter writer = new NamespaceWriter(() -> Map.of("shop", 1L), written::add);
-        try (var _ = new PublishingLoop(content, writer, "{}", Clock.systemUTC())) {
+        PublishingLoop loop = new PublishingLoop(content, writer, "{}", Clock.systemUTC());
+        try (loop) {
             await().atMost(DEADLINE).untilAsserted(() -> assertThat(written).containsExactly("shop"));
         }
     }

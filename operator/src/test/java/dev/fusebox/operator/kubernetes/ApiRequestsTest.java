@@ -32,7 +32,9 @@ class ApiRequestsTest {
             403 | FORBIDDEN    | nodes "n" is forbidden: User "u" cannot patch resource "nodes"
             """)
     void messageOfARefusalTellsBudgetsAdmissionAndRightsApart(int code, Answer answer, String message) {
-        assertThat(new ApiRequests.Reply(code, JsonNodeFactory.instance.objectNode().put("message", message)).answer())
+        assertThat(new ApiRequests.Reply(
+                                code, JsonNodeFactory.instance.objectNode().put("message", message))
+                        .answer())
                 .isEqualTo(answer);
     }
 }

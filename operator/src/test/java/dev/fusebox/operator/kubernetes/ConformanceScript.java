@@ -93,7 +93,8 @@ abstract class ConformanceScript {
         JsonNode pod = requests().post(PODS, pod(name)).body();
         assertThat(api().evict("default", name, SOMEBODY, version(pod))).isEqualTo(Answer.CONFLICT);
         assertThat(api().evict("default", name, uid(pod), "1")).isEqualTo(Answer.CONFLICT);
-        assertThat(api().dryRun().evict("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
+        assertThat(api().dryRun().evict("default", name, uid(pod), version(pod)))
+                .isEqualTo(Answer.DONE);
         assertThat(requests().get(PODS + "/" + name).body().at("/metadata").has("deletionTimestamp"))
                 .isFalse();
         assertThat(api().evict("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
@@ -128,7 +129,9 @@ abstract class ConformanceScript {
                         ApiRequests.MERGE_PATCH,
                         Map.of("metadata", Map.of("finalizers", List.of("example.com/test"))));
         requests().delete(path, Map.of());
-        assertThat(api().dryRun().evict("default", name, uid, api().pod("default", name).version())).isEqualTo(Answer.DONE);
+        assertThat(api().dryRun()
+                        .evict("default", name, uid, api().pod("default", name).version()))
+                .isEqualTo(Answer.DONE);
         assertThat(api().pod("default", name).found().orElseThrow().evicted()).isFalse();
         assertThat(api().evict("default", name, uid, api().pod("default", name).version()))
                 .isEqualTo(Answer.DONE);
@@ -147,7 +150,8 @@ abstract class ConformanceScript {
                         Map.of("status", Map.of("phase", "Running")));
         protect(name);
         JsonNode pod = requests().get(PODS + "/" + name).body();
-        assertThat(api().dryRun().evict("default", name, uid(pod), version(pod))).isEqualTo(Answer.REFUSED);
+        assertThat(api().dryRun().evict("default", name, uid(pod), version(pod)))
+                .isEqualTo(Answer.REFUSED);
         assertThat(api().evict("default", name, uid(pod), version(pod))).isEqualTo(Answer.REFUSED);
         assertThat(requests().get(PODS + "/" + name).good()).isTrue();
     }

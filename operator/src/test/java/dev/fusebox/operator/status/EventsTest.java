@@ -39,7 +39,13 @@ class EventsTest {
 
     private static RemediationView storm() {
         return new RemediationView(
-                policy(Mode.ENFORCE), List.of(), Set.of(), Optional.empty(), List.of(Reason.STORM_ACTIVE), List.of(), false);
+                policy(Mode.ENFORCE),
+                List.of(),
+                Set.of(),
+                Optional.empty(),
+                List.of(Reason.STORM_ACTIVE),
+                List.of(),
+                false);
     }
 
     private static List<String> between(FailureGroupStatus before, FailureGroupStatus after) {

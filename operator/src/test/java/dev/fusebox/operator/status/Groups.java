@@ -134,7 +134,8 @@ final class Groups {
     }
 
     static RemediationView view(Mode mode, Decision... decisions) {
-        return new RemediationView(policy(mode), List.of(decisions), Set.of(), Optional.empty(), List.of(), List.of(), false);
+        return new RemediationView(
+                policy(mode), List.of(decisions), Set.of(), Optional.empty(), List.of(), List.of(), false);
     }
 
     static RemediationView stalled(RemediationView.Stall.Kind kind, String message) {
@@ -144,7 +145,8 @@ final class Groups {
                 Set.of(),
                 Optional.of(new RemediationView.Stall(kind, message)),
                 List.of(),
-                List.of(), false);
+                List.of(),
+                false);
     }
 
     static Action restart(String uid) {

@@ -123,7 +123,8 @@ class RemediationConditionsTest {
     @EnumSource(names = {"BUDGET_EXHAUSTED", "RIGHTS_MISSING"})
     void stallThatBlocksEveryActionGivesRemediationAllowedItsReasonAndMessage(Reason against) {
         var stall = new RemediationView.Stall(Kind.valueOf(against.name()), "what to do");
-        Condition allowed = allowed(view(policy(Mode.ENFORCE), against).under(policy(Mode.ENFORCE), Optional.of(stall)));
+        Condition allowed =
+                allowed(view(policy(Mode.ENFORCE), against).under(policy(Mode.ENFORCE), Optional.of(stall)));
         says(allowed, "False", against.text());
         assertThat(allowed.getMessage()).isEqualTo("what to do");
     }

@@ -193,7 +193,13 @@ class WhyTest {
     @Test
     void incidentKeepsItsRepairAfterTheCaseClosesOrTheOperatorRestarts() {
         FailureGroupStatus before = first(burnt(new RemediationView(
-                policy(Mode.ENFORCE), List.of(allows("a")), Set.of(), Optional.empty(), List.of(), List.of(DONE), false)));
+                policy(Mode.ENFORCE),
+                List.of(allows("a")),
+                Set.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(DONE),
+                false)));
         GroupState later = state(1, Fuse.BURNT, List.of(A, B), List.of(), RemediationView.EMPTY);
         FailureGroupStatus after = next(later, before);
         assertThat(incident(after)).usingRecursiveComparison().isEqualTo(incident(before));

@@ -21,22 +21,29 @@ final class ConditionReferee {
     private final List<String> violations = new ArrayList<>();
 
     void jobBegins(Job job, Hub hub) {
-        if (job instanceof Job.Repair(Situation plan, long _)
-                && plan.policy().mode() == RemediationPolicy.Mode.ENFORCE
-                && !refused.contains(key(plan))) {
+        if (!(job instanceof Job.Repair repair)) {
+            return;
+        }
+        Situation plan = repair.situation();
+        if (plan.policy().mode() == RemediationPolicy.Mode.ENFORCE && !refused.contains(key(plan))) {
             hub.published(plan.spec().key(), plan.spec().uid()).stream()
                     .flatMap(state -> StatusComposer.compose(state, Optional.empty(), plan.now()).conditions.stream())
                     .filter(condition -> condition.getType().equals("RemediationAllowed"))
                     .filter(condition -> condition.getStatus().equals("False"))
                     .forEach(condition -> violations.add("%s %s of %s begins while RemediationAllowed is False: %s"
-                            .formatted(plan.now(), plan.action().name(), plan.action().object(), condition.getReason())));
+                            .formatted(
+                                    plan.now(),
+                                    plan.action().name(),
+                                    plan.action().object(),
+                                    condition.getReason())));
         }
     }
 
     void jobEnded(Job job, Result result) {
-        if (job instanceof Job.Repair(Situation plan, long _)) {
-            refused.remove(key(plan));
-            result.blockedBy().ifPresent(reason -> refused.add(key(plan)));
+        if (job instanceof Job.Repair repair) {
+            String key = key(repair.situation());
+            refused.remove(key);
+            result.blockedBy().ifPresent(reason -> refused.add(key));
         }
     }
 
