@@ -87,7 +87,7 @@ class RestraintTest extends Scenario {
     void podThatOptsOutJustBeforeItsDeletionIsNotDeleted() {
         SimPod pod = start("'podAction':'Delete'").pod(0);
         world.operators.requestFaults = () -> {
-            if (world.operators.requests.getLast().startsWith("DELETE")) {
+            if (world.operators.requests.getLast().equals("DELETE " + pod.path)) {
                 world.api.merge(pod.path, "{'metadata':{'labels':{'fusebox.dev/exclude-from-remediation':'true'}}}");
             }
             return RequestFault.NONE;
