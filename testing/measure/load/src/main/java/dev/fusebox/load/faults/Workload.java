@@ -33,7 +33,7 @@ final class Workload {
         remove(newcomers);
         remove(standing);
         burning = List.of(start(Job.SIZE, standing), start(ELASTIC, standing));
-        breaking = List.of(start(Job.SIZE, standing), start(ELASTIC, standing));
+        breaking = List.of(start(ELASTIC, standing), start(Job.SIZE, standing));
         // One job never fails, and one lacks a member that must not be evicted.
         start(ELASTIC, standing);
         Job partitioned = start(ELASTIC, standing);

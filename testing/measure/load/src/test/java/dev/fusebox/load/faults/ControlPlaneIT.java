@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,10 +18,14 @@ class ControlPlaneIT {
             Path.of(System.getProperty("fusebox.root", "../../..")).toAbsolutePath();
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
+    /** Silenced, because each agent logs every attempt to attach. This reference keeps the logger's level. */
+    private static final Logger AGENT_LOG = Logger.getLogger("dev.fusebox.agent");
+
     private final List<String> checked = new ArrayList<>();
 
     @Test
     void operatorMakesProgressAndNoMistakeAfterEachKindOfFault(@TempDir Path work) {
+        AGENT_LOG.setLevel(Level.OFF);
         try (Testbed bed = new Testbed(ROOT, ROOT, work, false, 1)) {
             new Scenarios(bed, 1, PATIENCE, System.out::println, this::check).eachFaultOnce();
         }
