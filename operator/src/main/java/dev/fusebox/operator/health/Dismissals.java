@@ -5,7 +5,7 @@ import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupRemoved.Reason;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +30,7 @@ final class Dismissals {
     /** Since when each agent has named the group although its pod is unknown to the group. */
     private final Map<String, Long> unknownSinceNanos = new TreeMap<>();
 
-    private final LinkedHashSet<String> deleted = new LinkedHashSet<>();
+    private final Set<String> deleted = Collections.newSetFromMap(new BoundedMap<>(MAX_DELETED));
 
     private enum PodState {
         SELECTED,
@@ -93,7 +93,8 @@ final class Dismissals {
             Reason reason = now == PodState.NOT_SELECTED ? Reason.NOT_SELECTED : Reason.REASON_UNSPECIFIED;
             pushes.add(AgentPush.dismissal(uid, spec.key(), reason));
             if (now == PodState.DELETED) {
-                rememberDeleted(uid);
+                holders.remove(uid);
+                deleted.add(uid);
             }
         }
         return pushes;
@@ -114,13 +115,5 @@ final class Dismissals {
             return PodState.ENDING;
         }
         return spec.selects(pod) ? PodState.SELECTED : PodState.NOT_SELECTED;
-    }
-
-    private void rememberDeleted(String uid) {
-        holders.remove(uid);
-        deleted.add(uid);
-        if (deleted.size() > MAX_DELETED) {
-            deleted.removeFirst();
-        }
     }
 }
