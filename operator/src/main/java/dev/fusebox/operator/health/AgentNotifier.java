@@ -74,6 +74,7 @@ final class AgentNotifier {
                     case NONE -> false;
                 };
         if (matters && trackers.takeover().isDone() && trackers.persisted().maySend(epoch.number(), now.nowNanos())) {
+            members.supersedeOtherLeaders(epoch.reports()::of);
             now.pushes().addAll(members.rostersDue(trackers.agentStates()::isAttached));
         }
     }

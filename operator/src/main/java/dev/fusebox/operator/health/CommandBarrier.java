@@ -83,6 +83,11 @@ final class CommandBarrier {
         earliestFenceNanos = Optional.of(nowNanos - (fenceNanos - longestGraceNanos) / 2);
     }
 
+    /** Records that another leader's epoch is given up. Its members are unknown, and one may have started a command. */
+    void givenUpAtTakeover(long nowNanos) {
+        takeoverNanos = Optional.of(nowNanos);
+    }
+
     /** Records the epoch's suspicions. The fence time of an unreachable member began when it was first suspected. */
     void suspected(List<Suspicion> suspicions, long nowNanos) {
         Map<String, Long> before = suspectedSinceNanos;
@@ -104,6 +109,11 @@ final class CommandBarrier {
         suspectedSinceNanos = Map.of();
         fenceNanos = 0;
         longestGraceNanos = 0;
+        return longestGraceMilliseconds(members);
+    }
+
+    /** Returns the longest grace that the supervisors of these pods report. */
+    int longestGraceMilliseconds(Collection<PodFact> members) {
         return members.stream()
                 .flatMap(pod -> agentStates.supervisors(pod.uid()).of(group))
                 .mapToInt(SupervisorReport::getGraceMilliseconds)

@@ -32,6 +32,9 @@ import java.util.stream.Collectors;
 final class EpochMembers {
     static final int PROTOCOL_VERSION = 1;
 
+    /** A higher revision comes from a broken agent, and would leave no room for later ones. */
+    private static final long MAX_ADOPTED_REVISION = 1L << 52;
+
     private final long epoch;
     private final GroupSpec spec;
     private final Map<String, PodFact> pods = new TreeMap<>();
@@ -40,6 +43,13 @@ final class EpochMembers {
     private final Map<String, RosterMember> entries = new TreeMap<>();
 
     private final Map<String, Long> sentRevision = new HashMap<>();
+
+    /** Members whose agents have a new stream, on which they have got no roster yet. */
+    private final Set<String> reattached = new HashSet<>();
+
+    /** Pods that did not report the epoch when it was restored, and have got no roster since. */
+    private final Set<String> unreported = new HashSet<>();
+
     private Detection detection;
     private GroupSpec wanted;
     private Set<String> withoutRestart = Set.of();
@@ -79,7 +89,10 @@ final class EpochMembers {
         return restored;
     }
 
-    /** Restores an epoch with those candidates whose agents report it. Keeps the detection settings that most of them report, because the spec may have changed since the epoch began. */
+    /**
+     * Restores an epoch with those candidates whose agents report it. Keeps the detection settings that most of these
+     * report, because the spec may have changed since the epoch began.
+     */
     static EpochMembers reported(
             long epoch, GroupSpec spec, List<PodFact> candidates, Function<String, Optional<GroupReport>> report) {
         List<PodFact> inEpoch = candidates.stream()
@@ -88,15 +101,18 @@ final class EpochMembers {
         long revision = inEpoch.stream()
                 .flatMap(p -> report.apply(p.uid()).stream())
                 .mapToLong(GroupReport::getRevision)
+                .filter(reported -> reported <= MAX_ADOPTED_REVISION)
                 .max()
                 .orElse(1);
         EpochMembers restored = restored(epoch, spec, inEpoch, revision);
+        restored.unreported.addAll(PodUids.uids(candidates));
+        restored.unreported.removeAll(restored.uids());
         inEpoch.stream()
                 .flatMap(p -> report.apply(p.uid()).stream())
                 .filter(GroupReport::hasDetection)
                 .collect(Collectors.groupingBy(GroupReport::getDetection, Collectors.counting()))
                 .forEach((settings, reporters) -> {
-                    if (2 * reporters > candidates.size()) {
+                    if (2 * reporters > inEpoch.size()) {
                         restored.detection = settings;
                     }
                 });
@@ -109,6 +125,26 @@ final class EpochMembers {
         leftOut.addAll(uids());
         leftOut.removeAll(ready);
         return !isEmpty() && leftOut.size() < minMembers;
+    }
+
+    /**
+     * Raises the revision above every roster that a member has from another leader, because its agent would ignore any
+     * other. A member that missed the takeover becomes a first member, like those that were on time.
+     */
+    void supersedeOtherLeaders(Function<String, Optional<GroupReport>> report) {
+        long next = revision;
+        for (String uid : pods.keySet()) {
+            long held = report.apply(uid).map(GroupReport::getRevision).orElse(0L);
+            if (held <= sentRevision.getOrDefault(uid, 0L) || held > MAX_ADOPTED_REVISION) {
+                continue;
+            }
+            next = Math.max(next, held + 1);
+            if (unreported.remove(uid)) {
+                entries.computeIfPresent(uid, (same, entry) -> entry.toBuilder().setJoinedRevision(1).build());
+                next = Math.max(next, revision + 1);
+            }
+        }
+        revision = next;
     }
 
     /** Returns the newest revision for each attached agent that lacks it, and marks it as sent. */
@@ -134,6 +170,7 @@ final class EpochMembers {
             pods.remove(uid);
             entries.remove(uid);
             sentRevision.remove(uid);
+            reattached.remove(uid);
         });
         joining.forEach(this::put);
     }
@@ -168,15 +205,18 @@ final class EpochMembers {
         return epoch;
     }
 
-    /** Forgets which revision the agent was sent, because it may have been lost with the old stream. */
+    /** Makes the agent's roster due again, because it may have been lost with the old stream. */
     void reattached(String uid) {
-        sentRevision.remove(uid);
+        if (contains(uid)) {
+            reattached.add(uid);
+        }
     }
 
-    /** Marks the newest revision as sent to the agent. Returns true if it had not been sent before. */
+    /** Marks the newest revision as sent to the agent. Returns true if it had not been sent on this stream. */
     boolean markSent(String uid) {
         Long sent = sentRevision.put(uid, revision);
-        return sent == null || sent < revision;
+        unreported.remove(uid);
+        return reattached.remove(uid) || sent == null || sent < revision;
     }
 
     /**

@@ -4,6 +4,8 @@ import static dev.fusebox.operator.health.PodUids.uids;
 
 import dev.fusebox.operator.roster.PodFact;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Continues an epoch that another leader began, from what its agents report. Not thread-safe. */
 final class EpochTakeover {
@@ -22,8 +24,34 @@ final class EpochTakeover {
         if (!takeover.isDone()
                 && takeover.tryEnd(epoch.spec().key(), epoch.life(), uids(now.candidates()), now.nowNanos())
                 && epoch.phase().hasEpoch()) {
-            epoch.restore(EpochMembers.reported(epoch.number(), epoch.spec(), now.candidates(), epoch.reports()::of));
+            restoreRoster(now.candidates());
+            if (!canGoOn(now.candidates())) {
+                epoch.giveUp();
+                trackers.barrier().givenUpAtTakeover(now.nowNanos());
+            }
         }
+    }
+
+    private void restoreRoster(List<PodFact> candidates) {
+        EpochMembers members = EpochMembers.reported(epoch.number(), epoch.spec(), candidates, epoch.reports()::of);
+        members.announce(
+                trackers.incidents().firstError(epoch.number() - 1),
+                Optional.empty(),
+                trackers.barrier().longestGraceMilliseconds(candidates));
+        epoch.restore(members);
+    }
+
+    /**
+     * Returns whether the restored roster can stand in for the real one. Agents do not report an epoch's first members,
+     * so any pod that lacks a forming epoch may be one, and the epoch would become intact without it. An intact epoch
+     * that no agent holds is over.
+     */
+    private boolean canGoOn(List<PodFact> candidates) {
+        Set<String> holders = epoch.members().uids();
+        if (epoch.fuse() == Fuse.INTACT) {
+            return !holders.isEmpty() || trackers.takeover().missedAnAgent();
+        }
+        return holders.containsAll(uids(candidates)) || holders.stream().anyMatch(epoch.reports()::hasFormed);
     }
 
     /**

@@ -11,7 +11,8 @@ final class Takeover {
     private static final long WAIT_NANOS = 15_000_000_000L;
 
     private final AgentStates agentStates;
-    private final long startNanos;
+    private long startNanos;
+    private boolean agentHeard;
     private boolean done;
 
     /** Pods with no attached agent when this operator took over the epoch. */
@@ -31,10 +32,23 @@ final class Takeover {
         done = false;
     }
 
-    /** Ends the wait if all agents are there or the time is over, and returns whether it has ended. */
+    /** Returns whether the wait has ended without an agent that may still hold the epoch. */
+    boolean missedAnAgent() {
+        return !absentAtTakeover.isEmpty();
+    }
+
+    /**
+     * Ends the wait if all agents are there or the time is over, and returns whether it has ended. For an epoch that is
+     * under way, the time counts from the first agent's arrival, because only agents know what has become of it.
+     */
     boolean tryEnd(String group, GroupState.EpochState life, Set<String> candidates, long nowNanos) {
         Set<String> absent = new HashSet<>(candidates);
         absent.removeIf(agentStates::isAttached);
+        boolean underWay = life.fuse() == Fuse.FORMING || life.fuse() == Fuse.INTACT;
+        if (underWay && !agentHeard && !candidates.isEmpty()) {
+            startNanos = nowNanos;
+            agentHeard = absent.size() < candidates.size();
+        }
         if (life.epoch() > 0 && !absent.isEmpty()) {
             // Members with a verdict are not waited for, even if the last leader was lost before it stored the burn.
             GroupEpoch stored = GroupEpoch.newBuilder()
@@ -44,7 +58,7 @@ final class Takeover {
             absent.removeAll(new SuspicionAggregator(stored, candidates, agentStates).failed());
         }
         done = life.epoch() == 0 || (!candidates.isEmpty() && absent.isEmpty()) || nowNanos - startNanos >= WAIT_NANOS;
-        if (done && (life.fuse() == Fuse.FORMING || life.fuse() == Fuse.INTACT)) {
+        if (done && underWay) {
             absentAtTakeover = absent;
         }
         return done;

@@ -151,6 +151,29 @@ class FenceTimeTest extends SupervisedGroupFixture {
     }
 
     @Test
+    void newLeaderCountsTheFenceTimeFromGivingUpAFormingEpoch() {
+        cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.FORMING));
+        cluster.run(10_000);
+        attached(3);
+        supervisors(WAITING, 0, 1, 2);
+        cluster.run(100);
+
+        assertThat(epochAfter(6_900)).isEqualTo(1);
+        assertThat(epochAfter(100)).isEqualTo(2);
+    }
+
+    @Test
+    void restoredRosterKeepsTheLongestGrace() {
+        cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.INTACT));
+        attached(3);
+        agents(FuseState.INTACT, 0, 1, 2);
+        supervisors(RUNNING, 0, 1, 2);
+        cluster.run(100);
+
+        assertThat(cluster.rosters(0).getLast().getLongestGraceMilliseconds()).isEqualTo(5_000);
+    }
+
+    @Test
     void newLeaderCountsTheFenceTimeOfAnUnknownPodFromTheEndOfItsTakeover() {
         cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.INTACT));
         cluster.run(10_000);

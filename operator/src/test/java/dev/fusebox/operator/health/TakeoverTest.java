@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.roster.TestingSpec;
 import dev.fusebox.proto.v1.Detection;
+import dev.fusebox.proto.v1.Fate;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupReport;
+import dev.fusebox.proto.v1.Roster;
 import dev.fusebox.proto.v1.RosterMember;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a new leader tells the members of an epoch that an earlier one formed. */
 class TakeoverTest {
@@ -58,6 +63,131 @@ class TakeoverTest {
 
         assertThat(cluster.rosters(0).getLast().getDetection())
                 .isEqualTo(kept ? earlier : VirtualCluster.SPEC.detection());
+    }
+
+    @Test
+    void newLeaderKeepsTheDetectionSettingsOfTheOnlyAgentThatIsOnTime() {
+        Detection earlier = VirtualCluster.SPEC.detection().toBuilder()
+                .setPhiThresholdMilli(12_345)
+                .build();
+        VirtualCluster cluster = runningPods(Fuse.INTACT);
+        cluster.attach(0, groupReport(7, 4, FuseState.INTACT).toBuilder().setDetection(earlier).build());
+        waitForAgents(cluster);
+
+        assertThat(cluster.rosters(0).getLast().getDetection()).isEqualTo(earlier);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void formingEpochThatSomePodsLackIsGatheredAgainWithAllAsFirstMembers(int holders) {
+        VirtualCluster cluster = runningPods(Fuse.FORMING);
+        for (int i = 0; i < 3; i++) {
+            cluster.attach(i, i < holders ? groupReport(7, 1, FuseState.FORMING) : groupReport(6, 1, FuseState.BURNT));
+        }
+        waitForAgents(cluster);
+
+        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(8, Fuse.FORMING));
+        assertThat(cluster.rosters(2)).singleElement().satisfies(roster -> {
+            assertThat(roster.getGroupEpoch().getEpoch()).isEqualTo(8);
+            assertThat(joinedRevisions(roster)).containsExactly(1L, 1L, 1L);
+        });
+    }
+
+    @Test
+    void formingEpochThatAllPodsHoldGoesOnWithAllAsFirstMembers() {
+        VirtualCluster cluster = runningPods(Fuse.FORMING);
+        for (int i = 0; i < 3; i++) {
+            cluster.attach(i, groupReport(7, 1, FuseState.FORMING));
+        }
+
+        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(7, Fuse.FORMING));
+        assertThat(joinedRevisions(cluster.rosters(0).getLast())).containsExactly(1L, 1L, 1L);
+    }
+
+    @Test
+    void epochStoredAsFormingGoesOnIfAnAgentThatIsMinutesLateReportsItIntact() {
+        VirtualCluster cluster = runningPods(Fuse.FORMING);
+        assertThat(cluster.run(300_000).life()).isEqualTo(new GroupState.EpochState(7, Fuse.FORMING));
+
+        cluster.attach(0, groupReport(7, 1, FuseState.INTACT));
+        waitForAgents(cluster);
+
+        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(7, Fuse.INTACT));
+        assertThat(cluster.state().roster()).hasSize(3);
+    }
+
+    @Test
+    void intactEpochWhosePodsWereAllReplacedIsFollowedByANewEpoch() {
+        VirtualCluster cluster = runningPods(Fuse.INTACT).attachAll();
+        waitForAgents(cluster);
+
+        assertThat(cluster.run(100).life()).isEqualTo(new GroupState.EpochState(8, Fuse.FORMING));
+        assertThat(joinedRevisions(cluster.rosters(0).getFirst())).containsExactly(1L, 1L, 1L);
+    }
+
+    @Test
+    void intactEpochGoesOnWhileOnlyTheAgentOfANewPodHasAttached() {
+        VirtualCluster cluster = runningPods(Fuse.INTACT);
+        cluster.attach(0);
+        waitForAgents(cluster);
+
+        assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(7, Fuse.INTACT));
+    }
+
+    /** The new leader's own revision is 6 when the agent arrives. */
+    @ParameterizedTest
+    @CsvSource({"4, 7", "6, 7", "13, 14"})
+    void lateAgentGetsAHigherRevisionThanItHoldsAndStaysAFirstMember(long held, long expected) {
+        VirtualCluster cluster = runningPods(Fuse.INTACT);
+        cluster.attach(0, groupReport(7, 4, FuseState.INTACT));
+        waitForAgents(cluster);
+        cluster.run(600_000);
+
+        cluster.attach(1, groupReport(7, held, FuseState.INTACT));
+        cluster.attach(2);
+        cluster.run(100);
+        cluster.run(100);
+
+        assertThat(cluster.rosters(1)).extracting(Roster::getRevision).containsExactly(expected);
+        assertThat(cluster.rosters(0).getLast()).isEqualTo(cluster.rosters(1).getLast());
+        assertThat(joinedRevisions(cluster.rosters(1).getLast())).containsExactly(1L, 1L, 6L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "5, 6", "9223372036854775807, 1"})
+    void returningAgentRaisesTheRevisionOnlyByAPlausibleRosterOfAnotherLeader(long held, long expected) {
+        VirtualCluster cluster = VirtualCluster.intact(3);
+        cluster.attach(0, groupReport(1, held, FuseState.INTACT));
+        cluster.run(100);
+
+        assertThat(cluster.rosters(0)).extracting(Roster::getRevision).containsExactly(1L, expected);
+    }
+
+    @Test
+    void specChangeWhileAllAgentsReconnectRaisesTheRevision() {
+        VirtualCluster cluster = VirtualCluster.intact(3);
+        for (int i = 0; i < 3; i++) {
+            cluster.attach(i, groupReport(1, 1, FuseState.INTACT));
+        }
+        cluster.controller.spec(new TestingSpec().fate(Fate.NONE).spec());
+        cluster.run(100);
+
+        assertThat(cluster.rosters(0).getLast().getRevision()).isEqualTo(2);
+    }
+
+    private static VirtualCluster runningPods(Fuse stored) {
+        VirtualCluster cluster = new VirtualCluster(new GroupState.EpochState(7, stored)).pods(3);
+        cluster.pods.replaceAll((uid, pod) -> TestingPod.like(pod).running(true).fact());
+        return cluster;
+    }
+
+    private static void waitForAgents(VirtualCluster cluster) {
+        cluster.run(100);
+        cluster.run(15_000);
+    }
+
+    private static List<Long> joinedRevisions(Roster roster) {
+        return roster.getMembersList().stream().map(RosterMember::getJoinedRevision).toList();
     }
 
     @Test
