@@ -24,6 +24,9 @@ public final class Operators {
     /** Whether the SDK is behind, and reconciles no group. */
     public boolean groupsDelayed;
 
+    /** The additional time that each write of a group's status takes. Other requests are not affected. */
+    public double statusWriteSeconds;
+
     private final World world;
     private final List<Replica> replicas = new ArrayList<>();
 

@@ -55,7 +55,7 @@ final class SimCommand {
             if (!terminated && !killed && !exited) {
                 world.log(this + " fails");
                 exited = true;
-                if (world.random.nextBoolean()) {
+                if (job.random.nextBoolean()) {
                     end();
                 }
                 onChange.run();
@@ -72,10 +72,10 @@ final class SimCommand {
         job.referee.onSigterm(this);
         int grace = job.settings.graceSeconds();
         double seconds =
-                switch (world.random.nextInt(6)) {
+                switch (job.random.nextInt(6)) {
                     case 0 -> 0.01;
-                    case 1, 2, 3 -> world.random.nextDouble(grace);
-                    case 4 -> grace + world.random.nextDouble(job.settings.terminationGraceSeconds());
+                    case 1, 2, 3 -> job.random.nextDouble(grace);
+                    case 4 -> grace + job.random.nextDouble(job.settings.terminationGraceSeconds());
                     default -> Double.POSITIVE_INFINITY;
                 };
         world.log(this + " gets SIGTERM, and " + (Double.isFinite(seconds) ? "saves" : "ignores it"));
@@ -101,7 +101,7 @@ final class SimCommand {
         world.log(this + " gets SIGKILL");
         killed = true;
         job.stopped(this);
-        process.after(World.nanos(world.random.nextInt(8) == 0 ? world.random.nextDouble(20) : 0.01), () -> {
+        process.after(World.nanos(job.random.nextInt(8) == 0 ? world.random.nextDouble(20) : 0.01), () -> {
             end();
             onChange.run();
         });

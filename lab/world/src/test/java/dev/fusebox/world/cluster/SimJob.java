@@ -2,6 +2,7 @@ package dev.fusebox.world.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import java.util.Optional;
 
 /** The job of a group whose pods run {@code fusebox-run}: its commands, and the referee that watches them. */
@@ -10,6 +11,9 @@ public final class SimJob {
 
     /** A pod that is created before this time gets the application's image only then. */
     public double imageReadyAt;
+
+    /** Draws how long commands take to end, and containers to start. */
+    public RandomGenerator random;
 
     final JobSettings settings;
 
@@ -24,6 +28,7 @@ public final class SimJob {
         this.world = world;
         this.group = group;
         this.settings = settings;
+        this.random = world.random;
         this.referee = new JobReferee(world, this);
         group.job = Optional.of(this);
         group.edit("'minMembers':%d,'onLeave':'%s'"
@@ -33,8 +38,16 @@ public final class SimJob {
         }
     }
 
-    /** Returns whether each pod, and no other, runs an undisturbed command in one epoch that has them all. */
+    /** Returns whether the job runs in all pods, and the status says so. */
     public boolean goesOn() {
+        return runsInAllPods()
+                && group.isWhole()
+                && group.status().path("epoch").asLong()
+                        == commands.getFirst().ranks.epoch();
+    }
+
+    /** Returns whether each pod, and no other, runs an undisturbed command in one epoch that has them all. */
+    public boolean runsInAllPods() {
         List<SimPod> pods = group.pods();
         return pods.size() == group.replicas
                 && commands.size() == pods.size()
@@ -42,10 +55,7 @@ public final class SimJob {
                         .allMatch(command -> command.isUndisturbed()
                                 && pods.contains(command.pod)
                                 && command.ranks.equals(commands.getFirst().ranks)
-                                && command.ranks.members().size() == pods.size())
-                && group.isWhole()
-                && group.status().path("epoch").asLong()
-                        == commands.getFirst().ranks.epoch();
+                                && command.ranks.members().size() == pods.size());
     }
 
     /** Lets the pod's command exit with an error, if it runs one. */

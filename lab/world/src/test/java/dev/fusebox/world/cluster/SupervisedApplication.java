@@ -31,7 +31,7 @@ final class SupervisedApplication implements Application {
     @Override
     public void start() {
         double pull = Math.max(0, imageReadyAt - world.now());
-        kubelet.after(World.nanos(pull + world.random.nextDouble(0.1, 4)), this::startContainer);
+        kubelet.after(World.nanos(pull + job.random.nextDouble(0.1, 4)), this::startContainer);
     }
 
     private void startContainer() {
@@ -49,7 +49,7 @@ final class SupervisedApplication implements Application {
             endAgent();
         } else {
             // The first restart has no back-off.
-            double delay = starts == 1 ? world.random.nextDouble(0.2, 2) : backoffSeconds;
+            double delay = starts == 1 ? job.random.nextDouble(0.2, 2) : backoffSeconds;
             backoffSeconds = Math.min(LONGEST_BACKOFF_SECONDS, starts == 1 ? backoffSeconds : 2 * backoffSeconds);
             kubelet.after(World.nanos(delay), this::startContainer);
         }
@@ -86,11 +86,11 @@ final class SupervisedApplication implements Application {
     @Override
     public void terminate() {
         // For a pod that was deleted by force, kubelets differ.
-        int seconds = world.api.has(pod.path) || world.random.nextBoolean()
+        int seconds = world.api.has(pod.path) || job.random.nextBoolean()
                 ? job.settings.terminationGraceSeconds()
                 : SHORTEST_GRACE_SECONDS;
         world.log("the kubelet ends " + pod + " within " + seconds + " s");
-        pod.agent().ifPresent(agent -> agent.runPrestop(world.random.nextDouble(0.6)));
+        pod.agent().ifPresent(agent -> agent.runPrestop(job.random.nextDouble(0.6)));
         supervisor.ifPresentOrElse(SimSupervisor::onSigterm, this::endAgent);
         kubelet.after(World.nanos(seconds), this::crash);
     }
