@@ -56,7 +56,8 @@ class SlowWritesTest {
 
         assertThat(slow.restartSeconds())
                 .as(slow::timeline)
-                .zipSatisfy(fast.restartSeconds(), (late, early) -> assertThat(late).isLessThanOrEqualTo(early + 2));
+                .zipSatisfy(
+                        fast.restartSeconds(), (late, early) -> assertThat(late).isLessThanOrEqualTo(early + 2));
     }
 
     @Test
@@ -85,7 +86,9 @@ class SlowWritesTest {
                 world.run(pauseSeconds);
             }
             long epoch = job.referee.latestEpoch();
-            assertThat(world.runUntil(job::goesOn, DEADLINE_SECONDS)).as(world::timeline).isTrue();
+            assertThat(world.runUntil(job::goesOn, DEADLINE_SECONDS))
+                    .as(world::timeline)
+                    .isTrue();
             assertThat(job.referee.latestEpoch()).as(world::timeline).isEqualTo(epoch);
             assertThat(job.referee.violations()).as(world::timeline).isEmpty();
             return new Run(seconds, world.timeline());
@@ -111,7 +114,9 @@ class SlowWritesTest {
         SimJob job = new SimJob(world, group, new JobSettings(minMembers, 1, 5, true, false, true));
         // Saves and starts take their shortest times, so that two runs differ only in their writes.
         job.random = () -> 0;
-        assertThat(world.runUntil(job::goesOn, DEADLINE_SECONDS)).as(world::timeline).isTrue();
+        assertThat(world.runUntil(job::goesOn, DEADLINE_SECONDS))
+                .as(world::timeline)
+                .isTrue();
         world.run(10);
         world.operators.statusWriteSeconds = writeSeconds;
         return job;

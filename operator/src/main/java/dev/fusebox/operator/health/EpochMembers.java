@@ -140,7 +140,9 @@ final class EpochMembers {
             }
             next = Math.max(next, held + 1);
             if (unreported.remove(uid)) {
-                entries.computeIfPresent(uid, (same, entry) -> entry.toBuilder().setJoinedRevision(1).build());
+                entries.computeIfPresent(
+                        uid,
+                        (same, entry) -> entry.toBuilder().setJoinedRevision(1).build());
                 next = Math.max(next, revision + 1);
             }
         }

@@ -12,7 +12,7 @@ final class Takeover {
 
     private final AgentStates agentStates;
     private long startNanos;
-    private boolean agentHeard;
+    private boolean timeRuns;
     private boolean done;
 
     /** Pods with no attached agent when this operator took over the epoch. */
@@ -38,16 +38,20 @@ final class Takeover {
     }
 
     /**
-     * Ends the wait if all agents are there or the time is over, and returns whether it has ended. For an epoch that is
-     * under way, the time counts from the first agent's arrival, because only agents know what has become of it.
+     * Ends the wait if all agents are there or the time is over, and returns whether it has ended. Only agents know
+     * what has become of an epoch that is under way, so its time counts from the arrival of an agent that knows the
+     * group, or of most agents. A new pod that joined earlier would be unknown to the members, and burn the fuse as
+     * isolated.
      */
     boolean tryEnd(String group, GroupState.EpochState life, Set<String> candidates, long nowNanos) {
         Set<String> absent = new HashSet<>(candidates);
         absent.removeIf(agentStates::isAttached);
         boolean underWay = life.fuse() == Fuse.FORMING || life.fuse() == Fuse.INTACT;
-        if (underWay && !agentHeard && !candidates.isEmpty()) {
+        if (underWay && !timeRuns && !candidates.isEmpty()) {
             startNanos = nowNanos;
-            agentHeard = absent.size() < candidates.size();
+            timeRuns = 2 * absent.size() < candidates.size()
+                    || candidates.stream()
+                            .anyMatch(uid -> !absent.contains(uid) && agentStates.epochOf(uid, group) > 0);
         }
         if (life.epoch() > 0 && !absent.isEmpty()) {
             // Members with a verdict are not waited for, even if the last leader was lost before it stored the burn.

@@ -71,7 +71,11 @@ class TakeoverTest {
                 .setPhiThresholdMilli(12_345)
                 .build();
         VirtualCluster cluster = runningPods(Fuse.INTACT);
-        cluster.attach(0, groupReport(7, 4, FuseState.INTACT).toBuilder().setDetection(earlier).build());
+        cluster.attach(
+                0,
+                groupReport(7, 4, FuseState.INTACT).toBuilder()
+                        .setDetection(earlier)
+                        .build());
         waitForAgents(cluster);
 
         assertThat(cluster.rosters(0).getLast().getDetection()).isEqualTo(earlier);
@@ -125,12 +129,16 @@ class TakeoverTest {
         assertThat(joinedRevisions(cluster.rosters(0).getFirst())).containsExactly(1L, 1L, 1L);
     }
 
-    @Test
-    void intactEpochGoesOnWhileOnlyTheAgentOfANewPodHasAttached() {
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 1"})
+    void newPodsJoinAnIntactEpochBeforeAnyMemberHasAttachedOnlyIfTheyAreMostPods(int newPods, int rosters) {
         VirtualCluster cluster = runningPods(Fuse.INTACT);
-        cluster.attach(0);
+        for (int i = 0; i < newPods; i++) {
+            cluster.attach(i);
+        }
         waitForAgents(cluster);
 
+        assertThat(cluster.rosters(0)).hasSize(rosters);
         assertThat(cluster.state().life()).isEqualTo(new GroupState.EpochState(7, Fuse.INTACT));
     }
 
@@ -187,7 +195,9 @@ class TakeoverTest {
     }
 
     private static List<Long> joinedRevisions(Roster roster) {
-        return roster.getMembersList().stream().map(RosterMember::getJoinedRevision).toList();
+        return roster.getMembersList().stream()
+                .map(RosterMember::getJoinedRevision)
+                .toList();
     }
 
     @Test

@@ -2,8 +2,8 @@ package dev.fusebox.world.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.random.RandomGenerator;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /** The job of a group whose pods run {@code fusebox-run}: its commands, and the referee that watches them. */
 public final class SimJob {
