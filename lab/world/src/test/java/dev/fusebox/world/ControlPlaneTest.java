@@ -27,6 +27,14 @@ class ControlPlaneTest extends Scenario {
         assertThat(group.isWhole()).as(world::timeline).isTrue();
     }
 
+    @Test
+    void podThatACutOffLeaderLeftOutOfTheNextEpochIsEvictedByItsSuccessor() {
+        SimGroup group = start(EVICT);
+        leader().cutOff(900);
+        group.pod(0).killAgent(900);
+        expectAfter(120, "evicted m0");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void leaderKeepsItsAgentsWhileTheApiServerIsDownForAll(boolean hangs) {

@@ -90,10 +90,22 @@ final class GroupEvidence {
     private boolean isLeftOut(PodFact pod) {
         return isWatched(pod)
                 && cluster.agents().epochOf(pod.uid(), spec.key()) < state.epoch()
-                && cluster.agents()
-                        .connection(pod.uid())
-                        .filter(c -> !c.attached() && cluster.now().secondsSince(c.sinceNanos()) >= REATTACH_SECONDS)
+                && detachedSinceNanos(pod)
+                        .filter(since -> cluster.now().secondsSince(since) >= REATTACH_SECONDS)
                         .isPresent();
+    }
+
+    /**
+     * Empty for an agent that is attached, or may never have worked. The subject of the latest incident has worked,
+     * also if the leader that saw it fail could not store its case.
+     */
+    private Optional<Long> detachedSinceNanos(PodFact pod) {
+        Optional<Connection> connection = cluster.agents().connection(pod.uid());
+        if (connection.isPresent()) {
+            return connection.filter(c -> !c.attached()).map(Connection::sinceNanos);
+        }
+        boolean wasMember = state.incidents().stream().anyMatch(incident -> incident.subjects().contains(pod.uid()));
+        return wasMember ? Optional.of(cluster.now().leadingSinceNanos()) : Optional.empty();
     }
 
     private boolean isWatched(PodFact pod) {
