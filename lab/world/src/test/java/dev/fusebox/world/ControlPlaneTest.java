@@ -29,7 +29,7 @@ class ControlPlaneTest extends Scenario {
 
     @Test
     void podThatACutOffLeaderLeftOutOfTheNextEpochIsEvictedByItsSuccessor() {
-        SimGroup group = start(EVICT);
+        SimGroup group = start(EVICT + ",'actOnPeersOnly':true");
         leader().cutOff(900);
         group.pod(0).killAgent(900);
         expectAfter(120, "evicted m0");

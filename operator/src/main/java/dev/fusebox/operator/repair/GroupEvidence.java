@@ -104,7 +104,8 @@ final class GroupEvidence {
         if (connection.isPresent()) {
             return connection.filter(c -> !c.attached()).map(Connection::sinceNanos);
         }
-        boolean wasMember = state.incidents().stream().anyMatch(incident -> incident.subjects().contains(pod.uid()));
+        boolean wasMember = state.incidents().stream()
+                .anyMatch(incident -> incident.subjects().contains(pod.uid()));
         return wasMember ? Optional.of(cluster.now().leadingSinceNanos()) : Optional.empty();
     }
 

@@ -2,9 +2,9 @@ package dev.fusebox.operator.repair;
 
 import java.util.concurrent.TimeUnit;
 
-/** Spaces the attempts at one job: 1 s at first, doubling to 32 s, less a jitter of up to a quarter. */
+/** Spaces the attempts at one job: 1 s at first, doubling to 16 s, less a jitter of up to a quarter. */
 final class Retry {
-    private static final int MAX_DOUBLINGS = 5;
+    private static final int MAX_DOUBLINGS = 4;
     private int attempts;
     private long notBeforeNanos;
 

@@ -17,15 +17,25 @@ import java.util.Set;
  * writing, because faults can delay the write itself. An action whose last attempt was refused may be tried again.
  */
 final class ConditionReferee {
-    private final Set<String> refused = new HashSet<>();
+    private final Set<Attempt> refused = new HashSet<>();
     private final List<String> violations = new ArrayList<>();
+
+    /**
+     * The evictions after one burn share an id, and so do the node actions for all members of a node. The late job of a
+     * deposed leader says nothing about its successor's attempts.
+     */
+    private record Attempt(Hub hub, String id, String podUid) {
+        Attempt(Hub hub, Situation plan) {
+            this(hub, plan.id(), plan.pod().uid());
+        }
+    }
 
     void jobBegins(Job job, Hub hub) {
         if (!(job instanceof Job.Repair repair)) {
             return;
         }
         Situation plan = repair.situation();
-        if (plan.policy().mode() == RemediationPolicy.Mode.ENFORCE && !refused.contains(key(plan))) {
+        if (plan.policy().mode() == RemediationPolicy.Mode.ENFORCE && !refused.contains(new Attempt(hub, plan))) {
             hub.published(plan.spec().key(), plan.spec().uid()).stream()
                     .flatMap(state -> StatusComposer.compose(state, Optional.empty(), plan.now()).conditions.stream())
                     .filter(condition -> condition.getType().equals("RemediationAllowed"))
@@ -39,20 +49,15 @@ final class ConditionReferee {
         }
     }
 
-    void jobEnded(Job job, Result result) {
+    void jobEnded(Job job, Hub hub, Result result) {
         if (job instanceof Job.Repair repair) {
-            String key = key(repair.situation());
-            refused.remove(key);
-            result.blockedBy().ifPresent(reason -> refused.add(key));
+            Attempt attempt = new Attempt(hub, repair.situation());
+            refused.remove(attempt);
+            result.blockedBy().ifPresent(reason -> refused.add(attempt));
         }
     }
 
     List<String> violations() {
         return violations;
-    }
-
-    /** The evictions after one burn share an id, and so do the node actions for all members of a node. */
-    private static String key(Situation plan) {
-        return plan.id() + "/" + plan.pod().uid();
     }
 }

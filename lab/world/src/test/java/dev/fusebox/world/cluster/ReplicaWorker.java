@@ -37,7 +37,7 @@ final class ReplicaWorker implements ApiRequests, Orders {
         thread.start(() -> {
             thread.sleep(0);
             Result result = worker.run(job);
-            world.referee.condition.jobEnded(job, result);
+            world.referee.condition.jobEnded(job, replica.hub, result);
             replica.submit(new HubInput.JobEnded(job, result));
         });
     }
