@@ -73,8 +73,8 @@ class ControlPlaneTest extends Scenario {
     void repairWaitsAfterAnOutageSoThatKubeletsAndWatchesCanCatchUp() {
         start(EVICT).pod(0).setUnhealthy(true);
         outage(25, 0);
-        expectAfter(38);
-        expectAfter(10, "evicted m0");
+        expectAfter(14);
+        expectAfter(15, "evicted m0");
     }
 
     @Test

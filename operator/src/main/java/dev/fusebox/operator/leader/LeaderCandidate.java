@@ -25,6 +25,9 @@ public final class LeaderCandidate implements AutoCloseable {
     private static final long CLOSE_MILLISECONDS = 6_000;
     private static final long WARM_UP_NANOS = TimeUnit.SECONDS.toNanos(Limits.WARM_UP_SECONDS);
 
+    /** A kubelet renews its Lease every 10 s. */
+    private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(15);
+
     private final LeaseStore store;
     private final String self;
     private final LeaseElection election;
@@ -244,7 +247,7 @@ public final class LeaderCandidate implements AutoCloseable {
     }
 
     /**
-     * Sets the warm-up back after a gap in the leadership, so that twice the gap remains of it, at most all. In that
+     * Sets the warm-up back after a gap in the leadership, so that twice the gap remains of it, up to a limit. In that
      * time kubelets renew their Leases and the watches catch up. A short gap makes no fact stale, and costs little.
      */
     private long warmUpStartNanos(long gapNanos, long nowNanos) {
@@ -252,7 +255,7 @@ public final class LeaderCandidate implements AutoCloseable {
         if (gapNanos <= 0) {
             return since;
         }
-        long creditNanos = WARM_UP_NANOS - Math.min(2 * gapNanos, WARM_UP_NANOS);
+        long creditNanos = WARM_UP_NANOS - Math.min(2 * gapNanos, CATCH_UP_NANOS);
         return nowNanos - Math.min(nowNanos - since, creditNanos);
     }
 

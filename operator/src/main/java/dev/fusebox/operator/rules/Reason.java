@@ -43,7 +43,7 @@ public enum Reason {
     LEDGER_UNKNOWN("past repairs cannot be read or recorded, so none is made; see the operator's log"),
     BUDGET_EXHAUSTED("maxActions is used up; find the cause, then give the annotation fusebox.dev/resume a new value"),
     TOO_SOON("the group has just had a repair, so Fusebox waits for minIntervalSeconds"),
-    WARMING_UP("the leader is new, so Fusebox waits a minute for the requests of the previous one to end"),
+    WARMING_UP("the leader is new, or has just regained the API server, so Fusebox waits up to a minute"),
     LOOP_LATE("the operator is overloaded, so Fusebox waits; give it more CPU"),
     KUBELET_RESTARTS("the kubelet restarts the pod's container, so Fusebox waits for up to three restarts"),
     WITHIN_PATIENCE("the pod may still recover, so Fusebox waits for patienceSeconds"),

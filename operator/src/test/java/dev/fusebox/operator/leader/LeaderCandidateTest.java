@@ -134,7 +134,9 @@ class LeaderCandidateTest {
         lease.away = false;
         a.candidate.round();
         assertThat(a.told).containsExactly("leading 1", "suspended", "resumed");
-        assertThat(a.leadership.sinceNanos()).as("its warm-up begins anew").isEqualTo(a.nowNanos);
+        assertThat(a.nowNanos - a.leadership.sinceNanos())
+                .as("the part of the warm-up that it keeps")
+                .isEqualTo(45_000_000_000L);
     }
 
     @Test
@@ -217,8 +219,8 @@ class LeaderCandidateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, 1, 58", "100, 10, 40", "100, 30, 0", "100, 600, 0", "10, 1, 16"})
-    void gapInTheLeadershipLeavesAtLeastTwiceItsLengthOfTheWarmUp(int ledSeconds, int gapSeconds, int warmSeconds) {
+    @CsvSource({"100, 1, 58", "100, 5, 50", "100, 10, 45", "100, 600, 45", "10, 1, 16"})
+    void gapInTheLeadershipHoldsRepairsForTwiceItsLengthUpTo15s(int ledSeconds, int gapSeconds, int warmSeconds) {
         aLeads();
         live(ledSeconds);
         a.passes(5 + gapSeconds);
