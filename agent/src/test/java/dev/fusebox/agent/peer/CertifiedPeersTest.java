@@ -246,8 +246,12 @@ class CertifiedPeersTest {
     }
 
     private void probe(long nonce) throws Exception {
+        probe(A, nonce);
+    }
+
+    private void probe(MemberId asker, long nonce) throws Exception {
         a.loop.run(() -> a.transport.sendFreshProbe(
-                "tls:" + b.address(), new Message.ProbeQuery(A, B, nonce, OptionalLong.empty()), SECOND));
+                "tls:" + b.address(), new Message.ProbeQuery(asker, B, nonce, OptionalLong.empty()), SECOND));
     }
 
     @Test
@@ -342,7 +346,8 @@ class CertifiedPeersTest {
         probe(7);
         assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeAccepted(B, 7));
         ofB.use(certificate(CertificateAuthority.create("cluster.local", CLOCK.instant(), DAY), "b"));
-        probe(8);
+        // The first call may still be pending, and the same asker would get no second one.
+        probe(C, 8);
         assertThat(a.inputs.next()).isEqualTo(new Input.FreshProbeAccepted(B, 8));
 
         assertThat(refused.poll(30, TimeUnit.SECONDS)).isEqualTo(CertificateRejection.FOREIGN_AUTHORITY);
