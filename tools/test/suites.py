@@ -79,9 +79,9 @@ def run_all(runner: Runner) -> None:
     if "modules" not in runner.run([modules(with_images=True)], [sources, embedded_cluster]):
         print("The build failed, so the tests that need its programs and images are left out.")
         return
-    # This suite mostly waits, and has an API server of its own.
+    # Two API servers that start at once would starve the agents of the tests on loopback.
     control_plane = junit("control-plane", "testing/measure/load", "dev.fusebox.load")
-    runner.run(ON_LOOPBACK, [junit_on_cluster("operator", "operator", "dev.fusebox.operator")], [control_plane])
+    runner.run(ON_LOOPBACK, [junit_on_cluster("operator", "operator", "dev.fusebox.operator"), control_plane])
     runner.run([junit_on_cluster("end-to-end", "testing/e2e", "dev.fusebox.e2e")])
     runner.run([pytest("installed", "images or cluster or (agent and helm)")])
 

@@ -62,7 +62,9 @@ class CrashPointsTest {
     void repairTakesEffectExactlyOnceWhicheverApiRequestMeetsAFault(Kind kind) {
         Set<RequestFault> faults = EnumSet.complementOf(EnumSet.of(RequestFault.NONE));
         int requests = kind.requests();
-        IntStream.rangeClosed(1, requests).forEach(request -> faults.forEach(fault -> check(kind, request, fault)));
+        IntStream.rangeClosed(1, requests)
+                .parallel()
+                .forEach(request -> faults.forEach(fault -> check(kind, request, fault)));
         System.out.println(kind + ": " + requests + " requests x " + faults.size() + " faults");
     }
 
