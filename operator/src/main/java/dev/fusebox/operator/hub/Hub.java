@@ -117,7 +117,7 @@ public final class Hub {
             loopLag.turned(now.nanos() - tickAtNanos, now.nanos());
             tickAtNanos = now.nanos() + TICK_NANOS;
             schedule.next();
-            groups.tick(schedule);
+            groups.tick(schedule, now.nanos());
         }
         evaluateDirty();
         send(probeAssignments.due(agentStates::isAttached));

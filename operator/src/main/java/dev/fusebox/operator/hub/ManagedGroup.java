@@ -28,6 +28,9 @@ final class ManagedGroup {
     /** The short timers of an epoch have all run out after this time without a change. */
     private static final long SETTLED_NANOS = 20_000_000_000L;
 
+    /** The pause after a burn has run out after this time. */
+    private static final long STILL_NANOS = 2_000_000_000L;
+
     private final GroupController controller;
     private final ProgressTracker progress = new ProgressTracker();
     private final GroupPlanner planner = new GroupPlanner();
@@ -160,6 +163,11 @@ final class ManagedGroup {
     /** Returns whether the group was evaluated after the last call of {@link #judged}. */
     boolean evaluatedSinceJudged() {
         return evaluatedSinceJudged;
+    }
+
+    /** Returns whether the evaluations of the last seconds have found no change to publish. */
+    boolean standsStill(long nowNanos) {
+        return judged && nowNanos - changedNanos >= STILL_NANOS;
     }
 
     /** Returns the number of ticks between two evaluations without input. */

@@ -32,6 +32,11 @@ final class ManagedGroups {
     static final int SMALL_GROUP = 64;
     /** If more groups are changing at once, their timers are checked once per second instead of on every tick. */
     static final int FEW_GROUPS = 64;
+    /**
+     * If more groups are in trouble at once, as after a lost zone, the API server sets the pace. Input from agents then
+     * waits for the next tick, and a group that does not change is evaluated as seldom as one at rest.
+     */
+    static final int CROWD = 256;
 
     /** By {@code namespace/name}, as agents name them. */
     private final Map<String, ManagedGroup> groups = new ConcurrentHashMap<>();
@@ -51,6 +56,7 @@ final class ManagedGroups {
 
     private final AgentStates agentStates;
     private final ClusterFacts facts;
+    private boolean crowded;
 
     ManagedGroups(AgentStates agentStates, ClusterFacts facts) {
         this.agentStates = agentStates;
@@ -166,13 +172,18 @@ final class ManagedGroups {
     }
 
     /** Marks the groups that are due on this tick. */
-    void tick(TickSchedule schedule) {
+    void tick(TickSchedule schedule, long nowNanos) {
         dirty.addAll(dirtyAtTick);
         dirtyAtTick.clear();
         long busy = all().stream().filter(group -> group.periodTicks() == 1).count();
         int shortest = busy > FEW_GROUPS ? TickSchedule.TICKS_PER_SECOND : 1;
+        crowded = all().stream()
+                        .filter(group -> group.periodTicks() < TickSchedule.TICKS)
+                        .count()
+                > CROWD;
         groups.forEach((key, group) -> {
-            if (schedule.isTurnOf(key, Math.max(shortest, group.periodTicks()))) {
+            int period = crowded && group.standsStill(nowNanos) ? TickSchedule.TICKS : group.periodTicks();
+            if (schedule.isTurnOf(key, Math.max(shortest, period))) {
                 dirty.add(group);
             }
         });
@@ -185,7 +196,7 @@ final class ManagedGroups {
 
     /** Marks a group after input from one of its agents. */
     void reported(ManagedGroup group) {
-        (group.podUids().size() > SMALL_GROUP ? dirtyAtTick : dirty).add(group);
+        (crowded || group.podUids().size() > SMALL_GROUP ? dirtyAtTick : dirty).add(group);
     }
 
     void markDirty(ManagedGroup group) {

@@ -6,6 +6,7 @@ import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.ClusterFacts;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
+import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.operator.health.RemediationView.Stall;
 import dev.fusebox.operator.health.RestoredStatus;
 import dev.fusebox.operator.roster.GroupSpec;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** When groups of different sizes are evaluated, and what they report at a limit. */
 class LargeGroupsTest {
     private static final GroupSpec SPEC = new TestingSpec().spec();
+    private static final long LATER_NANOS = 3_000_000_000L;
 
     private final ClusterFacts facts = new ClusterFacts();
     private final AgentStates agents = new AgentStates();
@@ -64,10 +66,50 @@ class LargeGroupsTest {
         ManagedGroup group = group(ManagedGroups.SMALL_GROUP + 1);
         groups.agentChanged("p0");
         assertThat(groups.drainDirty()).isEmpty();
-        groups.tick(new TickSchedule());
+        groups.tick(new TickSchedule(), 0);
         assertThat(groups.drainDirty()).containsExactly(group);
         groups.podChanged(pod(0));
         assertThat(groups.drainDirty()).containsExactly(group);
+    }
+
+    @Test
+    void reportsWaitForTheNextTickWhileACrowdOfGroupsIsInTrouble() {
+        pod(0);
+        addGroupsInTrouble(ManagedGroups.CROWD + 1);
+        groups.tick(new TickSchedule(), 0);
+        groups.drainDirty();
+        groups.agentChanged("p0");
+        assertThat(groups.drainDirty()).isEmpty();
+        groups.tick(new TickSchedule(), 0);
+        assertThat(groups.drainDirty()).hasSize(ManagedGroups.CROWD + 1);
+    }
+
+    @Test
+    void groupThatStandsStillIsEvaluatedEverySecondButInACrowdOnceARound() {
+        addGroupsInTrouble(ManagedGroups.CROWD);
+        assertThat(evaluationsInARound(LATER_NANOS)).isEqualTo(5 * ManagedGroups.CROWD);
+        addGroupsInTrouble(ManagedGroups.CROWD + 1);
+        assertThat(evaluationsInARound(0)).isEqualTo(5 * (ManagedGroups.CROWD + 1));
+        assertThat(evaluationsInARound(LATER_NANOS)).isEqualTo(ManagedGroups.CROWD + 1);
+    }
+
+    private void addGroupsInTrouble(int count) {
+        for (int number = 0; number < count; number++) {
+            GroupSpec spec = new TestingSpec().named("cart-" + number).spec();
+            groups.put(spec, RestoredStatus.of(new GroupState.EpochState(1, Fuse.BURNT)), 0);
+        }
+        groups.drainDirty().forEach(group -> group.judged(RemediationView.EMPTY));
+    }
+
+    private int evaluationsInARound(long nowNanos) {
+        TickSchedule schedule = new TickSchedule();
+        int evaluations = 0;
+        for (int tick = 0; tick < TickSchedule.TICKS; tick++) {
+            schedule.next();
+            groups.tick(schedule, nowNanos);
+            evaluations += groups.drainDirty().size();
+        }
+        return evaluations;
     }
 
     @Test

@@ -12,6 +12,7 @@ public final class TestingSpec {
             List.of(new LabelRequirement("app", LabelRequirement.Operator.IN, List.of("cart")));
     private int minMembers = 2;
     private Detection detection = Detection.getDefaultInstance();
+    private String name = "cart";
     private String uid = "uid-of-cart";
     private Fate fate = Fate.NOTIFY;
     private boolean reformsAutomatically = true;
@@ -21,6 +22,11 @@ public final class TestingSpec {
 
     public TestingSpec selector(List<LabelRequirement> requirements) {
         selector = requirements;
+        return this;
+    }
+
+    public TestingSpec named(String other) {
+        name = other;
         return this;
     }
 
@@ -64,7 +70,7 @@ public final class TestingSpec {
     public GroupSpec spec() {
         return new GroupSpec(
                 "shop",
-                "cart",
+                name,
                 uid,
                 1,
                 selector,
