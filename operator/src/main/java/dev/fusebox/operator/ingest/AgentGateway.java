@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -68,6 +69,8 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
         thread.setDaemon(true);
         return thread;
     });
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("backlog").factory());
     private final Server server;
 
     /**
@@ -111,6 +114,8 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
                         .toList())
                 .build()
                 .start();
+        Backlog backlog = new Backlog(executor, () -> sessions.values().forEach(AgentSession::acknowledge));
+        var unused = timer.scheduleWithFixedDelay(backlog::check, 0, Backlog.CHECK_MILLISECONDS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the number of agents that a heap of this size holds, in whole thousands. */
@@ -258,6 +263,7 @@ public final class AgentGateway implements AgentSession.Sessions, AutoCloseable 
 
     @Override
     public void close() {
+        timer.shutdownNow();
         server.shutdown();
         try {
             if (!server.awaitTermination(1, TimeUnit.SECONDS)) {

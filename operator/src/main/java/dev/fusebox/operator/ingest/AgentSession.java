@@ -22,7 +22,7 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
     private final RedundantReports redundant = new RedundantReports();
     private volatile Optional<String> uid = Optional.empty();
     private volatile boolean over;
-    private boolean wantsAcks;
+    private volatile boolean wantsAcks;
 
     /** What a session needs of the gateway. */
     interface Sessions {
@@ -179,7 +179,8 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
         }
     }
 
-    private void acknowledge() {
+    /** Tells the agent that this operator is alive. From any thread. */
+    void acknowledge() {
         if (wantsAcks) {
             sendQueue.offer(OperatorMessage.newBuilder()
                     .setAck(OperatorAck.getDefaultInstance())
