@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -167,16 +168,28 @@ final class EarlierRelease implements AutoCloseable {
         long epoch = spender.newest().epoch();
         spender.workload().hang(spender.workload().pods().getFirst());
         intact(spender, SPENDERS, epoch + 1);
-        // The earlier release reports the group as intact when the agent is back, before the application listens.
-        await("the restarted application listening", this::hangIfListening);
-        spender.watch().await("stalled", state -> stalled(state).equals("BudgetExhausted"), TIMEOUT);
+        // The earlier release reports the group as intact when the agent is back, and a hang before the application's
+        // first report is never noticed.
+        MemberPod restarted = spender.workload().pods().getFirst();
+        await("the restarted application reporting progress", () -> reportsProgress(restarted));
+        spender.workload().hang(restarted);
+        spender.watch()
+                .await(
+                        "stalled",
+                        state -> stalled(state).equals("BudgetExhausted") && !state.isIntact(SPENDERS),
+                        TIMEOUT);
     }
 
-    private boolean hangIfListening() {
+    private boolean reportsProgress(MemberPod pod) {
         try {
-            spender.workload().hang(spender.workload().pods().getFirst());
-            return true;
-        } catch (CommandFailure notListening) {
+            String log = old.client()
+                    .pods()
+                    .inNamespace(SPENDER_NAMESPACE)
+                    .withName(pod.name())
+                    .inContainer(SampleWorkload.APPLICATION)
+                    .getLog();
+            return log.contains("progresses until") && !log.contains("hangs ");
+        } catch (KubernetesClientException notStarted) {
             return false;
         }
     }
