@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each pair of faults once. {@code -Dfusebox.world.seeds=FIRST-LAST} chooses other seeds; one alone is printed. */
 class SeedsTest {
@@ -24,6 +26,14 @@ class SeedsTest {
                             .as("seed %d, %s", seed, run.faults())
                             .isEmpty();
                 }));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {3379, 5744})
+    void nodeThatComesBackWhileItsRepairWaitsForASlowApiServerIsLeftAlone(int seed) {
+        Seed run = Seed.run(seed);
+        assertThat(run.faults()).contains("ApiServerSlow");
+        assertThat(run.violations()).isEmpty();
     }
 
     @Test

@@ -22,6 +22,7 @@ final class Candidate {
     private Optional<Decision> latest = Optional.empty();
     private Optional<Decision> shown = Optional.empty();
     private long changedNanos;
+    private volatile boolean withdrawn;
 
     Candidate(Situation first) {
         situation = first;
@@ -50,7 +51,14 @@ final class Candidate {
     }
 
     Optional<Job> job(long nowNanos) {
-        return isOpen() && retry.isDue(nowNanos) ? Optional.of(new Job.Repair(situation, nowNanos)) : Optional.empty();
+        return isOpen() && retry.isDue(nowNanos)
+                ? Optional.of(new Job.Repair(situation, nowNanos, () -> withdrawn))
+                : Optional.empty();
+    }
+
+    /** Stops an attempt that is under way. With a slow API server, a member can come back between plan and request. */
+    void withdraw() {
+        withdrawn = true;
     }
 
     /** Returns whether the rules allow the action, and the status does not show a refusal of its last attempt. */

@@ -118,6 +118,11 @@ public final class GroupPlanner {
                             .ifPresent(events);
                 }
             });
+            candidates.forEach((uid, candidate) -> {
+                if (!current.contains(uid)) {
+                    candidate.withdraw();
+                }
+            });
             candidates.keySet().retainAll(current);
         }
     }

@@ -4,11 +4,17 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.rules.ReleaseRule;
 import dev.fusebox.operator.rules.Situation;
+import java.util.function.BooleanSupplier;
 
 /** One piece of work at the API server. The worker does one at a time. */
 public sealed interface Job {
-    /** Carry out the situation's action, if the rules still allow it. {@code plannedNanos} is monotonic. */
-    record Repair(Situation situation, long plannedNanos) implements Job {}
+    /**
+     * Carry out the situation's action, if the rules still allow it.
+     *
+     * @param plannedNanos monotonic
+     * @param withdrawn whether the planner has since learnt that nothing is left to repair; from any thread
+     */
+    record Repair(Situation situation, long plannedNanos, BooleanSupplier withdrawn) implements Job {}
 
     /** Bring the history in the group's status up to date: at first, and after a resume. */
     record UpdateHistory(GroupSpec group) implements Job {}

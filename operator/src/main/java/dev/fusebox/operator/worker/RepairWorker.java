@@ -72,7 +72,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         require(lock != NodeRepairLock.State.UNKNOWN, Reason.NODE_LEASE_UNKNOWN);
         require(lock != NodeRepairLock.State.HELD_BY_OTHER, Reason.NODE_LEASE_HELD_BY_OTHER);
         try {
-            return repair(job.situation(), job.plannedNanos());
+            return repair(job);
         } finally {
             if (lock == NodeRepairLock.State.HELD) {
                 api.nodeLock().release(node);
@@ -80,7 +80,8 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         }
     }
 
-    private Result repair(Situation plan, long plannedNanos) throws Blocked {
+    private Result repair(Job.Repair job) throws Blocked {
+        Situation plan = job.situation();
         Action action = plan.action();
         Read<PodFact> pod = api.pod(plan.pod().namespace(), plan.pod().name());
         Read<NodeFact> node = api.node(action.node());
@@ -116,11 +117,11 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         }
         RepairHistory history = now.history().orElseThrow().current(now.spec(), now.now());
         if (!history.contains(now.id(), now.now())) {
-            requireFresh(plannedNanos);
+            requireFresh(job);
             RepairHistory.Entry entry = new RepairHistory.Entry(now.id(), action.name(), action.uid(), now.now());
             save(now.spec(), history.with(entry, now.policy()), group.version());
         }
-        requireFresh(plannedNanos);
+        requireFresh(job);
         LOG.info("group={} id={} {} of {}: {}", now.spec().key(), now.id(), action.name(), action.object(), now.why());
         return action.kind() == Action.Kind.RESTART ? order(now, found(group).leaderEpoch()) : send(now, version);
     }
@@ -188,8 +189,9 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         return new NodeMark(now.spec().key(), now.id(), kind == Action.Kind.TAINT, template);
     }
 
-    private void requireFresh(long plannedNanos) throws Blocked {
-        require(clock.get().secondsSince(plannedNanos) < PLAN_SECONDS, Reason.READ_NOT_FRESH);
+    private void requireFresh(Job.Repair job) throws Blocked {
+        require(clock.get().secondsSince(job.plannedNanos()) < PLAN_SECONDS, Reason.READ_NOT_FRESH);
+        require(!job.withdrawn().getAsBoolean(), Reason.READ_NOT_FRESH);
     }
 
     private Result updateHistory(GroupSpec planned) throws Blocked {
