@@ -1,7 +1,10 @@
 // Command probe is the agent's startup probe: it exits with 0 if /healthz answers 200 on the pod's
 // address. Istio redirects an httpGet probe to its proxy, which may start only after the agent.
 //
-// usage: probe PORT
+// With --install it is the agent's postStart hook in pods that have no startup probe: it only puts fusebox-run into the
+// shared folder.
+//
+// usage: probe PORT | probe --install FOLDER
 package main
 
 import (
@@ -10,9 +13,12 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"time"
+
+	"fusebox.dev/run/internal/install"
 )
 
 const (
@@ -54,8 +60,15 @@ func check(address string, deadline time.Time) error {
 }
 
 func main() {
+	if len(os.Args) == 3 && os.Args[1] == "--install" {
+		if err := install.BeforeAgent(filepath.Join(filepath.Dir(os.Args[0]), install.Program), os.Args[2]); err != nil {
+			fmt.Fprintf(os.Stderr, "cannot install fusebox-run, so the pod's containers do not start yet: %v\n", err)
+			os.Exit(1)
+		}
+		return
+	}
 	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "usage: probe PORT")
+		fmt.Fprintln(os.Stderr, "usage: probe PORT | probe --install FOLDER")
 		os.Exit(2)
 	}
 	if err := check(net.JoinHostPort(os.Getenv("FUSEBOX_POD_IP"), os.Args[1]), time.Now().Add(timeout)); err != nil {

@@ -7,8 +7,8 @@ _FOLDER = os.path.dirname(__file__)
 
 
 # Python 2 loads this file too, and cannot parse an annotation.
-def _start():
-    # type: () -> None
+def _start(early):
+    # type: (str | None) -> None
     """Runs the installation's own sitecustomize, which this one hides. The program sees its usual sys.path."""
     supported = sys.hexversion >= 0x03090000
     if supported:
@@ -31,11 +31,26 @@ def _start():
         __import__(own.__name__)
     except Exception as error:
         failure = error
-    if supported:
+    if supported and early is not None:
+        fusebox_warm.start_early(_FOLDER, early)
+    elif supported:
         fusebox_warm.start(_FOLDER)
     if failure:
         # Python handles it as usual: it ignores a missing sitecustomize, and prints any other error.
         raise failure
 
 
-_start()
+def _start_or_exit():
+    # type: () -> None
+    """A process that only forks an early successor must not run the program, whatever goes wrong."""
+    early, pid = os.environ.pop("FUSEBOX_WARM_EARLY", None), os.getpid()
+    # Python 2 has emptied this module when _start returns.
+    getpid, leave = os.getpid, os._exit
+    try:
+        _start(early)
+    finally:
+        if early is not None and getpid() == pid:
+            leave(1)
+
+
+_start_or_exit()

@@ -3,10 +3,14 @@
 The successor is a fork of the interpreter, made before the program begins. When the same program starts in a later
 epoch, the new process hands its streams and environment to the successor and stays as its proxy. The successor then
 returns from `start`, and Python runs the program in it as in any other process.
+
+An early successor is there before the first run. Its process is started with the program's command line, and exits
+after the fork.
 """
 
 from __future__ import annotations
 
+import os
 import sys
 
 from . import journal, proxy, recorder, successor, supervisor
@@ -31,8 +35,25 @@ def start(folder: str) -> None:
         if inherited is not None:
             journal_path = inherited
         elif (waiting := proxy.claim(launch.successors(folder))) is not None:
+            # The successor may still import. The next one must not take that time for a quiet program.
+            if run.is_first():
+                journal.mark_import_unfinished(journal_path)
             proxy.hand_over(waiting, folder, launch, journal_path)
+            os.utime(journal_path)
     except OSError as error:
         supervisor.log(folder, f"{sys.argv[0]} gets no successor: {error}")
         return
     recorder.start(journal_path, libraries)
+
+
+def start_early(folder: str, listed: str) -> None:
+    """Ends this process. Returns in the early successor, when that has taken over."""
+    # fusebox-run tries a one-liner first, to see that it does not run.
+    if sys.argv[0] == "-c":
+        os._exit(0)
+    launch = Launch(supervisor.Run(supervisor.BEFORE_FIRST_RUN, *listed.split()))
+    libraries = Libraries(launch.run.libraries, launch.words)
+    inherited = successor.fork(folder, launch, libraries, journal.create(folder))
+    if inherited is None:
+        os._exit(0)
+    recorder.start(inherited, libraries)

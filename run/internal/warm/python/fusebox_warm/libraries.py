@@ -27,8 +27,8 @@ class Libraries:
         else:
             main, entry = "", _module_of_script(sys.argv[0])
         # The program's own package or module.
-        self._own = main if f"{entry}.".startswith(_LAUNCHERS) else package_of(entry)
-        self._listed = frozenset(listed) - {self._own}
+        self.own = main if f"{entry}.".startswith(_LAUNCHERS) else package_of(entry)
+        self._listed = frozenset(listed) - {self.own}
 
     def is_listed(self, name: str) -> bool:
         return package_of(name) in self._listed
@@ -38,7 +38,7 @@ class Libraries:
         return self.is_listed(name) and is_installed(file) and not self.is_own(name, file)
 
     def is_in_own_package(self, name: str) -> bool:
-        return f"{name}.".startswith(f"{self._own}.")
+        return f"{name}.".startswith(f"{self.own}.")
 
     def is_own(self, name: str, file: str) -> bool:
         return self.is_in_own_package(name) or not (is_installed(file) or file.startswith(_STANDARD_LIBRARY))

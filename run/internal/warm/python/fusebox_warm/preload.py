@@ -5,9 +5,9 @@ from __future__ import annotations
 import os
 import sys
 
-from . import journal
+from . import journal, opening
 from .libraries import Libraries, file_of, package_of
-from .recorder import intercept_imports
+from .recorder import intercept_imports, record_imports
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -46,10 +46,9 @@ class Preloader:
         kind, name, _, changed = self.entries[entry[1]] = entry
         if kind == journal.LIBRARY:
             if "random" in self.entries:
-                self._import("random")
+                self._import("random", (), self._check_not_own)
             generators = _generator_states()
-            used = self._import(name)
-            self._used |= used
+            used = self._import(name, (), self._check_not_own)
             for variable in sorted(used.intersection(changed)):
                 self._give_up(f"the program changes {variable} before it imports {name}, which uses it")
             if any(state != _GENERATORS[module](sys.modules[module]) for module, state in generators.items()):
@@ -57,6 +56,21 @@ class Preloader:
         elif name in sys.modules:
             self._check_not_own(name)
             self._check_file(name, file_of(name))
+
+    def load_opening(self, own_journal: journal.Reader) -> None:
+        """Imports the libraries that the program begins with, and records them as the program would have.
+
+        No statement of the program precedes these imports, so they may draw random numbers.
+        """
+        added = opening.search_path()
+        sys.path[:0] = added
+        stop_recording = record_imports(own_journal.path, self._libraries)
+        for name, taken in opening.imports(self._libraries):
+            self._import(name, taken, self._check_will_not_be_own)
+        stop_recording()
+        for folder in added:
+            sys.path.remove(folder)
+        self.entries = {entry[1]: entry for entry in own_journal.entries()}
 
     def adopt(self, environment: dict[str, str]) -> None:
         """Switches to the environment of the new start, unless the libraries would have loaded differently in it."""
@@ -72,12 +86,18 @@ class Preloader:
         if self._libraries.is_in_own_package(name) or (name in self.entries and self.entries[name][0] == journal.OWN):
             self._give_up(f"a library imports {name}, which is the program's own code")
 
+    def _check_will_not_be_own(self, name: str) -> None:
+        """Without a journal, only the module's file tells."""
+        self._check_not_own(name)
+        if name == package_of(name) and (file := opening.file_to_import(name)) and self._libraries.is_own(name, file):
+            self._give_up(f"a library imports {name}, which is the program's own code")
+
     def _check_file(self, name: str, file: str) -> None:
         if name in self.entries and file != self.entries[name][2]:
             self._give_up(f"the program takes {name} from a folder that it adds to sys.path")
 
-    def _import(self, name: str) -> set[str]:
-        """Returns the variables that the import has used."""
+    def _import(self, name: str, taken: tuple[str, ...], check: Callable[[str], None]) -> set[str]:
+        """Returns the variables that the import has used. `check` is called before each module."""
         before, files = dict(os.environ), {}
         used: set[str] = set()
 
@@ -86,9 +106,9 @@ class Preloader:
             self._after_module(module)
 
         stop_watching = _watch_reads(used)
-        restore = intercept_imports(self._check_not_own, after)
+        restore = intercept_imports(check, after)
         try:
-            __import__(name)
+            __import__(name, fromlist=taken)
         except BaseException as error:
             self._give_up(f"importing {name} raised {error!r}")
         finally:
@@ -96,7 +116,9 @@ class Preloader:
             stop_watching()
         for module, file in files.items():
             self._check_file(module, file)
-        return used.union(differing(before, dict(os.environ)))
+        used.update(differing(before, dict(os.environ)))
+        self._used |= used
+        return used
 
 
 def _watch_reads(used: set[str]) -> Callable[[], None]:

@@ -31,6 +31,12 @@ def start(path: str, libraries: Libraries) -> None:
         sys.modules.setdefault("atexit", atexit)
 
 
+def record_imports(path: str, libraries: Libraries) -> Callable[[], None]:
+    """Records this process's imports until the returned function is called."""
+    recorder = _Recorder(path, libraries)
+    return intercept_imports(recorder.guarded(recorder.before), recorder.guarded(recorder.after))
+
+
 def intercept_imports(before: Callable[[str], None], after: Callable[[str], None]) -> Callable[[], None]:
     """Calls the two functions around each module's import, even a failed one. Returns a function that undoes this."""
     machinery = vars(sys.modules["_frozen_importlib"])

@@ -79,7 +79,11 @@ class _Successor:
         self._is_worker = launch.is_worker()
         self._journal = journal.Reader(journal_path)
         self._entries_done = 0
-        self._is_ready = self._has_stopped_importing = False
+        self._is_early = launch.run.number == supervisor.BEFORE_FIRST_RUN
+        # By stream: a file with the output of an early successor's imports.
+        self._held_output: dict[int, int] = {}
+        # An early successor can be asked to take over at any time, and answers when its imports are done.
+        self._is_ready, self._has_stopped_importing = self._is_early, False
         self._preloader = Preloader(libraries, self._after_module, self._step_aside)
         self._cpu_at_last_pause, self._last_needed = time.process_time(), time.monotonic()
         self._supervisor = supervisor.open_log(folder)
@@ -92,13 +96,25 @@ class _Successor:
             resources.set_oom_score("1000")
 
     def run(self, name: str) -> str:
+        if self._is_early:
+            self._import_opening()
         while not self._await_takeover(_CHECK_SECONDS):
             is_quiet = self._journal.quiet_seconds() >= _QUIET_SECONDS
-            if is_quiet and self._import_new_entries() and not self._is_ready:
+            if is_quiet and not self._is_early and self._import_new_entries() and not self._is_ready:
                 self._is_ready = True
                 packages = ", ".join(self._preloader.packages()) or "no library; --warm-import lists more"
                 self._log(f"a successor of {self._program} is ready, with {packages}")
         return self._take_over(name)
+
+    def _import_opening(self) -> None:
+        for stream in {1, 2}.intersection(self._launch.streams):
+            self._held_output[stream] = os.memfd_create("output")
+            os.dup2(self._held_output[stream], stream)
+        self._preloader.load_opening(self._journal)
+        if not (packages := self._preloader.packages()):
+            self._log(f"--warm imports nothing while the agent starts: {self._program} begins with no listed library")
+            self._end()
+        self._log(f"the early successor of {self._program} has imported {', '.join(packages)}")
 
     def _import_new_entries(self) -> bool:
         """Imports what is new in the journal. Returns false if a takeover cuts that short."""
@@ -160,7 +176,8 @@ class _Successor:
             self._step_aside(f"importing {name} opens {opened}")
         worked = time.process_time() - self._cpu_at_last_pause
         if worked >= _SLICE_SECONDS:
-            self._await_takeover(_PAUSE_FACTOR * worked)
+            # No program runs beside an early successor, and the group waits for it.
+            self._await_takeover(0 if self._is_early else _PAUSE_FACTOR * worked)
             self._cpu_at_last_pause = time.process_time()
 
     def _take_over(self, name: str) -> str:
@@ -184,12 +201,16 @@ class _Successor:
         connection.send(b"%d" % os.getpid())
         if not connection.recv(16):
             os._exit(0)
-        # Output of the imports goes to /dev/null, because the first process has already printed it.
+        # Unless it is held, output of the imports goes to /dev/null, because the first process has already printed it.
         sys.stdout.flush()
         sys.stderr.flush()
         for number, stream in zip(self._launch.streams, streams):
             os.dup2(stream, number)
             os.close(stream)
+        for number, held in self._held_output.items():
+            with open(held, "rb") as source, open(number, "wb", closefd=False) as target:
+                source.seek(0)
+                target.write(source.read())
         connection.close()
         self._listener.close()
         os.close(self._supervisor)

@@ -4,12 +4,18 @@ from __future__ import annotations
 
 import os
 
+# The number of the run that an early successor belongs to.
+BEFORE_FIRST_RUN = "0"
+
 
 class Run:
     """One run of the command, from its start until fusebox-run begins to end it."""
 
     def __init__(self, number: str, *libraries: str) -> None:
         self.number, self.libraries = number, libraries
+
+    def is_first(self) -> bool:
+        return self.number == "1"
 
 
 def current_run(folder: str) -> Run | None:
