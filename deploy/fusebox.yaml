@@ -477,6 +477,14 @@ spec:
                     maximum: 300000
                     minimum: 1000
                     type: integer
+                  refusedTimeoutMilliseconds:
+                    description: Takes the place of suspicionTimeoutMilliseconds if
+                      a member's host refuses connections, as after a kill. Without
+                      it, the wait is 0, or suspicionTimeoutMilliseconds if that is
+                      above 250. 0 to 60000 ms.
+                    maximum: 60000
+                    minimum: 0
+                    type: integer
                   startupGraceSeconds:
                     default: 30
                     description: Time for a new member's first answer, before it is

@@ -18,6 +18,7 @@ spec:
     observersPerMember: 5
     indirectProbes: 3
     suspicionTimeoutMilliseconds: 250
+    refusedTimeoutMilliseconds: 0            # a process that was killed
     unresponsiveTimeoutMilliseconds: 2000    # a process that waits for a processor, or is frozen
     startupGraceSeconds: 30
     onLinkFailure: Tolerate                  # Tolerate | Burn

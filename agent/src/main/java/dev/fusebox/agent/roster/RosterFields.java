@@ -104,6 +104,7 @@ final class RosterFields {
                 "observersPerMember",
                 "indirectProbes",
                 "suspicionTimeoutMilliseconds",
+                "refusedTimeoutMilliseconds",
                 "startupGraceSeconds",
                 "unresponsiveTimeoutMilliseconds",
                 "timeoutMilliseconds")) {
@@ -135,6 +136,8 @@ final class RosterFields {
                                     "reportAfterSeconds", defaults.hang().reportAfterSeconds()),
                             numbers.getOrDefault(
                                     "burnAfterSeconds", defaults.hang().burnAfterSeconds())));
+            detection = detection.withRefusedTimeout(
+                    numbers.getOrDefault("refusedTimeoutMilliseconds", detection.refusedTimeoutMilliseconds()));
         } catch (IllegalArgumentException outOfRange) {
             throw wrong(json, String.valueOf(outOfRange.getMessage()));
         }

@@ -97,6 +97,7 @@ public final class RosterCodec {
                 .setStartupGraceSeconds(settings.startupGraceSeconds())
                 .setBurnOnLinkFailure(settings.burnOnLinkFailure())
                 .setUnresponsiveTimeoutMilliseconds(settings.unresponsiveTimeoutMilliseconds())
+                .setRefusedTimeoutMilliseconds(settings.refusedTimeoutMilliseconds())
                 .setHangReportAfterSeconds(settings.hang().reportAfterSeconds())
                 .setHangBurnAfterSeconds(settings.hang().burnAfterSeconds())
                 .build();
@@ -114,6 +115,7 @@ public final class RosterCodec {
                     case UNRECOGNIZED -> throw FieldValidator.unknown("detector");
                 };
         DetectionSettings defaults = DetectionSettings.DEFAULTS;
+        int suspicionTimeout = or(wire.getSuspicionTimeoutMilliseconds(), defaults.suspicionTimeoutMilliseconds());
         return new DetectionSettings(
                 detector,
                 or(wire.getTimeoutMilliseconds(), defaults.timeoutMilliseconds()),
@@ -121,7 +123,7 @@ public final class RosterCodec {
                 or(wire.getPhiThresholdMilli(), defaults.phiThresholdMilli()),
                 or(wire.getObserversPerMember(), defaults.observersPerMember()),
                 wire.hasIndirectProbes() ? wire.getIndirectProbes() : defaults.indirectProbes(),
-                or(wire.getSuspicionTimeoutMilliseconds(), defaults.suspicionTimeoutMilliseconds()),
+                suspicionTimeout,
                 or(wire.getStartupGraceSeconds(), defaults.startupGraceSeconds()),
                 wire.getBurnOnLinkFailure(),
                 wire.hasUnresponsiveTimeoutMilliseconds()
@@ -129,7 +131,10 @@ public final class RosterCodec {
                         : defaults.unresponsiveTimeoutMilliseconds(),
                 new HangSettings(
                         or(wire.getHangReportAfterSeconds(), defaults.hang().reportAfterSeconds()),
-                        wire.getHangBurnAfterSeconds()));
+                        wire.getHangBurnAfterSeconds()),
+                wire.hasRefusedTimeoutMilliseconds()
+                        ? wire.getRefusedTimeoutMilliseconds()
+                        : DetectionSettings.defaultRefusedTimeout(suspicionTimeout));
     }
 
     private static int or(int value, int defaultValue) {

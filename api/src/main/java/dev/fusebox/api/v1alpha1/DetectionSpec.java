@@ -64,6 +64,12 @@ public final class DetectionSpec {
 
     @Min(0)
     @Max(60000)
+    @JsonPropertyDescription(
+            "Takes the place of suspicionTimeoutMilliseconds if a member's host refuses connections, as after a kill. Without it, the wait is 0, or suspicionTimeoutMilliseconds if that is above 250. 0 to 60000 ms.")
+    public Integer refusedTimeoutMilliseconds;
+
+    @Min(0)
+    @Max(60000)
     @Default("2000")
     @JsonPropertyDescription(
             "How long a process may be silent while its host still accepts connections; it may be short of CPU. Frozen processes are detected that much later. 0 to 60000 ms.")

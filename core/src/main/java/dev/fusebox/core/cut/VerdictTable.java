@@ -59,40 +59,41 @@ public final class VerdictTable {
     }
 
     static Optional<Ruling> row2Left(VerdictInput s) {
-        return when(s.left(), Ruling.of(VerdictKind.LEFT, "a planned exit, and onLeave is Burn"));
+        return when(s.reports().left(), Ruling.of(VerdictKind.LEFT, "a planned exit, and onLeave is Burn"));
     }
 
     static Optional<Ruling> row3SelfReport(VerdictInput s) {
-        return s.selfReport().map(detail -> Ruling.of(VerdictKind.APPLICATION_FAILED, detail));
+        return s.reports().ownFailure().map(detail -> Ruling.of(VerdictKind.APPLICATION_FAILED, detail));
     }
 
     static Optional<Ruling> row4Reported(VerdictInput s) {
-        return s.reported().map(detail -> Ruling.of(VerdictKind.REPORTED, detail));
+        return s.reports().fromOperator().map(detail -> Ruling.of(VerdictKind.REPORTED, detail));
     }
 
     static Optional<Ruling> row5LinkDegraded(VerdictInput s) {
-        boolean vouched = !s.count().vouchers().isEmpty() && !s.vouchesVoid();
+        boolean vouched = !s.count().vouchers().isEmpty() && !s.tally().vouchesVoid();
         return when(s.count().atLeastLow() && vouched, Ruling.of(VerdictKind.LINK_DEGRADED, ""));
     }
 
     static Optional<Ruling> row6Unreachable(VerdictInput s) {
-        boolean voided =
-                !s.count().vouchers().isEmpty() && s.vouchesVoid() && s.count().atLeastLow();
-        long heldNanos = voided ? s.unansweredNanos() : s.quorumNanos();
+        boolean voided = !s.count().vouchers().isEmpty()
+                && s.tally().vouchesVoid()
+                && s.count().atLeastLow();
+        long heldNanos = voided ? s.tally().unansweredNanos() : s.tally().quorumNanos();
         boolean enough = s.silentToMe() && (s.count().atLeastHigh() || voided);
-        return when(enough && heldNanos >= s.suspicionTimeoutNanos(), Ruling.unreachable(s));
+        return when(enough && heldNanos >= s.timeoutNanos(), Ruling.unreachable(s));
     }
 
     static Optional<Ruling> row7UnreachableSlowly(VerdictInput s) {
-        long dwellNanos = Math.max(UNSTABLE_TIMEOUT_NANOS, s.suspicionTimeoutNanos());
+        long dwellNanos = Math.max(UNSTABLE_TIMEOUT_NANOS, s.timeoutNanos());
         boolean enough = s.silentToMe() && s.count().atLeastLow();
-        return when(enough && s.unansweredNanos() >= dwellNanos, Ruling.unreachable(s));
+        return when(enough && s.tally().unansweredNanos() >= dwellNanos, Ruling.unreachable(s));
     }
 
     static Optional<Ruling> row8TwoMembers(VerdictInput s) {
         boolean enough =
                 s.silentToMe() && s.count().quorum().size() == 1 && s.count().votes() == 1;
-        return when(enough && s.unansweredNanos() >= s.suspicionTimeoutNanos(), Ruling.unreachable(s));
+        return when(enough && s.tally().unansweredNanos() >= s.timeoutNanos(), Ruling.unreachable(s));
     }
 
     private static Optional<Ruling> when(boolean applies, Ruling ruling) {

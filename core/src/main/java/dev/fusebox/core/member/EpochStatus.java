@@ -22,7 +22,7 @@ public record EpochStatus(Roster roster, FuseState fuse, boolean inDoubt, long s
     public long longestTimeoutNanos() {
         DetectionSettings detection = roster.detection();
         long longest = Math.max(
-                detection.unresponsiveTimeoutNanos(),
+                Math.max(detection.unresponsiveTimeoutNanos(), detection.refusedTimeoutNanos()),
                 IsolationRule.timeoutNanos(detection.intervalNanos(), detection.suspicionTimeoutNanos()));
         boolean fixedTimeout =
                 detection.detector() == DetectorKind.PING || detection.detector() == DetectorKind.HEARTBEAT_DEADLINE;

@@ -19,6 +19,8 @@ import dev.fusebox.core.time.Nanos;
  * @param unresponsiveTimeoutMilliseconds how long a member's process may be silent (starved of CPU or frozen) while its
  *     host accepts connections, 0 to 60000
  * @param hang when a hang of the application is reported, and when it burns the fuse
+ * @param refusedTimeoutMilliseconds takes the place of the suspicion timeout if the member's stream has broken and its
+ *     host refuses connections, 0 to 60000
  */
 public record DetectionSettings(
         DetectorKind detector,
@@ -31,10 +33,13 @@ public record DetectionSettings(
         int startupGraceSeconds,
         boolean burnOnLinkFailure,
         int unresponsiveTimeoutMilliseconds,
-        HangSettings hang) {
+        HangSettings hang,
+        int refusedTimeoutMilliseconds) {
+    private static final int DEFAULT_SUSPICION_TIMEOUT_MILLISECONDS = 250;
+
     /** The settings of a group that specifies none. */
-    public static final DetectionSettings DEFAULTS =
-            new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, 250, 30, false);
+    public static final DetectionSettings DEFAULTS = new DetectionSettings(
+            DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, DEFAULT_SUSPICION_TIMEOUT_MILLISECONDS, 30, false);
 
     /** Default timeout for a silent process on a host that accepts connections. */
     public static final int DEFAULT_UNRESPONSIVE_TIMEOUT_MILLISECONDS = 2_000;
@@ -49,6 +54,35 @@ public record DetectionSettings(
         boolean deadline = detector == DetectorKind.HEARTBEAT_DEADLINE;
         inRange("timeoutMilliseconds", timeoutMilliseconds, deadline ? heartbeatIntervalMilliseconds : 10, 60_000);
         inRange("unresponsiveTimeoutMilliseconds", unresponsiveTimeoutMilliseconds, 0, 60_000);
+        inRange("refusedTimeoutMilliseconds", refusedTimeoutMilliseconds, 0, 60_000);
+    }
+
+    /** Creates settings with the refused timeout of a group that specifies none. */
+    public DetectionSettings(
+            DetectorKind detector,
+            int timeoutMilliseconds,
+            int heartbeatIntervalMilliseconds,
+            int phiThresholdMilli,
+            int observersPerMember,
+            int indirectProbes,
+            int suspicionTimeoutMilliseconds,
+            int startupGraceSeconds,
+            boolean burnOnLinkFailure,
+            int unresponsiveTimeoutMilliseconds,
+            HangSettings hang) {
+        this(
+                detector,
+                timeoutMilliseconds,
+                heartbeatIntervalMilliseconds,
+                phiThresholdMilli,
+                observersPerMember,
+                indirectProbes,
+                suspicionTimeoutMilliseconds,
+                startupGraceSeconds,
+                burnOnLinkFailure,
+                unresponsiveTimeoutMilliseconds,
+                hang,
+                defaultRefusedTimeout(suspicionTimeoutMilliseconds));
     }
 
     /** Creates settings with the default unresponsive timeout and hang settings. */
@@ -89,7 +123,33 @@ public record DetectionSettings(
                 startupGraceSeconds,
                 burnOnLinkFailure,
                 unresponsiveTimeoutMilliseconds,
-                hang);
+                hang,
+                refusedTimeoutMilliseconds);
+    }
+
+    /** Returns a copy with another refused timeout. */
+    public DetectionSettings withRefusedTimeout(int milliseconds) {
+        return new DetectionSettings(
+                detector,
+                timeoutMilliseconds,
+                heartbeatIntervalMilliseconds,
+                phiThresholdMilli,
+                observersPerMember,
+                indirectProbes,
+                suspicionTimeoutMilliseconds,
+                startupGraceSeconds,
+                burnOnLinkFailure,
+                unresponsiveTimeoutMilliseconds,
+                hang,
+                milliseconds);
+    }
+
+    /**
+     * Returns the refused timeout of a group that specifies none. A raised suspicion timeout may be meant to outlast an
+     * agent's restart, so it also applies to refusals.
+     */
+    public static int defaultRefusedTimeout(int suspicionTimeoutMilliseconds) {
+        return suspicionTimeoutMilliseconds > DEFAULT_SUSPICION_TIMEOUT_MILLISECONDS ? suspicionTimeoutMilliseconds : 0;
     }
 
     /** Returns the timeout of Ping and HeartbeatDeadline in nanoseconds. */
@@ -110,6 +170,21 @@ public record DetectionSettings(
     /** Returns how long a quorum of votes must be active before the verdict, in nanoseconds. */
     public long suspicionTimeoutNanos() {
         return Nanos.ofMillis(suspicionTimeoutMilliseconds);
+    }
+
+    /** Returns how long a quorum of votes must be active if the subject's host refuses connections. */
+    public long refusedTimeoutNanos() {
+        return Nanos.ofMillis(refusedTimeoutMilliseconds);
+    }
+
+    /**
+     * Returns how long a quorum of votes must be active if they followed the unresponsive timeout. That wait counts
+     * towards a raised suspicion timeout, so that the two do not add up.
+     */
+    public long timeoutAfterStallNanos() {
+        return Nanos.ofMillis(Math.max(
+                Math.min(suspicionTimeoutMilliseconds, DEFAULT_SUSPICION_TIMEOUT_MILLISECONDS),
+                suspicionTimeoutMilliseconds - unresponsiveTimeoutMilliseconds));
     }
 
     /** Returns the time before a member that never answered is reported missing, in nanoseconds. */

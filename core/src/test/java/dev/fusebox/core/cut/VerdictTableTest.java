@@ -108,14 +108,13 @@ class VerdictTableTest {
             Set<MemberId> vouchers = vouched ? Set.of(new MemberId("v")) : Set.of();
             return new VerdictInput(
                     silent,
-                    left,
-                    selfReport,
-                    reported,
+                    new VerdictInput.Reports(left, selfReport, reported),
                     silentToMe,
-                    new VoteCount(votes, new Quorum(size, false, high, low), voters, vouchers),
-                    vouchesVoid,
-                    sinceQuorum,
-                    sinceUnanswered,
+                    new VerdictInput.Tally(
+                            new VoteCount(votes, new Quorum(size, false, high, low), voters, vouchers),
+                            vouchesVoid,
+                            sinceQuorum,
+                            sinceUnanswered),
                     suspicionTimeout);
         }
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.fuse.BurnCause;
 import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.roster.DetectionSettings;
+import dev.fusebox.core.roster.Fate;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
@@ -320,7 +322,9 @@ class MemberTest {
 
     @Test
     void agentThatRestartsBeforeAFailureVerdictResumesItsEpochWithoutABurn() {
-        VirtualGroup group = new VirtualGroup(3, 3, 2).formed();
+        VirtualGroup group = new VirtualGroup(3, 3, 2);
+        DetectionSettings detection = DetectionSettings.DEFAULTS.withRefusedTimeout(250);
+        group.formed(group.roster(new GroupEpoch("g", 1), 1, detection, Fate.NOTIFY, VirtualGroup.upTo(3)));
         group.kill(1);
         group.run(60);
         group.restart(1);

@@ -120,6 +120,9 @@ final class VirtualGroup {
         PersistedState kept = PersistedState.NONE;
         final Map<MetricCounter, Integer> counts = new EnumMap<>(MetricCounter.class);
         boolean dead;
+        /** Whether the host accepts probes while the agent is dead, as it does while fusebox-run has a command. */
+        boolean supervised;
+
         boolean paused;
         boolean atProbeLimit;
         /** False for an agent of an earlier release, to which a leave table is a leave of no epoch. */
@@ -396,7 +399,7 @@ final class VirtualGroup {
                 subject.probeConnections++;
                 if (!lost.test(node.id, subject.id) && !lost.test(subject.id, node.id)) {
                     later(() -> later(() -> node.give(
-                            subject.dead
+                            subject.dead && !subject.supervised
                                     ? new Input.FreshProbeRefused(subject.id, connectProbe.nonce())
                                     : new Input.FreshProbeAccepted(subject.id, connectProbe.nonce()))));
                 }
@@ -433,7 +436,7 @@ final class VirtualGroup {
             return;
         }
         later(() -> {
-            if (subject.dead) {
+            if (subject.dead && !subject.supervised) {
                 later(() -> from.give(new Input.FreshProbeRefused(subject.id, query.nonce())));
             } else {
                 later(() -> from.give(new Input.FreshProbeAccepted(subject.id, query.nonce())));

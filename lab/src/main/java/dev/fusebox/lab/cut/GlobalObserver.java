@@ -112,17 +112,9 @@ final class GlobalObserver {
         boolean answered = !count.vouchers().isEmpty();
         subject.unansweredSinceNanos = since(subject.unansweredSinceNanos, count.atLeastLow() && !answered);
         subject.quorumSinceNanos = since(subject.quorumSinceNanos, count.atLeastHigh() && !answered);
-        VerdictInput input = new VerdictInput(
-                false,
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                true,
-                count,
-                false,
-                elapsedNanos(subject.quorumSinceNanos),
-                elapsedNanos(subject.unansweredSinceNanos),
-                SUSPICION_TIMEOUT_NANOS);
+        VerdictInput.Tally tally = new VerdictInput.Tally(
+                count, false, elapsedNanos(subject.quorumSinceNanos), elapsedNanos(subject.unansweredSinceNanos));
+        VerdictInput input = new VerdictInput(false, VerdictInput.Reports.NONE, true, tally, SUSPICION_TIMEOUT_NANOS);
         if (VerdictTable.judge(input)
                 .flatMap(VerdictTable.Ruling::verdict)
                 .equals(Optional.of(VerdictKind.UNREACHABLE))) {

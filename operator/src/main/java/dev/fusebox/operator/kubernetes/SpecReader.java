@@ -94,6 +94,9 @@ public final class SpecReader {
                     .setHangReportAfterSeconds(hangSeconds("reportAfterSeconds", spec.hang.reportAfterSeconds))
                     .setHangBurnAfterSeconds(hangSeconds("burnAfterSeconds", spec.hang.burnAfterSeconds));
         }
+        if (spec.refusedTimeoutMilliseconds != null) {
+            detection.setRefusedTimeoutMilliseconds(spec.refusedTimeoutMilliseconds);
+        }
         return detection
                 .setDetector(named(Detection.Detector.class, spec.detector))
                 .setTimeoutMilliseconds(spec.timeoutMilliseconds)

@@ -21,6 +21,9 @@ public final class FlapDamping {
     /** Limits the timeout to 16 times its base, so that real failures are still detected. */
     static final int MAX_ESCALATIONS = 2;
 
+    /** Damping lengthens no timeout beyond this, or a patient group would wait minutes for a real failure. */
+    static final long MAX_DAMPED_NANOS = Nanos.ofMillis(16_000);
+
     private static final int FACTOR = 4;
 
     private final Map<MemberId, FlapHistory> histories = new HashMap<>();
@@ -74,6 +77,6 @@ public final class FlapDamping {
                 i++) {
             timeout *= FACTOR;
         }
-        return timeout;
+        return Math.max(firstNanos, Math.min(timeout, MAX_DAMPED_NANOS));
     }
 }

@@ -153,7 +153,7 @@ public final class GroupProtocol {
     long detectionNanos(BurnCause cause, long nowNanos) {
         return cause.subjects().stream()
                 .flatMap(subject -> verdicts.find(subject).stream())
-                .mapToLong(s -> Suspicion.elapsedNanos(s.sinceNanos, nowNanos))
+                .mapToLong(s -> s.notices.suspectedForNanos(nowNanos))
                 .max()
                 .orElse(0);
     }
@@ -413,7 +413,7 @@ public final class GroupProtocol {
         }
         if (detection().burnOnLinkFailure() && !fuse.isBurnt()) {
             verdicts.all().stream()
-                    .filter(s -> !s.blindObservers.isEmpty())
+                    .filter(s -> !s.notices.blindObservers().isEmpty())
                     .findFirst()
                     .ifPresent(s -> burn(
                             new Verdict(

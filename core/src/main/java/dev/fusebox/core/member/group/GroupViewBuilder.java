@@ -27,7 +27,7 @@ record GroupViewBuilder(
     private MemberView view(RosterMember member, long nowNanos) {
         MemberId id = member.id();
         Optional<Verdict> verdict = verdicts.verdict(id);
-        int votes = verdicts.find(id).map(s -> s.count.votes()).orElse(0);
+        int votes = verdicts.find(id).map(s -> s.count().votes()).orElse(0);
         int level = Optional.ofNullable(monitors.get(id))
                 .map(monitor -> monitor.levelMilli(nowNanos))
                 .orElse(0);
@@ -41,7 +41,9 @@ record GroupViewBuilder(
                 votes,
                 members.observersOf(id).size(),
                 verdict.filter(Verdict::uncorroborated).isPresent(),
-                verdicts.find(id).map(s -> List.copyOf(s.blindObservers)).orElse(List.of()));
+                verdicts.find(id)
+                        .map(s -> List.copyOf(s.notices.blindObservers()))
+                        .orElse(List.of()));
     }
 
     private MemberState state(MemberId id, Optional<Verdict> verdict, int votes, long nowNanos) {

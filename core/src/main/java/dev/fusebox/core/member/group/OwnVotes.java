@@ -61,9 +61,9 @@ final class OwnVotes {
             send(about, silent ? new Vote(1, monitor.levelMilli(nowNanos), self.nonce()) : new Withdrawal(), nowNanos);
         }
         if (silent
-                && about.verdict.isEmpty()
-                && !about.count.atLeastHigh()
-                && about.count.vouchers().isEmpty()) {
+                && about.verdict().isEmpty()
+                && !about.count().atLeastHigh()
+                && about.count().vouchers().isEmpty()) {
             repeatVote(about, nowNanos, next);
         }
         if (silent || about.votes.voters().isEmpty()) {

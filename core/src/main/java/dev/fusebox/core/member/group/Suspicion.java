@@ -1,87 +1,115 @@
 package dev.fusebox.core.member.group;
 
 import dev.fusebox.core.cut.Verdict;
+import dev.fusebox.core.cut.VerdictInput.Tally;
 import dev.fusebox.core.cut.VerdictKind;
+import dev.fusebox.core.cut.VerdictTable;
 import dev.fusebox.core.cut.VoteCount;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.suspect.Votes;
+import dev.fusebox.core.time.EarliestDeadline;
 import dev.fusebox.core.time.Nanos;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The state of one suspected member: the observers' statements, their timing, and the verdict. */
 final class Suspicion {
-    /** For this long after an objection, verdicts received from peers are ignored. */
-    static final long OBJECTION_LIFE_NANOS = Nanos.ofMillis(30_000);
+    /** How long a failed member must be reachable before it is trusted again. */
+    private static final long HOLD_DOWN_NANOS = Nanos.ofMillis(30_000);
 
     final MemberId subject;
     final Votes votes = new Votes();
+    final PeerVerdict peerVerdict = new PeerVerdict();
+    final SuspicionNotices notices = new SuspicionNotices();
 
-    /** The vote count at the last evaluation. */
-    VoteCount count;
-
-    /** Since when H votes (next field: L votes) have been active with no valid vouch; otherwise {@link Nanos#NEVER}. */
-    long quorumSinceNanos = Nanos.NEVER;
-
-    long unansweredSinceNanos = Nanos.NEVER;
-
-    /** Whether the suspicion was published; {@code sinceNanos} is the time of that notice. */
-    boolean published;
-
-    long sinceNanos = Nanos.NEVER;
-
-    /** Observers that cannot reach the subject while others can, as last published. */
-    Set<MemberId> blindObservers = Set.of();
-
-    Optional<Verdict> verdict = Optional.empty();
-
-    /** A verdict received from a peer. It is adopted at {@code peerVerdictDueNanos} unless an observer objects. */
-    Optional<Verdict> peerVerdict = Optional.empty();
-
-    long peerVerdictDueNanos;
-
-    /** Time of the last objection by any observer, including this member. */
-    long objectedNanos = Long.MIN_VALUE / 2;
-
-    /** Since when the subject has been alive despite the verdict. */
-    long provenSinceNanos = Nanos.NEVER;
-
-    /** When this member last sent its vote. */
+    /** When this member last sent its vote. {@link OwnVotes} keeps this time and the next. */
     long votedNanos;
 
     /** When this member vouched last. */
     long vouchedNanos = Long.MIN_VALUE / 2;
+
+    /** The vote count at the last evaluation. */
+    private VoteCount count;
+
+    /** Since when H votes have been active with no valid vouch; otherwise {@link Nanos#NEVER}. */
+    private long quorumSinceNanos = Nanos.NEVER;
+
+    /** The same for L votes. */
+    private long unansweredSinceNanos = Nanos.NEVER;
+
+    private Optional<Verdict> verdict = Optional.empty();
+
+    /** Since when the subject has been alive despite the verdict. */
+    private long aliveSinceNanos = Nanos.NEVER;
 
     Suspicion(MemberId subject, VoteCount none) {
         this.subject = subject;
         this.count = none;
     }
 
+    VoteCount count() {
+        return count;
+    }
+
+    Optional<Verdict> verdict() {
+        return verdict;
+    }
+
     boolean hasVerdict(VerdictKind kind) {
         return verdict.isPresent() && verdict.get().kind() == kind;
     }
 
-    /** Stores a new count, and starts or stops the timers of both thresholds. */
-    void updateCount(VoteCount now, boolean vouchesVoid, long nowNanos) {
+    void conclude(Verdict reached) {
+        verdict = Optional.of(reached);
+    }
+
+    void revokeVerdict() {
+        verdict = Optional.empty();
+    }
+
+    /** Stores a new count, starts or stops the timers of both thresholds, and returns the count with its age. */
+    Tally updateCount(VoteCount now, boolean vouchesVoid, long nowNanos) {
         count = now;
         boolean answered = !now.vouchers().isEmpty() && !vouchesVoid;
-        unansweredSinceNanos = now.atLeastLow() && !answered ? Math.min(unansweredSinceNanos, nowNanos) : Nanos.NEVER;
-        quorumSinceNanos = now.atLeastHigh() && !answered ? Math.min(quorumSinceNanos, nowNanos) : Nanos.NEVER;
+        unansweredSinceNanos = since(unansweredSinceNanos, now.atLeastLow() && !answered, nowNanos);
+        quorumSinceNanos = since(quorumSinceNanos, now.atLeastHigh() && !answered, nowNanos);
+        return new Tally(
+                now,
+                vouchesVoid,
+                elapsedNanos(quorumSinceNanos, nowNanos),
+                elapsedNanos(unansweredSinceNanos, nowNanos));
+    }
+
+    /** Names the times at which the verdict table can give another result without a new statement. */
+    void wakeAtTimeouts(long timeoutNanos, long nowNanos, EarliestDeadline next) {
+        long slowly = Math.max(timeoutNanos, VerdictTable.UNSTABLE_TIMEOUT_NANOS);
+        for (long since : List.of(quorumSinceNanos, unansweredSinceNanos)) {
+            if (since != Nanos.NEVER) {
+                next.at(since + timeoutNanos > nowNanos ? since + timeoutNanos : Nanos.NEVER);
+                next.at(since + slowly > nowNanos ? since + slowly : Nanos.NEVER);
+            }
+        }
+        next.at(votes.vouchEndsNanos(nowNanos));
+    }
+
+    /** Records whether the failed subject is alive now. Returns when it is trusted again, if it stays alive. */
+    long updateHoldDown(boolean alive, long nowNanos) {
+        aliveSinceNanos = since(aliveSinceNanos, alive, nowNanos);
+        return alive ? aliveSinceNanos + HOLD_DOWN_NANOS : Nanos.NEVER;
     }
 
     /** Returns whether this object holds nothing of interest and can be dropped. */
     boolean isOver(long nowNanos) {
-        return verdict.isEmpty()
-                && peerVerdict.isEmpty()
-                && nowNanos - objectedNanos >= OBJECTION_LIFE_NANOS
-                && blindObservers.isEmpty()
+        boolean idle = verdict.isEmpty()
+                && peerVerdict.isIdle(nowNanos)
                 && votes.voters().isEmpty()
                 && votes.vouchers(nowNanos).isEmpty();
+        return (idle || hasVerdict(VerdictKind.LEFT))
+                && notices.blindObservers().isEmpty();
     }
 
-    /** Returns whether the subject has left, and no degraded link to it is still published. */
-    boolean endedInLeave() {
-        return hasVerdict(VerdictKind.LEFT) && blindObservers.isEmpty();
+    private static long since(long sinceNanos, boolean holds, long nowNanos) {
+        return holds ? Math.min(sinceNanos, nowNanos) : Nanos.NEVER;
     }
 
     /** Returns the time elapsed since {@code sinceNanos}; 0 for {@link Nanos#NEVER}. */

@@ -4,6 +4,8 @@ import dev.fusebox.core.cut.Quorum;
 import dev.fusebox.core.cut.Verdict;
 import dev.fusebox.core.cut.VerdictBatcher;
 import dev.fusebox.core.cut.VerdictInput;
+import dev.fusebox.core.cut.VerdictInput.Reports;
+import dev.fusebox.core.cut.VerdictInput.Tally;
 import dev.fusebox.core.cut.VerdictKind;
 import dev.fusebox.core.cut.VerdictTable;
 import dev.fusebox.core.cut.VerdictTable.Ruling;
@@ -12,10 +14,11 @@ import dev.fusebox.core.member.EffectCollector;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.peer.SubjectMonitor;
+import dev.fusebox.core.member.peer.SubjectMonitor.Reachability;
+import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.time.EarliestDeadline;
-import dev.fusebox.core.time.Nanos;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,12 +40,6 @@ final class VerdictEvaluator {
      * has a bad link itself.
      */
     private static final int FAILED_ROUNDS_VOID_VOUCHES = 5;
-
-    /** How long a member's observers have to object to a verdict. */
-    private static final long OBJECTION_NANOS = Nanos.ofMillis(100);
-
-    /** How long a failed member must be reachable before it is trusted again. */
-    private static final long HOLD_DOWN_NANOS = Nanos.ofMillis(30_000);
 
     private final GroupEpoch groupEpoch;
     private final MembershipView members;
@@ -90,7 +87,7 @@ final class VerdictEvaluator {
     }
 
     Optional<Verdict> verdict(MemberId subject) {
-        return find(subject).flatMap(s -> s.verdict).or(() -> Optional.ofNullable(left.get(subject)));
+        return find(subject).flatMap(Suspicion::verdict).or(() -> Optional.ofNullable(left.get(subject)));
     }
 
     boolean isUnreachable(MemberId subject) {
@@ -137,7 +134,7 @@ final class VerdictEvaluator {
             for (Suspicion suspicion : List.copyOf(suspicions.values())) {
                 judge(suspicion, unreachable, context, next).ifPresent(fresh::add);
             }
-            suspicions.values().removeIf(s -> s.isOver(context.nowNanos) || s.endedInLeave());
+            suspicions.values().removeIf(s -> s.isOver(context.nowNanos));
         }
         together.poll(context.nowNanos)
                 .ifPresent(set -> out.publish(new Notice.MembersReported(groupEpoch, List.copyOf(set))));
@@ -147,54 +144,56 @@ final class VerdictEvaluator {
 
     private Optional<Verdict> judge(
             Suspicion suspicion, Set<MemberId> unreachable, EvaluationContext context, EarliestDeadline next) {
-        MemberId subject = suspicion.subject;
         long now = context.nowNanos;
-        Optional<SubjectMonitor> monitor = Optional.ofNullable(context.monitors.get(subject));
-        VoteCount count =
-                suspicion.votes.count(members.observersOf(subject), quorum(subject), unreachable, members.nodes(), now);
-        boolean vouchesVoid = count.votes() > 1
-                && monitor.filter(w -> w.failedRounds() >= FAILED_ROUNDS_VOID_VOUCHES)
-                        .isPresent();
-        suspicion.updateCount(count, vouchesVoid, now);
+        Optional<SubjectMonitor> monitor = Optional.ofNullable(context.monitors.get(suspicion.subject));
+        Tally tally = countVotes(suspicion, monitor, unreachable, now);
         endReportedVerdict(suspicion, context);
-        publishSuspicion(suspicion, monitor, context);
+        publishSuspicion(suspicion, monitor, now);
         publishLinkState(suspicion, monitor, context);
-        if (suspicion.peerVerdict.isPresent() && isWatched(subject)) {
-            next.at(suspicion.peerVerdictDueNanos);
-            if (now >= suspicion.peerVerdictDueNanos) {
-                suspicion
-                        .peerVerdict
-                        .filter(verdict -> isCredible(verdict, context.evaluator))
-                        .ifPresent(verdict -> record(verdict, 0, now));
-                suspicion.peerVerdict = Optional.empty();
-            }
+        if (isWatched(suspicion.subject)) {
+            adoptPeerVerdict(suspicion, context, next);
         }
-        if (!isWatched(subject)) {
+        if (!isWatched(suspicion.subject)) {
             recover(suspicion, monitor, context, next);
             return Optional.empty();
         }
-        long timeout = flapDamping.dampedTimeoutNanos(
-                subject, members.roster().detection().suspicionTimeoutNanos(), now);
-        boolean first = suspicion.verdict.isEmpty();
-        boolean self = subject.equals(context.evaluator) && !suspicion.hasVerdict(VerdictKind.APPLICATION_FAILED);
+        long timeout = flapDamping.dampedTimeoutNanos(suspicion.subject, timeoutNanos(monitor), now);
         VerdictInput input = new VerdictInput(
-                context.evaluatorSilent,
-                first && members.hasLeft(subject),
-                self ? context.selfReport : Optional.empty(),
-                first ? Optional.ofNullable(context.reported.get(subject)) : Optional.empty(),
-                monitor.filter(w -> w.reachability() == SubjectMonitor.Reachability.SILENT)
-                        .isPresent(),
-                suspicion.count,
-                vouchesVoid,
-                Suspicion.elapsedNanos(suspicion.quorumSinceNanos, now),
-                Suspicion.elapsedNanos(suspicion.unansweredSinceNanos, now),
-                timeout);
-        Optional<Verdict> verdict =
-                VerdictTable.judge(input).flatMap(ruling -> conclude(suspicion, ruling, monitor, now));
-        if (verdict.isEmpty()) {
-            wakeForDwells(suspicion, timeout, now, next);
-        }
+                context.evaluatorSilent, reports(suspicion, context), is(monitor, Reachability.SILENT), tally, timeout);
+        Optional<Verdict> verdict = VerdictTable.judge(input).flatMap(ruling -> verdictOf(suspicion.subject, ruling));
+        verdict.ifPresentOrElse(
+                reached -> record(reached, levelMilli(monitor, now), now),
+                () -> suspicion.wakeAtTimeouts(timeout, now, next));
         return verdict;
+    }
+
+    private Tally countVotes(
+            Suspicion suspicion, Optional<SubjectMonitor> monitor, Set<MemberId> unreachable, long nowNanos) {
+        MemberId subject = suspicion.subject;
+        VoteCount count = suspicion.votes.count(
+                members.observersOf(subject), quorum(subject), unreachable, members.nodes(), nowNanos);
+        int failedRounds = monitor.map(SubjectMonitor::failedRounds).orElse(0);
+        boolean vouchesVoid = count.votes() > 1 && failedRounds >= FAILED_ROUNDS_VOID_VOUCHES;
+        return suspicion.updateCount(count, vouchesVoid, nowNanos);
+    }
+
+    /** Returns the reports that have not led to a verdict yet. */
+    private Reports reports(Suspicion suspicion, EvaluationContext context) {
+        MemberId subject = suspicion.subject;
+        boolean self = subject.equals(context.evaluator) && !suspicion.hasVerdict(VerdictKind.APPLICATION_FAILED);
+        Optional<String> ownFailure = self ? context.selfReport : Optional.empty();
+        return suspicion.verdict().isPresent()
+                ? new Reports(false, ownFailure, Optional.empty())
+                : new Reports(members.hasLeft(subject), ownFailure, Optional.ofNullable(context.reported.get(subject)));
+    }
+
+    private long timeoutNanos(Optional<SubjectMonitor> monitor) {
+        DetectionSettings detection = members.roster().detection();
+        return switch (monitor.map(SubjectMonitor::cause).orElse(SubjectMonitor.Cause.UNKNOWN)) {
+            case REFUSED -> detection.refusedTimeoutNanos();
+            case STALLED -> detection.timeoutAfterStallNanos();
+            case UNKNOWN -> detection.suspicionTimeoutNanos();
+        };
     }
 
     /** Ends a verdict about an application or pod when the report behind it has ended, unless the fuse is burnt. */
@@ -203,9 +202,17 @@ final class VerdictEvaluator {
                 ? context.selfReport.isEmpty()
                 : suspicion.hasVerdict(VerdictKind.REPORTED) && !context.reported.containsKey(suspicion.subject);
         if (ended && !members.isBurnt()) {
-            suspicion.verdict = Optional.empty();
+            suspicion.revokeVerdict();
             out.publish(new Notice.MemberRecovered(groupEpoch, suspicion.subject));
         }
+    }
+
+    private void adoptPeerVerdict(Suspicion suspicion, EvaluationContext context, EarliestDeadline next) {
+        suspicion
+                .peerVerdict
+                .takeDue(context.nowNanos, next)
+                .filter(verdict -> isCredible(verdict, context.evaluator))
+                .ifPresent(verdict -> record(verdict, 0, context.nowNanos));
     }
 
     /**
@@ -219,31 +226,25 @@ final class VerdictEvaluator {
         return !peerVerdict.uncorroborated() || remaining < 2;
     }
 
-    private static void wakeForDwells(Suspicion suspicion, long timeout, long now, EarliestDeadline next) {
-        long slowly = Math.max(timeout, VerdictTable.UNSTABLE_TIMEOUT_NANOS);
-        for (long since : List.of(suspicion.quorumSinceNanos, suspicion.unansweredSinceNanos)) {
-            if (since != Nanos.NEVER) {
-                next.at(since + timeout > now ? since + timeout : Nanos.NEVER);
-                next.at(since + slowly > now ? since + slowly : Nanos.NEVER);
-            }
-        }
-        next.at(suspicion.votes.vouchEndsNanos(now));
+    /** Returns the ruling's verdict. A degraded link is none, because {@link #publishLinkState} reports it. */
+    private static Optional<Verdict> verdictOf(MemberId subject, Ruling ruling) {
+        return ruling.verdict()
+                .filter(kind -> kind != VerdictKind.LINK_DEGRADED)
+                .map(kind -> new Verdict(subject, kind, ruling.uncorroborated(), ruling.detail()));
     }
 
-    private Optional<Verdict> conclude(
-            Suspicion suspicion, Ruling ruling, Optional<SubjectMonitor> monitor, long nowNanos) {
-        Optional<VerdictKind> kind = ruling.verdict().filter(k -> k != VerdictKind.LINK_DEGRADED);
-        kind.ifPresent(k -> record(
-                new Verdict(suspicion.subject, k, ruling.uncorroborated(), ruling.detail()),
-                monitor.map(w -> w.levelMilli(nowNanos)).orElse(0),
-                nowNanos));
-        return kind.flatMap(k -> suspicion.verdict);
+    private static boolean is(Optional<SubjectMonitor> monitor, Reachability reachability) {
+        return monitor.isPresent() && monitor.get().reachability() == reachability;
+    }
+
+    private static int levelMilli(Optional<SubjectMonitor> monitor, long nowNanos) {
+        return monitor.map(w -> w.levelMilli(nowNanos)).orElse(0);
     }
 
     /** Stores and publishes a verdict, whether reached here or adopted from a peer. */
     void record(Verdict verdict, int levelMilli, long nowNanos) {
         Suspicion suspicion = of(verdict.subject());
-        suspicion.verdict = Optional.of(verdict);
+        suspicion.conclude(verdict);
         if (verdict.kind() == VerdictKind.LEFT) {
             left.put(verdict.subject(), verdict);
             // The pod of a failed member is often deleted afterwards, which does not make its exit a planned one.
@@ -259,67 +260,53 @@ final class VerdictEvaluator {
         if (verdict.kind() == VerdictKind.UNREACHABLE || verdict.kind() == VerdictKind.ISOLATED) {
             flapDamping.declaredFailed(verdict.subject(), nowNanos);
         }
-        int observers = suspicion.count.quorum().size();
-        out.publish(new Notice.MemberFailed(groupEpoch, verdict, suspicion.count.votes(), observers, levelMilli));
+        int observers = suspicion.count().quorum().size();
+        out.publish(
+                new Notice.MemberFailed(groupEpoch, verdict, suspicion.count().votes(), observers, levelMilli));
     }
 
     // ---- notices ----
 
-    private void publishSuspicion(Suspicion suspicion, Optional<SubjectMonitor> monitor, EvaluationContext context) {
-        Set<MemberId> voters = suspicion.votes.voters();
-        if (suspicion.verdict.isPresent() || suspicion.published != voters.isEmpty()) {
+    private void publishSuspicion(Suspicion suspicion, Optional<SubjectMonitor> monitor, long nowNanos) {
+        int voters = suspicion.votes.voters().size();
+        if (suspicion.verdict().isPresent() || !suspicion.notices.updateSuspected(voters > 0, nowNanos)) {
             return;
         }
-        suspicion.published = !voters.isEmpty();
-        if (suspicion.published) {
-            suspicion.sinceNanos = context.nowNanos;
+        MemberId subject = suspicion.subject;
+        if (voters > 0) {
             out.count(MetricCounter.SUSPICIONS_RAISED);
-            int observers = members.observersOf(suspicion.subject).size();
-            int level = monitor.map(w -> w.levelMilli(context.nowNanos)).orElse(0);
-            out.publish(new Notice.MemberSuspected(groupEpoch, suspicion.subject, voters.size(), observers, level));
+            int observers = members.observersOf(subject).size();
+            out.publish(
+                    new Notice.MemberSuspected(groupEpoch, subject, voters, observers, levelMilli(monitor, nowNanos)));
         } else {
-            suspicion.sinceNanos = Nanos.NEVER;
-            flapDamping.onSuspicionCleared(suspicion.subject, context.nowNanos);
+            flapDamping.onSuspicionCleared(subject, nowNanos);
             out.count(MetricCounter.SUSPICIONS_REFUTED);
-            out.publish(new Notice.MemberRefuted(groupEpoch, suspicion.subject));
+            out.publish(new Notice.MemberRefuted(groupEpoch, subject));
         }
     }
 
     private void publishLinkState(Suspicion suspicion, Optional<SubjectMonitor> monitor, EvaluationContext context) {
         Set<MemberId> blindObservers = new TreeSet<>();
-        if (suspicion.verdict.isEmpty() && !context.evaluatorSilent) {
-            if (suspicion.count.atLeastLow() && !suspicion.count.vouchers().isEmpty()) {
+        if (suspicion.verdict().isEmpty() && !context.evaluatorSilent) {
+            if (suspicion.count().atLeastLow() && !suspicion.count().vouchers().isEmpty()) {
                 blindObservers.addAll(suspicion.votes.voters());
             }
-            if (monitor.filter(w -> w.reachability() == SubjectMonitor.Reachability.INDIRECT_ONLY)
-                    .isPresent()) {
+            if (is(monitor, Reachability.INDIRECT_ONLY)) {
                 blindObservers.add(context.evaluator);
             }
         }
-        if (!blindObservers.equals(suspicion.blindObservers)) {
-            suspicion.blindObservers = blindObservers;
+        if (suspicion.notices.updateBlindObservers(blindObservers)) {
             out.publish(new Notice.LinkDegraded(groupEpoch, suspicion.subject, List.copyOf(blindObservers)));
         }
     }
 
-    /** Revokes a verdict once the subject has been alive for the hold-down time, with fewer than L votes against it. */
+    // ---- recovery ----
+
+    /** Revokes a verdict once the subject has been alive for the hold-down time. */
     private void recover(
             Suspicion suspicion, Optional<SubjectMonitor> monitor, EvaluationContext context, EarliestDeadline next) {
-        long now = context.nowNanos;
-        boolean isolated = verdict(suspicion.subject)
-                .filter(v -> v.kind() == VerdictKind.ISOLATED)
-                .isPresent();
-        boolean lives = isolated
-                ? !context.cutOff
-                : isUnreachable(suspicion.subject)
-                        && monitor.filter(w -> lives(w, now)).isPresent()
-                        && !suspicion.count.atLeastLow();
-        suspicion.provenSinceNanos = lives ? Math.min(suspicion.provenSinceNanos, now) : Nanos.NEVER;
-        if (!lives) {
-            return;
-        }
-        long due = suspicion.provenSinceNanos + HOLD_DOWN_NANOS;
-        if (now >= due) {
+        long due = suspicion.updateHoldDown(isAliveAgain(suspicion, monitor, context), context.nowNanos);
+        if (context.nowNanos >= due) {
             recovered.add(suspicion.subject);
             suspicions.remove(suspicion.subject);
             out.publish(new Notice.MemberRecovered(groupEpoch, suspicion.subject));
@@ -328,10 +315,20 @@ final class VerdictEvaluator {
         }
     }
 
-    private static boolean lives(SubjectMonitor monitor, long nowNanos) {
-        return monitor.reachability() == SubjectMonitor.Reachability.REACHABLE
-                && nowNanos - monitor.lastAliveNanos() <= VerdictTable.UNSTABLE_TIMEOUT_NANOS;
+    /** Returns whether an isolated member hears its peers, or an unreachable one is heard and has fewer than L votes. */
+    private static boolean isAliveAgain(
+            Suspicion suspicion, Optional<SubjectMonitor> monitor, EvaluationContext context) {
+        if (suspicion.hasVerdict(VerdictKind.ISOLATED)) {
+            return !context.cutOff;
+        }
+        boolean heard = is(monitor, Reachability.REACHABLE)
+                && context.nowNanos - monitor.orElseThrow().lastAliveNanos() <= VerdictTable.UNSTABLE_TIMEOUT_NANOS;
+        return suspicion.hasVerdict(VerdictKind.UNREACHABLE)
+                && heard
+                && !suspicion.count().atLeastLow();
     }
+
+    // ---- verdicts of peers ----
 
     /**
      * Records an unreachable verdict from the subject's observers, to be adopted unless one of them objects.
@@ -341,32 +338,20 @@ final class VerdictEvaluator {
     boolean onVerdict(Verdict verdict, long nowNanos) {
         flapDamping.declaredFailed(verdict.subject(), nowNanos);
         Suspicion suspicion = of(verdict.subject());
-        boolean isNew = isWatched(verdict.subject())
-                && suspicion.peerVerdict.isEmpty()
-                && nowNanos - suspicion.objectedNanos >= Suspicion.OBJECTION_LIFE_NANOS;
-        if (isNew) {
-            suspicion.peerVerdict = Optional.of(verdict);
-            suspicion.peerVerdictDueNanos = nowNanos + OBJECTION_NANOS;
-        }
-        return isNew;
+        return isWatched(verdict.subject()) && suspicion.peerVerdict.offer(verdict, nowNanos);
     }
 
     /** Returns whether this member may object now, and if so records the objection. Limits repeated objections. */
     boolean mayObject(MemberId subject, long nowNanos) {
-        Suspicion suspicion = of(subject);
-        boolean may = nowNanos - suspicion.objectedNanos >= Suspicion.OBJECTION_LIFE_NANOS;
-        suspicion.objectedNanos = may ? nowNanos : suspicion.objectedNanos;
-        return may;
+        return of(subject).peerVerdict.mayObject(nowNanos);
     }
 
     /** Records an observer's objection that the subject is alive. Returns whether the objection is new. */
     boolean onObjection(MemberId subject, long nowNanos) {
         Suspicion suspicion = of(subject);
-        boolean isNew = nowNanos - suspicion.objectedNanos >= Suspicion.OBJECTION_LIFE_NANOS;
-        suspicion.peerVerdict = Optional.empty();
-        suspicion.objectedNanos = nowNanos;
+        boolean isNew = suspicion.peerVerdict.onObjection(nowNanos);
         if (isUnreachable(subject)) {
-            suspicion.verdict = Optional.empty();
+            suspicion.revokeVerdict();
             out.publish(new Notice.MemberRecovered(groupEpoch, subject));
         }
         return isNew;

@@ -33,6 +33,7 @@ public final class SubjectMonitor {
 
     private Optional<Outcome> lastOutcome = Optional.empty();
     private Reachability reachability = Reachability.REACHABLE;
+    private Cause cause = Cause.UNKNOWN;
     private long nextRoundNanos;
     private long lastAliveNanos;
     private long lastHostContactNanos;
@@ -57,6 +58,16 @@ public final class SubjectMonitor {
         UNRESPONSIVE,
         /** Neither this observer nor a helper gets an answer. */
         SILENT
+    }
+
+    /** Why a subject is {@link Reachability#SILENT}. The cause decides how long the verdict waits. */
+    public enum Cause {
+        /** The stream broke, and the host refused the last probe: the process is gone. */
+        REFUSED,
+        /** The host accepts connections, and the unresponsive timeout has expired. */
+        STALLED,
+        /** Host or network may be gone, or may come back. */
+        UNKNOWN
     }
 
     /** Sends the probes. */
@@ -281,14 +292,16 @@ public final class SubjectMonitor {
             case ACCEPTED, CANNOT_TELL -> {
                 long timeoutAtNanos = lastAliveNanos + settings.unresponsiveNanos;
                 // If the host was silent before, the network fails intermittently. Only a message from the process ends
-                // that state.
-                if (nowNanos >= timeoutAtNanos || reachability == Reachability.SILENT) {
+                // that state, or several accepted rounds in a row.
+                boolean networkFails = reachability == Reachability.SILENT && !(slow && outcome == Outcome.ACCEPTED);
+                if (nowNanos >= timeoutAtNanos || networkFails) {
+                    cause = networkFails && cause != Cause.STALLED ? Cause.UNKNOWN : Cause.STALLED;
                     setReachability(Reachability.SILENT);
                 } else {
                     setReachability(Reachability.UNRESPONSIVE);
-                    if (slow) {
+                    if (slow && !streamBroken) {
                         // Each probe stays in the listen backlog of a frozen process, and a host with a full backlog
-                        // seems gone. So the period doubles.
+                        // seems gone. So the period doubles, as long as the end of the process would break the stream.
                         long silentNanos = ended.startNanos() - lastAliveNanos;
                         nextRoundNanos =
                                 Math.max(nextRoundNanos, ended.startNanos() + silentNanos - SLOW_ROUND_PERIOD_NANOS);
@@ -296,7 +309,10 @@ public final class SubjectMonitor {
                     nextRoundNanos = Math.min(nextRoundNanos, Math.max(nowNanos, timeoutAtNanos - ended.lengthNanos()));
                 }
             }
-            case SILENT, REFUSED -> setReachability(Reachability.SILENT);
+            case SILENT, REFUSED -> {
+                cause = outcome == Outcome.REFUSED && streamBroken ? Cause.REFUSED : Cause.UNKNOWN;
+                setReachability(Reachability.SILENT);
+            }
         }
     }
 
@@ -313,6 +329,11 @@ public final class SubjectMonitor {
 
     public Reachability reachability() {
         return reachability;
+    }
+
+    /** Returns why the subject is silent; {@link Cause#UNKNOWN} if it is not. */
+    public Cause cause() {
+        return reachability == Reachability.SILENT ? cause : Cause.UNKNOWN;
     }
 
     /** Returns whether the subject was heard so recently that no probe is needed. */

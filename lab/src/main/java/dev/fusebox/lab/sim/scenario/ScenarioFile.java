@@ -176,8 +176,9 @@ public final class ScenarioFile {
                     map.word("onLinkFailure", Map.of("Tolerate", false, "Burn", true), false),
                     any(map, "unresponsiveTimeoutMilliseconds", defaults.unresponsiveTimeoutMilliseconds()),
                     map.find("hang").map(this::hang).orElse(defaults.hang()));
+            int refusedTimeout = any(map, "refusedTimeoutMilliseconds", settings.refusedTimeoutMilliseconds());
             map.end();
-            return settings;
+            return settings.withRefusedTimeout(refusedTimeout);
         } catch (IllegalArgumentException outOfRange) {
             throw source.error(node, String.valueOf(outOfRange.getMessage()));
         }
