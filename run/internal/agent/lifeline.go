@@ -24,14 +24,24 @@ type Lifeline struct {
 	client Client
 	cancel context.CancelFunc
 	held   sync.WaitGroup
+	// isOpen can be received from while the agent holds the connection.
+	isOpen chan struct{}
 }
 
 // Hold opens a lifeline, and reopens it whenever the connection is lost. It returns after the first attempt, so that a
 // leave cannot reach the agent before the lifeline does, or after the client's timeout if the answer is late.
 func (c Client) Hold() *Lifeline {
-	l := &Lifeline{client: c}
+	l := &Lifeline{client: c, isOpen: make(chan struct{})}
 	l.open()
 	return l
+}
+
+// AwaitHeld returns when the lifeline is open, as it is again some time after the agent's restart, or the context ends.
+func (l *Lifeline) AwaitHeld(ctx context.Context) {
+	select {
+	case <-l.isOpen:
+	case <-ctx.Done():
+	}
 }
 
 // Restarting announces that the command is about to be ended, so that the end of its own lifelines is no failure. An
@@ -96,7 +106,17 @@ func (l *Lifeline) hold(ctx context.Context, pause *backoff.Backoff, onAttempt f
 		resp.conn.SetDeadline(time.Now().Add(shortTimeout))
 	})
 	defer stop()
+	go l.announceOpen(request)
 	io.Copy(io.Discard, resp.body)
+}
+
+func (l *Lifeline) announceOpen(connection context.Context) {
+	for connection.Err() == nil {
+		select {
+		case l.isOpen <- struct{}{}:
+		case <-connection.Done():
+		}
+	}
 }
 
 func reconnectBackoff() *backoff.Backoff {

@@ -43,6 +43,8 @@ type Answer struct {
 	SilenceMilliseconds int64 `json:"silenceMilliseconds"`
 	// Terminating is whether the kubelet has begun to end the pod.
 	Terminating bool `json:"terminating"`
+	// SupervisorAddress is where to listen while the command runs. It is empty if the group does not wait for a lost agent.
+	SupervisorAddress string `json:"supervisorAddress"`
 	// WaitingFor names the pods that the next epoch waits for, and why.
 	WaitingFor string `json:"waitingFor"`
 	// ExemptFromWait is whether that wait does not count against --wait.

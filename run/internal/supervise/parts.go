@@ -27,6 +27,7 @@ type Group interface {
 
 // Lifeline is held for as long as the supervisor runs.
 type Lifeline interface {
+	AwaitHeld(ctx context.Context)
 	Restarting()
 	Restarted()
 	Close()

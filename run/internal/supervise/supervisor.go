@@ -3,6 +3,7 @@
 //
 // Supervisor is the state machine across epochs. An execution is one run of the command, from its start until its last
 // process has ended. Its lease ends a command whose agent is lost, so that the group can go on without this pod.
+// Until then, the supervisor port tells the other members that the command outlives its agent.
 package supervise
 
 import (
@@ -21,8 +22,6 @@ import (
 const (
 	// steadyTime is how long a command runs until its earlier failures are forgotten.
 	steadyTime = 10 * time.Minute
-	// leaveTimeout keeps an absent agent from holding up the end.
-	leaveTimeout = 2 * time.Second
 	// preStopTimeout is how long to wait for the preStop hook, which a busy kubelet runs some time after its SIGTERM.
 	preStopTimeout = time.Second
 )
@@ -65,6 +64,8 @@ type Supervisor struct {
 	// world and firstRenewal are those of the latest epoch.
 	world        ranks.World
 	firstRenewal agent.Answer
+	// closePort closes the supervisor port of the latest command. It may be called again.
+	closePort func()
 	// nextEpoch is the lowest epoch in which the command may start.
 	nextEpoch int64
 	// code is the exit code if the supervisor ends now.
@@ -118,10 +119,12 @@ func (s *Supervisor) awaitEpoch() state {
 }
 
 func (s *Supervisor) runCommand() state {
+	s.closePort = holdSupervisorPort(s.firstRenewal.SupervisorAddress, s.Log)
 	x, err := s.start()
 	if err == nil {
 		err = x.finish()
 	}
+	s.closePort()
 	if err != nil {
 		s.code = ExitOwn
 		return s.exitOn(err)
@@ -201,13 +204,5 @@ func (s *Supervisor) resetFailuresAfter(ran time.Duration) {
 	if ran >= steadyTime {
 		s.failures, s.unsettled = 0, 0
 		s.pause.Reset()
-	}
-}
-
-func (s *Supervisor) leave() {
-	ctx, cancel := context.WithTimeout(context.Background(), leaveTimeout)
-	defer cancel()
-	if err := s.Group.Leave(ctx); err != nil {
-		s.Log(fmt.Sprintf("the work is done, but the leave failed, so the agent will report a failure: %v", err))
 	}
 }

@@ -76,6 +76,7 @@ final class SupervisorRoute {
             json.writeNumberField("periodMilliseconds", answer.periodMilliseconds());
             json.writeNumberField("silenceMilliseconds", answer.silenceMilliseconds());
             json.writeBooleanField("terminating", answer.terminating());
+            json.writeStringField("supervisorAddress", answer.supervisorAddress());
             json.writeStringField("waitingFor", answer.barrier().getWaitingFor());
             json.writeBooleanField("exemptFromWait", answer.barrier().getExemptFromWait());
             json.writeBooleanField("cannotBegin", answer.barrier().getCannotBegin());

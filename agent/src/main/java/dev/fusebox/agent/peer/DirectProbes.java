@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * a TCP connection, and then the process answers a gRPC call. The first stage is cheap, which matters because all
  * survivors probe at once when a process dies; a gRPC channel costs many times more. While a call is pending, no second
  * one is sent on the same path: it would only add to the backlog of a slow process.
+ *
+ * <p>A refusal counts only if the member's supervisor port is closed too. While that port is open, the member looks
+ * like one whose agent has stalled: its host accepts, and nothing answers.
  */
 final class DirectProbes {
     /** Enough for a few probes per round in a full mesh of sixteen, plus the maximum number of case subjects. */
@@ -43,6 +46,7 @@ final class DirectProbes {
     private static final long ANSWER_TIMEOUT_NANOS = Nanos.ofMillis(5_000);
 
     private final PeerChannels channels;
+    private final MemberAddresses members;
     private final Consumer<Input> inputs;
     private final AgentCounters counts;
     private final Map<Path, ProbeCall> waiting = new HashMap<>();
@@ -51,8 +55,9 @@ final class DirectProbes {
     /** Identifies a pending probe call. */
     private record Path(MemberId asker, MemberId subject, PeerAddress address) {}
 
-    DirectProbes(PeerChannels channels, Consumer<Input> inputs, AgentCounters counts) {
+    DirectProbes(PeerChannels channels, MemberAddresses members, Consumer<Input> inputs, AgentCounters counts) {
         this.channels = channels;
+        this.members = members;
         this.inputs = inputs;
         this.counts = counts;
     }
@@ -87,9 +92,24 @@ final class DirectProbes {
                 onAccepted.run();
                 inputs.accept(new Input.FreshProbeAccepted(subject, nonce));
             } else if (refused(connected.cause())) {
-                inputs.accept(new Input.FreshProbeRefused(subject, nonce));
+                onRefused(address, subject, nonce, connectMilliseconds(timeoutNanos));
             }
         });
+    }
+
+    private void onRefused(InetSocketAddress address, MemberId subject, long nonce, int connectMilliseconds) {
+        Runnable refused = () -> inputs.accept(new Input.FreshProbeRefused(subject, nonce));
+        Runnable accepted = () -> inputs.accept(new Input.FreshProbeAccepted(subject, nonce));
+        Optional<InetSocketAddress> port = members.supervisorPort(address);
+        if (port.isEmpty()) {
+            refused.run();
+            return;
+        }
+        inFlight++;
+        // Half of the time, so that a refusal still arrives within its round.
+        new SupervisorProbe(channels, accepted, refused)
+                .send(port.get(), connectMilliseconds / 2)
+                .addListener(done -> inFlight--);
     }
 
     private static int connectMilliseconds(long timeoutNanos) {
@@ -99,6 +119,7 @@ final class DirectProbes {
     private final class ProbeCall extends ClientCall.Listener<Optional<ProbeReply>> {
         private final Path path;
         private final Message.ProbeQuery query;
+        private final int connectMilliseconds;
         private final ManagedChannel channel;
         private final ClientCall<Optional<ProbeQuery>, Optional<ProbeReply>> call;
         private boolean accepted;
@@ -107,6 +128,7 @@ final class DirectProbes {
         ProbeCall(Path path, Message.ProbeQuery query, int connectMilliseconds) {
             this.path = path;
             this.query = query;
+            this.connectMilliseconds = connectMilliseconds;
             this.channel = channels.open(path.address, connectMilliseconds, () -> accepted = true);
             this.call = channel.newCall(
                     PeerGrpcMethods.PROBE,
@@ -144,7 +166,7 @@ final class DirectProbes {
                     && (accepted || refused(status.getCause()))) {
                 // An accepted connection ends without a reply only if the peer closed it; gRPC does not always report
                 // how.
-                inputs.accept(new Input.FreshProbeRefused(query.subject(), query.nonce()));
+                onRefused(path.address.socket(), query.subject(), query.nonce(), connectMilliseconds);
             }
         }
     }

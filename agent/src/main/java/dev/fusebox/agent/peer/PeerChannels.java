@@ -57,15 +57,26 @@ record PeerChannels(EventLoopGroup eventLoops, TlsCredentials credentials) {
 
     /** Connects and closes at once, without sending. The result shows whether the peer's host accepts connections. */
     ChannelFuture connectProbe(InetSocketAddress address, int connectTimeoutMilliseconds) {
+        return connect(address, connectTimeoutMilliseconds).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    /** Opens a TCP connection that carries no data. */
+    ChannelFuture connect(InetSocketAddress address, int connectTimeoutMilliseconds) {
         return new Bootstrap()
                 .group(eventLoops)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectTimeoutMilliseconds)
                 // Close with a reset: with a stalled peer, an orderly close would leave this socket waiting.
                 .option(ChannelOption.SO_LINGER, 0)
-                .handler(new ChannelInboundHandlerAdapter())
-                .connect(address)
-                .addListener(ChannelFutureListener.CLOSE);
+                .handler(new CloseOnReset())
+                .connect(address);
+    }
+
+    private static final class CloseOnReset extends ChannelInboundHandlerAdapter {
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable reset) {
+            context.close();
+        }
     }
 
     private static final class WhenActive extends ChannelInboundHandlerAdapter {

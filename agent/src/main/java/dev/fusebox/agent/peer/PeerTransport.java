@@ -11,7 +11,6 @@ import dev.fusebox.core.roster.MemberId;
 import io.grpc.Server;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,7 +23,7 @@ public final class PeerTransport implements PeerLinks {
     private final TlsCredentials credentials;
     private final Consumer<Input> inputs;
     private final AgentCounters counts;
-    private final Predicate<InetAddress> memberAddresses;
+    private final MemberAddresses memberAddresses;
     private final LongSupplier clock;
     private final PeerChannels channels;
     private final PeerStreams peerStreams;
@@ -38,7 +37,7 @@ public final class PeerTransport implements PeerLinks {
      * @param known whether a member is in a roster
      * @param certified whether the roster shows certificates for both that member and this one; plain text from that
      *     member is then rejected
-     * @param memberAddresses whether a member in a roster has that address
+     * @param memberAddresses the addresses of the members in all rosters
      * @param clock monotonic nanoseconds
      */
     public PeerTransport(
@@ -47,7 +46,7 @@ public final class PeerTransport implements PeerLinks {
             Consumer<Input> inputs,
             Predicate<MemberId> known,
             Predicate<MemberId> certified,
-            Predicate<InetAddress> memberAddresses,
+            MemberAddresses memberAddresses,
             LongSupplier clock,
             AgentCounters counts) {
         this.eventLoop = eventLoop;
@@ -58,7 +57,7 @@ public final class PeerTransport implements PeerLinks {
         this.clock = clock;
         this.channels = new PeerChannels(eventLoop, credentials);
         this.peerStreams = new PeerStreams(credentials, known, certified, inputs, counts);
-        this.directProbes = new DirectProbes(channels, inputs, counts);
+        this.directProbes = new DirectProbes(channels, memberAddresses, inputs, counts);
         this.incomingProbes = new IncomingProbes(eventLoop, credentials.identity(), inputs, counts);
     }
 

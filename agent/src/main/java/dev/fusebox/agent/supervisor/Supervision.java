@@ -1,7 +1,9 @@
 package dev.fusebox.agent.supervisor;
 
+import com.google.common.net.InetAddresses;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.agent.wire.SupervisorPort;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
@@ -133,6 +135,7 @@ public final class Supervision implements NoticeListener {
                         .filter(silence -> timeout > 0 && silence > timeout / 4)
                         .orElse(0L),
                 environment.isTerminating(),
+                current.flatMap(now -> supervisorAddress(now.roster())).orElse(""),
                 environment.isAttached() ? group.barrier : BarrierStatus.getDefaultInstance());
     }
 
@@ -246,6 +249,12 @@ public final class Supervision implements NoticeListener {
     /** Under fate None, a command outlives its agent. */
     private static long timeoutMilliseconds(EpochStatus status) {
         return status.roster().fate() == Fate.NONE ? 0 : Nanos.toMillis(status.longestTimeoutNanos());
+    }
+
+    private Optional<String> supervisorAddress(Roster roster) {
+        return roster.member(environment.self())
+                .flatMap(self -> SupervisorPort.of(roster, self))
+                .map(port -> InetAddresses.toUriString(port.getAddress()) + ":" + port.getPort());
     }
 
     private Optional<EpochStatus> epochOf(SupervisorState supervisor) {

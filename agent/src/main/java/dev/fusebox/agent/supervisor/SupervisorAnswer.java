@@ -11,6 +11,7 @@ import dev.fusebox.proto.v1.BarrierStatus;
  *     not sure of the epoch and so renews nothing
  * @param silenceMilliseconds how long this agent has heard too few of its peers
  * @param terminating whether the kubelet has begun to end the pod
+ * @param supervisorAddress where the supervisor listens while its command runs; empty for nowhere
  * @param barrier what the next epoch waits for; empty if the operator has not said so
  */
 public record SupervisorAnswer(
@@ -19,6 +20,7 @@ public record SupervisorAnswer(
         long timeoutMilliseconds,
         long silenceMilliseconds,
         boolean terminating,
+        String supervisorAddress,
         BarrierStatus barrier) {
     private static final long LONGEST_PERIOD_MILLISECONDS = 1_000;
 

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.agent.peer.LoopThread;
+import dev.fusebox.agent.peer.MemberAddresses;
 import dev.fusebox.agent.peer.PeerTransport;
+import dev.fusebox.agent.supervisor.PatientRosters;
 import dev.fusebox.agent.state.ChecksummedFile;
 import dev.fusebox.agent.wire.RosterCodec;
 import dev.fusebox.core.member.Input;
@@ -169,7 +171,7 @@ class AgentHeap {
                 input -> onInput(id, input),
                 member -> true,
                 member -> true,
-                address -> true,
+                new MemberAddresses(() -> List.of(PatientRosters.of(0, "127.0.0.1:1", "127.0.0.1:2"))),
                 System::nanoTime,
                 new AgentCounters());
         peers.put(id, peer);

@@ -63,7 +63,7 @@ class BadInputTest {
             loop::accept,
             id -> id.value().equals("a"),
             id -> false,
-            address -> false,
+            new MemberAddresses(List::of),
             System::nanoTime,
             counts);
     private final Server server = transport.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));

@@ -1,6 +1,10 @@
 package dev.fusebox.agent.peer;
 
 import dev.fusebox.core.member.Input;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -12,9 +16,21 @@ final class InputLog implements Consumer<Input> {
 
     private final BlockingQueue<Input> inputs = new LinkedBlockingQueue<>();
 
+    /** Closed on the loop's thread, so before the transport can do anything else. */
+    volatile Optional<Closeable> closeOnInput = Optional.empty();
+
     @Override
     public void accept(Input input) {
+        closeOnInput.ifPresent(InputLog::close);
         inputs.add(input);
+    }
+
+    private static void close(Closeable resource) {
+        try {
+            resource.close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     Input next() throws InterruptedException {

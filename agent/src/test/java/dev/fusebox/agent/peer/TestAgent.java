@@ -6,10 +6,12 @@ import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.Session;
 import io.grpc.Server;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -23,6 +25,7 @@ final class TestAgent implements AutoCloseable {
     final AgentCounters counts = new AgentCounters();
     final PeerTransport transport;
     final Server server;
+    volatile List<Roster> rosters = List.of();
 
     TestAgent(String id, String... known) throws Exception {
         this(TlsCredentials.insecure(new MemberId(id)), member -> false, known);
@@ -44,7 +47,7 @@ final class TestAgent implements AutoCloseable {
                 inputs,
                 member -> members.contains(member.value()),
                 certified,
-                address -> false,
+                new MemberAddresses(() -> rosters),
                 clock,
                 counts);
         this.server = transport.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));

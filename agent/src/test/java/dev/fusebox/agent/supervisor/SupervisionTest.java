@@ -71,6 +71,20 @@ class SupervisionTest {
         assertThat(agent.inputs).containsExactly(received(2, 2));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "10000, tls:10.0.0.1:7946, 10.0.0.1:7947",
+        "60000, [2001:db8::1]:9000, [2001:db8::1]:9001",
+        "9999, 10.0.0.1:7946, ''",
+        "60000, 10.0.0.1:65535, ''"
+    })
+    void supervisorListensBesideItsAgentOnlyInAPatientGroup(int unresponsiveMilliseconds, String own, String expected) {
+        Roster roster = PatientRosters.of(unresponsiveMilliseconds, own, "10.0.0.2:7946");
+        agent.epochs = List.of(new EpochStatus(roster, FuseState.INTACT, false, 0));
+
+        assertThat(supervision.answer(RUNS).supervisorAddress()).isEqualTo(expected);
+    }
+
     @Test
     void rosterIsHeldBackUntilEverySupervisorOfItsGroupHasWaitedOrEnded() {
         Runnable closeLifeline = supervision.lifelineOpened("second");
