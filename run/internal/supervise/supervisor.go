@@ -51,6 +51,8 @@ type Supervisor struct {
 	Signals <-chan os.Signal
 	// Grace is the time between SIGTERM and SIGKILL, unless the order to end came from outside.
 	Grace time.Duration
+	// SaveWithin replaces Grace when the epoch ends as planned. With 0, a planned end is like any other.
+	SaveWithin time.Duration
 	// Wait limits the wait for processes that survive SIGKILL, and for the other members with WaitForAll.
 	Wait time.Duration
 	// WaitForAll is whether a member whose command is done waits for the others.
