@@ -109,7 +109,7 @@ func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 	client, err := agent.NewClient(endpoint)
 	return &rendezvous.Group{
 		Client: client, Name: o.Group, Timeout: o.Wait, AgentTimeout: o.AgentWait, LogDelay: 5 * time.Second,
-		Grace: o.Grace, ContinueOnJoin: o.ContinueOnJoin, Log: log,
+		Grace: o.LongestGrace(), ContinueOnJoin: o.ContinueOnJoin, Log: log,
 	}, err
 }
 
@@ -122,7 +122,7 @@ func superviseCommand(
 	local.Client.OnHang = (&diagnose.Reporter{Client: local.Client, Host: host, OnHang: o.OnHang, Log: log}).Report
 	cmd := &command{
 		Host: host, file: file, words: o.Command, conventions: o.Conventions,
-		environment: withTorchrunGrace(os.Environ(), o.Grace),
+		environment: withTorchrunGrace(os.Environ(), o.LongestGrace()),
 	}
 	if o.Warm {
 		defer cmd.keepWarm(o.WarmImports)()
@@ -133,6 +133,7 @@ func superviseCommand(
 		Signals:     signals,
 		Lifeline:    local.Lifeline(),
 		Grace:       o.Grace,
+		SaveWithin:  o.SaveWithin,
 		Wait:        o.Wait,
 		WaitForAll:  o.WaitForAll,
 		Restarts:    o.Restarts,

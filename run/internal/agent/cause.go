@@ -2,6 +2,13 @@ package agent
 
 import "strings"
 
+// The reasons with which a supervisor burns the fuse for a planned change. The other supervisors compare them, and so
+// does the operator for ReasonJoined.
+const (
+	ReasonJoined  = "a member joined"
+	ReasonDeparts = "it was told to end, so all members save"
+)
+
 // Cause is why a fuse burnt.
 type Cause struct {
 	Kind     string `json:"kind"`
@@ -11,6 +18,15 @@ type Cause struct {
 		Name string `json:"name"`
 	} `json:"subjects"`
 	Detail string `json:"detail"`
+}
+
+// epochEnd describes the end of an epoch that has burnt with this cause.
+func (c Cause) epochEnd() EpochEnd {
+	byLeave := c.Verdict == "Left"
+	return EpochEnd{
+		Reason: c.String(), ByLeave: byLeave, Unexplained: c.Kind == "Tombstone",
+		Planned: byLeave || (c.Kind == "Signal" && (c.Detail == ReasonJoined || c.Detail == ReasonDeparts)),
+	}
 }
 
 // String describes the cause on one line, for a log.

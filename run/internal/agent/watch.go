@@ -27,6 +27,10 @@ type EpochEnd struct {
 	Removed bool
 	// ByLeave is whether a leave burnt the fuse, as under onLeave: Burn.
 	ByLeave bool
+	// Planned is whether the fuse burnt because a member leaves or joins.
+	Planned bool
+	// Unexplained is whether the agent has missed the burn, and so does not know its cause.
+	Unexplained bool
 }
 
 // Watch returns when that epoch of the group is over, or the context ends. An absent agent does not end the epoch. Each
@@ -102,7 +106,7 @@ func findEpochEnd(state Groups, group string, epoch int64) EpochEnd {
 			return EpochEnd{Reason: fmt.Sprintf("epoch %d has begun", current.Epoch)}
 		}
 		if current.Name == group && current.Epoch == epoch && current.Fuse == "Burnt" {
-			return EpochEnd{Reason: current.Cause.String(), ByLeave: current.Cause.Verdict == "Left"}
+			return current.Cause.epochEnd()
 		}
 	}
 	return EpochEnd{}

@@ -24,6 +24,7 @@ type Options struct {
 	AgentWait      time.Duration
 	WaitForAll     bool
 	Grace          time.Duration
+	SaveWithin     time.Duration
 	SigtermAll     bool
 	Restarts       int
 	GiveUpAfter    int
@@ -47,6 +48,7 @@ type Options struct {
 
 const (
 	maxGiveUpAfter     = 1000
+	maxSaveWithin      = 24 * time.Hour
 	defaultMembersPort = 7946
 )
 
@@ -64,6 +66,8 @@ in the next epoch.
   --restarts N       how often to start the command again after it has failed itself (5)
   --give-up-after N  end the job with exit code 123 after N failures in a row with one exit code at one step (never)
   --grace TIME       time between SIGTERM and SIGKILL when the fuse burns (5s)
+  --save-within TIME on a drain, eviction or scale change, all members get SIGTERM and this time to save, and start
+                     again whatever their exit code; includes --wait-for-all (off)
   --sigterm-all      send that SIGTERM to every process of the command, also to the workers of a program
   --wait TIME        how long to wait for the group to be intact, in each epoch (10m)
   --wait-for-all     when the command is done, wait up to --wait for all others, and start again with them if one fails
@@ -102,6 +106,7 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	flags.IntVar(&o.Restarts, "restarts", 5, "")
 	flags.IntVar(&o.GiveUpAfter, "give-up-after", 0, "")
 	durationVar(flags, &o.Grace, "grace", 5*time.Second)
+	durationVar(flags, &o.SaveWithin, "save-within", 0)
 	flags.BoolVar(&o.SigtermAll, "sigterm-all", false, "")
 	durationVar(flags, &o.Wait, "wait", 10*time.Minute)
 	durationVar(flags, &o.AgentWait, "agent-wait", 5*time.Second)
@@ -130,6 +135,8 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	}
 	o.Command = flags.Args()
 	o.ContinueOnJoin = *onJoin == "continue"
+	// A rank that has saved may exit with 0 before its agent knows of the planned end.
+	o.WaitForAll = o.WaitForAll || o.SaveWithin > 0
 	o.Members.Agent = cmp.Or(environment("FUSEBOX_AGENT"), "fusebox-agent")
 	switch {
 	case o.Version:
@@ -155,6 +162,8 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 		return o, fmt.Errorf("--error-lines must be at least 0, not %d", o.ErrorLines)
 	case o.Grace < 0:
 		return o, fmt.Errorf("--grace must be at least 0, not %v", o.Grace)
+	case o.SaveWithin < 0 || o.SaveWithin > maxSaveWithin:
+		return o, fmt.Errorf("--save-within must be from 0 to 24h, not %v", o.SaveWithin)
 	case o.Wait <= 0:
 		return o, fmt.Errorf("--wait must be more than 0, not %v", o.Wait)
 	case o.AgentWait < 0:
@@ -171,6 +180,9 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	}
 	return o, checkMembers(o)
 }
+
+// LongestGrace is the longest time that the command may have between SIGTERM and SIGKILL.
+func (o Options) LongestGrace() time.Duration { return max(o.Grace, o.SaveWithin) }
 
 func checkMembers(o Options) error {
 	m := o.Members

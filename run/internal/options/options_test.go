@@ -35,6 +35,15 @@ func TestLightningIsAcceptedAloneAndRefusedWithTorchrun(t *testing.T) {
 	}
 }
 
+func TestSaveWithinIncludesWaitForAllAndLengthensTheGraceThatTheFenceTimeCovers(t *testing.T) {
+	if o, err := parse("--save-within=90s", "true"); err != nil || !o.WaitForAll || o.LongestGrace() != 90*time.Second {
+		t.Errorf("%+v, %v", o, err)
+	}
+	if o, _ := parse("true"); o.WaitForAll || o.LongestGrace() != o.Grace {
+		t.Errorf("%+v", o)
+	}
+}
+
 func TestPrestopIsAcceptedAloneAndRefusedWithACommand(t *testing.T) {
 	if o, err := parse("--prestop"); err != nil || !o.PreStop {
 		t.Errorf("%+v, %v", o, err)
@@ -64,6 +73,7 @@ func TestInvalidCommandLineIsRefusedWithAOneLineError(t *testing.T) {
 		"--on-join maybe true", "--agent-wait -1s true", "--members= true", "--members a,,b true", "--self a true",
 		"--members-port 1 true", "--members a --self b true", "--members a --members-port 65535 true",
 		"--members a --give-up-after 2 true", "--members a --agent-optional true", "--members a --prestop",
+		"--save-within 90 true", "--save-within -1s true", "--save-within 25h true",
 	} {
 		if _, err := parse(strings.Fields(words)...); err == nil || strings.Contains(err.Error(), "\n") {
 			t.Errorf("%q: %v", words, err)

@@ -42,14 +42,16 @@ func (x *execution) signalProcesses(status leaseStatus) error {
 		e.done = x.exitCodes == nil
 		return nil
 	}
+	mayTerminate := x.report.restarting == nil || now.Sub(e.begunAt) >= reportTimeout || status.late
 	outside := (x.senderOwnsDeadline || status.terminating) && !x.deletedByForce
 	switch {
 	case !e.killedAt.IsZero():
 		x.Command.Kill()
 		return x.awaitTeardown(left, now)
 	case !e.killAt.IsZero() && !now.Before(e.killAt):
-		x.kill(fmt.Sprintf("%s did not end within --grace (%v): sending SIGKILL; raise --grace if a save needs longer",
-			processes(left), x.Grace), now)
+		option, limit := x.timeToEnd()
+		x.kill(fmt.Sprintf("%s did not end within %s (%v): sending SIGKILL; raise %[2]s if a save needs longer",
+			processes(left), option, limit), now)
 	case x.isStale(status):
 		if e.epochIsOver || status.expired != "" {
 			x.kill(fmt.Sprintf("this pod was frozen, and its epoch is over: sending SIGKILL without --grace, "+
@@ -57,11 +59,15 @@ func (x *execution) signalProcesses(status leaseStatus) error {
 		}
 	case outside:
 		e.killAt = time.Time{}
+		if x.saves && mayTerminate {
+			// A save may need all ranks, so this one does not wait for the kubelet's SIGTERM.
+			x.terminate(now)
+		}
 		x.awaitOutsideDeadline(left, now)
 	case e.terminatedAt.IsZero() && !status.fenceAt.IsZero() && !now.Before(status.fenceAt):
 		x.kill(fmt.Sprintf("the fence time has passed, and with it --grace (%v): sending SIGKILL to %s",
 			x.Grace, processes(left)), now)
-	case x.report.restarting == nil || now.Sub(e.begunAt) >= reportTimeout || status.late:
+	case mayTerminate:
 		x.terminate(now)
 		x.planKill(status, now)
 	}
@@ -70,7 +76,8 @@ func (x *execution) signalProcesses(status leaseStatus) error {
 
 func (x *execution) planKill(status leaseStatus, now time.Time) {
 	if e := &x.ending; e.killAt.IsZero() {
-		e.killAt = now.Add(x.Grace)
+		_, limit := x.timeToEnd()
+		e.killAt = now.Add(limit)
 		if !status.fenceAt.IsZero() && status.fenceAt.Before(e.killAt) {
 			e.killAt = status.fenceAt
 		}

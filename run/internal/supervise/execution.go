@@ -37,6 +37,10 @@ const (
 	failed
 	// signalled means that it has exited after a signal from outside.
 	signalled
+	// plannedEnd means that the fuse has burnt because a member leaves or joins. It needs SaveWithin.
+	plannedEnd
+	// departing means that a SIGTERM from outside ends the epoch for all members. It needs SaveWithin.
+	departing
 )
 
 // execution is one run of the command. One loop takes all its events, and never waits for the agent, so that a stalled
@@ -52,6 +56,8 @@ type execution struct {
 	cause     cause
 	// burntByVictim is whether the fuse was burnt by a command that had only lost a peer.
 	burntByVictim bool
+	// saves is whether the command has SaveWithin to end, in place of Grace.
+	saves bool
 
 	// endSignal is the latest signal from outside that asked for the end; 0 for none.
 	endSignal syscall.Signal
@@ -77,8 +83,8 @@ func (s *Supervisor) start() (*execution, error) {
 		return nil, err
 	}
 	x := &execution{
-		Supervisor: s, begunAt: time.Now(), lease: newLease(s.firstRenewal, s.Grace), exitCodes: exitCodes,
-		epochEnds: make(chan agent.EpochEnd, 2),
+		Supervisor: s, begunAt: time.Now(), lease: newLease(s.firstRenewal, max(s.Grace, s.SaveWithin)),
+		exitCodes: exitCodes, epochEnds: make(chan agent.EpochEnd, 2),
 	}
 	x.ctx, x.cancel = context.WithCancel(context.Background())
 	x.background.Go(func() { s.Group.HoldLease(x.ctx, s.world.Epoch, x.lease.renew) })
@@ -145,9 +151,11 @@ func (x *execution) onSignal(received os.Signal) {
 		x.gotSIGTERM, x.heldSIGTERM = true, true
 		return
 	}
-	// The program gets one SIGTERM for a burn and a termination that come together.
-	if received != syscall.SIGTERM || x.gotSIGTERM || x.ending.terminatedAt.IsZero() {
+	if received != syscall.SIGTERM || x.gotSIGTERM {
 		x.Command.Signal(received)
+	} else if x.ending.terminatedAt.IsZero() {
+		// The program gets one SIGTERM for a burn and a termination that come together.
+		x.onFirstSIGTERM()
 	}
 	x.gotSIGTERM = x.gotSIGTERM || received == syscall.SIGTERM
 	// A program may take SIGHUP or SIGQUIT for something else, and their senders rarely follow up with SIGKILL.
@@ -162,7 +170,7 @@ func (x *execution) isStale(status leaseStatus) bool {
 func (x *execution) onLease(status leaseStatus) {
 	if x.heldSIGTERM && !status.stale {
 		x.heldSIGTERM, x.senderOwnsDeadline = false, true
-		x.Command.Signal(syscall.SIGTERM)
+		x.onFirstSIGTERM()
 	}
 	if status.expired != "" && x.cause == none && !x.senderOwnsDeadline {
 		x.Log(status.expired + ": ending the command, so that no rank runs twice")
@@ -203,6 +211,7 @@ func (x *execution) onEpochEnd(end agent.EpochEnd) {
 	x.deletedByForce = x.deletedByForce || (end.Removed && end.Reason == agent.PodDeleted)
 	x.ending.epochIsOver = true
 	x.burntByVictim = x.burntByVictim || strings.HasSuffix(end.Reason, afterLostPeer)
+	x.allowSave(end)
 	switch {
 	case x.cause != none:
 	case x.senderOwnsDeadline && !x.deletedByForce:
@@ -212,6 +221,10 @@ func (x *execution) onEpochEnd(end agent.EpochEnd) {
 		x.Log(fmt.Sprintf("this pod was removed from %s (%s): ending the command; "+
 			"it starts again if a FailureGroup of that name selects the pod", x.world.Group, end.Reason))
 		x.end(removed)
+	case x.saves && end.Planned:
+		x.Log(fmt.Sprintf("epoch %d ends as planned (%s): the command has --save-within (%v) to save and end",
+			x.world.Epoch, end.Reason, x.SaveWithin))
+		x.end(plannedEnd)
 	default:
 		x.Log(fmt.Sprintf("epoch %d is over (%s): ending the command", x.world.Epoch, end.Reason))
 		x.end(epochOver)

@@ -62,6 +62,8 @@ func (x *execution) tellAgent(why cause, code int) (result report) {
 		if result = x.reportFailure(code); result.givesUp {
 			return result
 		}
+	case departing:
+		x.announceDeparture()
 	case epochOver:
 		// What the command prints after SIGTERM is no symptom.
 		result.diagnosis = x.diagnose(0, time.Now())

@@ -51,7 +51,7 @@ type scene struct {
 	othersDoneAt time.Duration
 
 	restarts, giveUpAfter int
-	wait                  time.Duration
+	wait, saveWithin      time.Duration
 	waitForAll            bool
 
 	// story is what the supervisor must do, code its exit code, and logs a part of its log.
@@ -124,7 +124,7 @@ func play(t *testing.T, c scene) *stage {
 		}
 		code = (&Supervisor{
 			Group: p, Lifeline: p, Command: p, Signals: signals, Grace: 5 * s, Wait: cmp.Or(c.wait, 10*time.Minute),
-			WaitForAll: c.waitForAll, Restarts: c.restarts, GiveUpAfter: c.giveUpAfter,
+			WaitForAll: c.waitForAll, Restarts: c.restarts, GiveUpAfter: c.giveUpAfter, SaveWithin: c.saveWithin,
 			Log: func(line string) { p.locked(func() { p.log = append(p.log, line) }) },
 		}).Run()
 	})

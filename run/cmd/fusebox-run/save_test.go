@@ -1,0 +1,44 @@
+package main
+
+import (
+	"path/filepath"
+	"slices"
+	"syscall"
+	"testing"
+
+	"fusebox.dev/run/internal/agent"
+	"fusebox.dev/run/internal/agenttest"
+)
+
+// startSaver starts a program behind a shell that saves on SIGTERM and exits with 0. --grace would kill it at once.
+func startSaver(t *testing.T, fake *agenttest.Agent) (r *invocation, out string) {
+	out = filepath.Join(t.TempDir(), "out")
+	r = prepare(t, fake.Endpoint, "--save-within=10m", "--grace=0s", "--restarts=0", "sh", "-c",
+		`trap : TERM; python3 -c "$0" >>`+out+`; exit 0`, `
+import os, signal, time
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+print("epoch", os.environ["FUSEBOX_EPOCH"], os.environ["TORCH_ELASTIC_SHUTDOWN_TIMEOUT"], flush=True)
+signal.sigwait([signal.SIGTERM])
+print("second SIGTERM" if signal.sigtimedwait([signal.SIGTERM], 0.3) else "saved")`).start(t)
+	awaitLines(t, out, 1)
+	return r, out
+}
+
+func TestProgramSavesForAnotherPodsLeaveAndForItsOwnAndItsExitCode0EndsNoJob(t *testing.T) {
+	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
+	fake.AutoAdvanceEpochs(t)
+	r, out := startSaver(t, fake)
+
+	fake.Burn("Left")
+	awaitLines(t, out, 3)
+	fake.SetLeaving()
+	r.Process.Signal(syscall.SIGTERM)
+
+	code, lines, calls := r.exitCode(t), awaitLines(t, out, 4), fake.Calls()
+	if code != 143 || !slices.Equal(lines, []string{"epoch 4 600", "saved", "epoch 5 600", "saved"}) {
+		t.Errorf("%d, %q", code, lines)
+	}
+	if !slices.Contains(calls, "burnt 5: "+agent.ReasonDeparts) || slices.Contains(calls, "left") {
+		t.Errorf("%q", calls)
+	}
+}
