@@ -21,9 +21,12 @@ MARKER_OF_FIXTURE = {
 
 
 def pytest_addoption(parser):
-    group = parser.getgroup("the training job's random faults (testing/training, -m long)")
-    group.addoption("--faults", type=int, default=60, help="their number; half of them are with --warm (60)")
+    group = parser.getgroup("the training job's faults and drains (testing/training, -m long)")
+    group.addoption(
+        "--faults", type=int, default=60, help="the number of random faults; half of them are with --warm (60)"
+    )
     group.addoption("--seed", type=int, default=1, help="the seed from which they are drawn (1)")
+    group.addoption("--drains", type=int, default=10, help="the number of drains under each framework (10)")
 
 
 @pytest.hookimpl(tryfirst=True)
