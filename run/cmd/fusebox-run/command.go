@@ -25,12 +25,12 @@ type command struct {
 	checkWarm func()
 }
 
-// keepWarm gives the command's Python programs successors, and returns the function that cleans up.
-func (c *command) keepWarm(moreLibraries []string) func() {
+// keepWarm gives the command's Python programs successors.
+func (c *command) keepWarm(moreLibraries []string) {
 	folder, err := warm.Create(moreLibraries, log)
 	if err != nil {
 		log(fmt.Sprintf("--warm has no effect, so the command starts as without it: %v", err))
-		return func() {}
+		return
 	}
 	c.warm = folder
 	c.OnOrphanExit(folder.Exited)
@@ -42,7 +42,13 @@ func (c *command) keepWarm(moreLibraries []string) func() {
 				"it runs no script or module with Python >= 3.9, or hides PYTHONPATH from it")
 		}
 	})
-	return folder.Remove
+}
+
+// close removes the folder of --warm. It may be called twice.
+func (c *command) close() {
+	if c.warm != nil {
+		c.warm.Remove()
+	}
 }
 
 func (c *command) Start(world ranks.World) (<-chan int, error) {

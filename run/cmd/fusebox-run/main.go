@@ -13,6 +13,7 @@ import (
 
 	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/diagnose"
+	"fusebox.dev/run/internal/install"
 	"fusebox.dev/run/internal/options"
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
@@ -52,6 +53,9 @@ func run() int {
 	if o.Members.Hosts != nil {
 		return runStandalone(o, file)
 	}
+	if install.IsBeforeAgent() {
+		return runBeforeAgent(o, file)
+	}
 	return runInPod(o, file)
 }
 
@@ -79,7 +83,7 @@ func runInPod(o options.Options, file string) int {
 	if err != nil {
 		return logFailure(err)
 	}
-	return superviseCommand(o, file, group, group, process.ForwardedSignals())
+	return superviseCommand(o, newCommand(o, file), group, group, process.ForwardedSignals())
 }
 
 func runStandalone(o options.Options, file string) int {
@@ -97,7 +101,7 @@ func runStandalone(o options.Options, file string) int {
 	if job.Group, err = groupAt(job.Endpoint(), o); err != nil {
 		code = logFailure(err)
 	} else {
-		code = superviseCommand(o, file, job, job.Group, signals)
+		code = superviseCommand(o, newCommand(o, file), job, job.Group, signals)
 	}
 	ctx, release = supervise.SignalContext(signals)
 	defer release()
@@ -113,20 +117,27 @@ func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 	}, err
 }
 
-// superviseCommand returns the exit code. local is the part of the group that talks to the agent.
-func superviseCommand(
-	o options.Options, file string, group supervise.Group, local *rendezvous.Group, signals <-chan os.Signal,
-) int {
+// newCommand returns the command, which the caller must close.
+func newCommand(o options.Options, file string) *command {
 	host := process.NewHost()
 	host.KeptErrorLines, host.TerminateAll = o.ErrorLines, o.SigtermAll
-	local.Client.OnHang = (&diagnose.Reporter{Client: local.Client, Host: host, OnHang: o.OnHang, Log: log}).Report
 	cmd := &command{
 		Host: host, file: file, words: o.Command, conventions: o.Conventions,
 		environment: withTorchrunGrace(os.Environ(), o.LongestGrace()),
 	}
 	if o.Warm {
-		defer cmd.keepWarm(o.WarmImports)()
+		cmd.keepWarm(o.WarmImports)
 	}
+	return cmd
+}
+
+// superviseCommand closes the command, and returns the exit code. local is the part of the group that talks to the
+// agent.
+func superviseCommand(
+	o options.Options, cmd *command, group supervise.Group, local *rendezvous.Group, signals <-chan os.Signal,
+) int {
+	defer cmd.close()
+	local.Client.OnHang = (&diagnose.Reporter{Client: local.Client, Host: cmd.Host, OnHang: o.OnHang, Log: log}).Report
 	supervisor := &supervise.Supervisor{
 		Group:       group,
 		Command:     cmd,

@@ -50,6 +50,8 @@ type warmSetup struct {
 	words []string
 	// files are further files, by their paths below the working directory.
 	files map[string]string
+	// early is whether fusebox-run starts before its agent, which drops connections until the test lets it answer.
+	early bool
 }
 
 func startWarm(t *testing.T, setup warmSetup) *warmJob {
@@ -80,6 +82,9 @@ func startWarm(t *testing.T, setup warmSetup) *warmJob {
 	}
 	options := []string{"--warm", "--warm-import", cmp.Or(setup.listed, "library"), "--restarts", "0", "--"}
 	j.invocation = prepare(t, j.fake.Endpoint, append(options, setup.words...)...)
+	if setup.early {
+		j.beforeAgent()
+	}
 	j.Dir, j.log = j.folder, filepath.Join(j.folder, "log")
 	j.Env = append(j.Env, "PYTHONPATH="+filepath.Join(j.folder, "site-packages"), "TMPDIR="+j.folder)
 	log, err := os.Create(j.log)
