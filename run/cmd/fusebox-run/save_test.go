@@ -26,10 +26,11 @@ print("second SIGTERM" if signal.sigtimedwait([signal.SIGTERM], 0.3) else "saved
 
 func TestProgramSavesForAnotherPodsLeaveAndForItsOwnAndItsExitCode0EndsNoJob(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
-	fake.AutoAdvanceEpochs(t)
 	r, out := startSaver(t, fake)
 
 	fake.Burn("Left")
+	awaitLines(t, out, 2)
+	fake.SetGroup(agenttest.GroupOfThree(5))
 	awaitLines(t, out, 3)
 	fake.SetLeaving()
 	r.Process.Signal(syscall.SIGTERM)

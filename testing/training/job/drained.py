@@ -3,6 +3,7 @@
 import os
 import signal
 import time
+from types import FrameType
 
 import torch
 from events import Log
@@ -19,10 +20,11 @@ def open_log(rank: int) -> Log:
 def log_signals(log: Log) -> None:
     """Adds a line for each SIGTERM to what the program's own handler does."""
     handler = signal.getsignal(signal.SIGTERM)
+    assert callable(handler)
 
-    def log_and_handle(*arguments: object) -> None:
+    def log_and_handle(number: int, frame: FrameType | None) -> None:
         log.write("signal")
-        handler(*arguments)
+        handler(number, frame)
 
     signal.signal(signal.SIGTERM, log_and_handle)
 
