@@ -22,14 +22,20 @@ type realGroup struct {
 	folder string
 	fate   string
 	agents []*exec.Cmd
+	// detection holds the settings that differ from the defaults.
+	detection map[string]any
 	// peerPort is the same for all agents. The next three ports are those of their local APIs.
 	peerPort int
 }
 
 func startRealGroup(t *testing.T, fate string) *realGroup {
+	return startRealGroupWith(t, fate, map[string]any{})
+}
+
+func startRealGroupWith(t *testing.T, fate string, detection map[string]any) *realGroup {
 	g := &realGroup{
 		t: t, folder: t.TempDir(), fate: fate, agents: make([]*exec.Cmd, 3),
-		peerPort: testenv.ReservePorts(t, 4),
+		peerPort: testenv.ReservePorts(t, 4), detection: detection,
 	}
 	g.writeRoster(1)
 	for i := range g.agents {
@@ -82,7 +88,9 @@ func (g *realGroup) writeRoster(epoch int) {
 			"node": fmt.Sprint("n", i),
 		})
 	}
-	text, _ := json.Marshal(map[string]any{"group": "team/trainer", "epoch": epoch, "fate": g.fate, "members": members})
+	text, _ := json.Marshal(map[string]any{
+		"group": "team/trainer", "epoch": epoch, "fate": g.fate, "detection": g.detection, "members": members,
+	})
 	next := filepath.Join(g.folder, "next")
 	if err := os.WriteFile(next, text, 0o644); err != nil {
 		g.t.Fatal(err)

@@ -234,5 +234,9 @@ func (x *execution) onEpochEnd(end agent.EpochEnd) {
 func (x *execution) end(why cause) {
 	x.resetFailuresAfter(time.Since(x.begunAt))
 	x.cause, x.ending.begunAt = why, time.Now()
+	if why == failed || why == leaseExpired {
+		// An absent agent cannot tell the other members.
+		x.closePort()
+	}
 	x.startReport()
 }

@@ -52,7 +52,7 @@ func (x *execution) startReport() {
 func (x *execution) tellAgent(why cause, code int) (result report) {
 	switch why {
 	case succeeded:
-		x.leave()
+		x.leaveAfterSuccess()
 		if left := x.Command.Running(); left > 0 {
 			x.Log(fmt.Sprintf("the command is done, but %d of its processes still run: ending them; "+
 				"for a service, keep the command in the foreground", left))
