@@ -27,6 +27,7 @@ def pytest_addoption(parser):
     )
     group.addoption("--seed", type=int, default=1, help="the seed from which they are drawn (1)")
     group.addoption("--drains", type=int, default=10, help="the number of drains under each framework (10)")
+    group.addoption("--hiccups", type=int, default=10, help="the number of hiccups of each kind (10)")
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -6,8 +6,11 @@ a failure, and wait for up to ten minutes before it creates the next pod.
 
 import json
 import os
+import re
 import shutil
+from datetime import datetime
 from pathlib import Path
+from typing import Any
 
 import cluster
 from cluster_client import TIMEOUT, failure_group
@@ -18,6 +21,12 @@ NAMESPACE = "fusebox-training"
 NODES = Path(os.environ.get("FUSEBOX_STATE", "/var/lib/fusebox")) / "nodes"
 # Where a pod finds the job's programs.
 MOUNTED_SOURCES = "/job"
+# The detection settings of the training samples.
+PATIENT = {
+    "suspicionTimeoutMilliseconds": 10_000,
+    "unresponsiveTimeoutMilliseconds": 60_000,
+    "refusedTimeoutMilliseconds": 0,
+}
 
 
 class ClusterJob(RunningJob):
@@ -29,13 +38,15 @@ class ClusterJob(RunningJob):
         self._created = 0
         self._open_logs = {}
 
-    def start(self, command, ranks_per_pod, options):
+    def start(self, command, ranks_per_pod, options, detection=None):
         self.ranks_per_pod = ranks_per_pod
         supervisor = ["/var/run/fusebox/bin/fusebox-run", "--torchrun", f"--grace={GRACE}", "--restarts=1000"]
         self._command = [*supervisor, *options, "--", *command]
         labels = {"fusebox.dev/inject": "true"}
         namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE, "labels": labels}}
         group = failure_group("train", selector={"matchLabels": {"app": "train"}}, minMembers=PODS)
+        if detection:
+            group["spec"]["detection"] = detection
         self.kube.apply(NAMESPACE, namespace, group)
         self.kubectl("wait", "--for=create", "serviceaccount/default", TIMEOUT)
         self.until("the API server to inject the agent", self.injected_image)
@@ -93,6 +104,17 @@ class ClusterJob(RunningJob):
     def output(self, pod):
         files = sorted(NODES.glob(f"*/pod-logs/{NAMESPACE}_{pod}_*/train/*.log"), key=lambda file: int(file.stem))
         return files[-1].read_text(errors="replace") if files else ""
+
+    def burns(self, pod: str, epoch: int) -> list[float]:
+        """When the pod's agents have logged the burn of that epoch, in seconds of the wall clock."""
+        files = NODES.glob(f"*/pod-logs/{NAMESPACE}_{pod}_*/fusebox-agent/*.log")
+        text = "".join(file.read_text(errors="replace") for file in files)
+        stamps = re.findall(rf"(\S+) WARNING {NAMESPACE}/train#{epoch} fuse burnt: ", text)
+        return sorted(datetime.fromisoformat(stamp).timestamp() for stamp in stamps)
+
+    def fault(self, *words: str) -> dict[str, Any]:
+        """Makes a fault of the cluster, and returns its record."""
+        return json.loads(self.kube.output("./fusebox", "cluster", "fault", *words, "--json"))
 
     def has_succeeded(self):
         phases = {pod["metadata"]["name"]: pod["status"]["phase"] for pod in self.get("pods")["items"]}
