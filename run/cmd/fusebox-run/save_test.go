@@ -11,9 +11,9 @@ import (
 )
 
 // startSaver starts a program behind a shell that saves on SIGTERM and exits with 0. --grace would kill it at once.
-func startSaver(t *testing.T, fake *agenttest.Agent) (r *invocation, out string) {
+func startSaver(t *testing.T, endpoint string) (r *invocation, out string) {
 	out = filepath.Join(t.TempDir(), "out")
-	r = prepare(t, fake.Endpoint, "--save-within=10m", "--grace=0s", "--restarts=0", "sh", "-c",
+	r = prepare(t, endpoint, "--save-within=10m", "--grace=0s", "--restarts=0", "sh", "-c",
 		`trap : TERM; python3 -c "$0" >>`+out+`; exit 0`, `
 import os, signal, time
 signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
@@ -26,7 +26,7 @@ print("second SIGTERM" if signal.sigtimedwait([signal.SIGTERM], 0.3) else "saved
 
 func TestProgramSavesForAnotherPodsLeaveAndForItsOwnAndItsExitCode0EndsNoJob(t *testing.T) {
 	fake := agenttest.Start(t, agenttest.GroupOfThree(4))
-	r, out := startSaver(t, fake)
+	r, out := startSaver(t, fake.Endpoint)
 
 	fake.Burn("Left")
 	awaitLines(t, out, 2)
@@ -41,5 +41,32 @@ func TestProgramSavesForAnotherPodsLeaveAndForItsOwnAndItsExitCode0EndsNoJob(t *
 	}
 	if !slices.Contains(calls, "burnt 5: "+agent.ReasonDeparts) || slices.Contains(calls, "left") {
 		t.Errorf("%q", calls)
+	}
+}
+
+func TestSIGTERMAtOneMemberLetsAllSaveAndTheOthersStartAgain(t *testing.T) {
+	if !*long {
+		t.Skip("starts three agents; needs -long")
+	}
+	g := startRealGroupWith(t, "Notify", map[string]any{"unresponsiveTimeoutMilliseconds": 60_000})
+	departing, departingOut := startSaver(t, g.endpoint(0))
+	_, out1 := startSaver(t, g.endpoint(1))
+	_, out2 := startSaver(t, g.endpoint(2))
+
+	// As in a drain, the member has left before its supervisor gets the signal.
+	if err := g.client(0).Leave(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	departing.Process.Signal(syscall.SIGTERM)
+
+	if code, lines := departing.exitCode(t), awaitLines(t, departingOut, 2); code != 143 || lines[1] != "saved" {
+		t.Errorf("%d, %q", code, lines)
+	}
+	prepare(t, g.endpoint(0), "--on-join=continue", "sleep", "1000").start(t)
+	g.writeRoster(2)
+	for _, out := range []string{out1, out2} {
+		if lines := awaitLines(t, out, 3); !slices.Equal(lines, []string{"epoch 1 600", "saved", "epoch 2 600"}) {
+			t.Errorf("%q", lines)
+		}
 	}
 }
