@@ -108,7 +108,10 @@ class _Successor:
 
     def _import_opening(self) -> None:
         for stream in {1, 2}.intersection(self._launch.streams):
-            self._held_output[stream] = os.memfd_create("output")
+            # The Python of conda-forge has no os.memfd_create.
+            path = f"{self._folder}/output"
+            self._held_output[stream] = os.open(path, os.O_CREAT | os.O_EXCL | os.O_RDWR, 0o600)
+            os.unlink(path)
             os.dup2(self._held_output[stream], stream)
         self._preloader.load_opening(self._journal)
         if not (packages := self._preloader.packages()):
