@@ -48,15 +48,15 @@ def imports(libraries: Libraries) -> list[Import]:
             return [*found, (around, ())] if libraries.is_library(around, file) else found
         if libraries.is_library(name, file):
             found.append((name, taken))
-        elif file and (is_installed(file) or libraries.is_own(name, file)):
-            break
-        elif not file and not _is_part_of_python(package_of(name)):
+        elif not _is_part_of_python(package_of(name), file, libraries):
             break
     return found
 
 
-def _is_part_of_python(package: str) -> bool:
-    """Tells a built-in or frozen module from a namespace package. Neither has a file."""
+def _is_part_of_python(package: str, file: str, libraries: Libraries) -> bool:
+    if file:
+        return not is_installed(file) and not libraries.is_own(package, file)
+    # A namespace package has no file either.
     return package in sys.builtin_module_names or sys.modules["_imp"].is_frozen(package)
 
 
