@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A host accepts connections even if the listening process gets no CPU. So a probe has two stages: the host accepts
  * a TCP connection, and then the process answers a gRPC call. The first stage is cheap, which matters because all
  * survivors probe at once when a process dies; a gRPC channel costs many times more. While a call is pending, no second
- * one is sent on the same path: it would only add to the backlog of a slow process.
+ * one is sent on the same path: it would only add to the backlog of a slow process. A helper calls once for each round
+ * of the asker, because its reply counts for no other.
  *
  * <p>A refusal counts only if the member's supervisor port is closed too. While that port is open, the member looks
  * like one whose agent has stalled: its host accepts, and nothing answers.
@@ -45,6 +46,10 @@ final class DirectProbes {
     /** Deadline of a probe call. Outlasts the probe round, because a late reply still counts. */
     private static final long ANSWER_TIMEOUT_NANOS = Nanos.ofMillis(5_000);
 
+    /** Least deadline of a helper's call. Outlasts the asker's round also if the helper waits for CPU time. */
+    private static final long HELPER_TIMEOUT_NANOS = Nanos.ofMillis(1_000);
+
+    private final MemberId self;
     private final PeerChannels channels;
     private final MemberAddresses members;
     private final Consumer<Input> inputs;
@@ -52,10 +57,11 @@ final class DirectProbes {
     private final Map<Path, ProbeCall> waiting = new HashMap<>();
     private int inFlight;
 
-    /** Identifies a pending probe call. */
-    private record Path(MemberId asker, MemberId subject, PeerAddress address) {}
+    /** Identifies a pending probe call. The round is the nonce for a helper's call, and otherwise 0. */
+    private record Path(MemberId asker, MemberId subject, PeerAddress address, long round) {}
 
-    DirectProbes(PeerChannels channels, MemberAddresses members, Consumer<Input> inputs, AgentCounters counts) {
+    DirectProbes(MemberId self, PeerChannels channels, MemberAddresses members, Consumer<Input> inputs, AgentCounters counts) {
+        this.self = self;
         this.channels = channels;
         this.members = members;
         this.inputs = inputs;
@@ -64,11 +70,13 @@ final class DirectProbes {
 
     /** Checks whether the host accepts connections and, if so, probes the process. */
     void send(PeerAddress address, Message.ProbeQuery query, long timeoutNanos) {
-        Path path = new Path(query.asker(), query.subject(), address);
+        boolean helping = !query.asker().equals(self);
+        Path path = new Path(query.asker(), query.subject(), address, helping ? query.nonce() : 0);
+        long answerNanos = helping ? Math.max(timeoutNanos, HELPER_TIMEOUT_NANOS) : ANSWER_TIMEOUT_NANOS;
         connectProbe(address.socket(), query.subject(), query.nonce(), timeoutNanos, () -> {
             if (!waiting.containsKey(path)) {
                 inFlight++;
-                new ProbeCall(path, query, connectMilliseconds(timeoutNanos)).ask();
+                new ProbeCall(path, query, connectMilliseconds(timeoutNanos), answerNanos).ask();
             }
         });
     }
@@ -125,14 +133,14 @@ final class DirectProbes {
         private boolean accepted;
         private Optional<Message.ProbeReply> reply = Optional.empty();
 
-        ProbeCall(Path path, Message.ProbeQuery query, int connectMilliseconds) {
+        ProbeCall(Path path, Message.ProbeQuery query, int connectMilliseconds, long answerNanos) {
             this.path = path;
             this.query = query;
             this.connectMilliseconds = connectMilliseconds;
             this.channel = channels.open(path.address, connectMilliseconds, () -> accepted = true);
             this.call = channel.newCall(
                     PeerGrpcMethods.PROBE,
-                    CallOptions.DEFAULT.withDeadlineAfter(ANSWER_TIMEOUT_NANOS, TimeUnit.NANOSECONDS));
+                    CallOptions.DEFAULT.withDeadlineAfter(answerNanos, TimeUnit.NANOSECONDS));
         }
 
         void ask() {

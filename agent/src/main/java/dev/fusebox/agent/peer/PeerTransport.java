@@ -57,7 +57,7 @@ public final class PeerTransport implements PeerLinks {
         this.clock = clock;
         this.channels = new PeerChannels(eventLoop, credentials);
         this.peerStreams = new PeerStreams(credentials, known, certified, inputs, counts);
-        this.directProbes = new DirectProbes(channels, memberAddresses, inputs, counts);
+        this.directProbes = new DirectProbes(credentials.identity().self(), channels, memberAddresses, inputs, counts);
         this.incomingProbes = new IncomingProbes(eventLoop, credentials.identity(), inputs, counts);
     }
 

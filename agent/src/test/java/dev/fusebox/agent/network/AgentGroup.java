@@ -17,6 +17,7 @@ final class AgentGroup {
     private final Path folder;
     private final List<AgentProcess> agents = new ArrayList<>();
     private int epoch;
+    private String detection = "{}";
 
     /** Creates a group whose agents start with the first epoch. */
     AgentGroup(Path home, TestNetwork network, int size, Path folder) {
@@ -39,6 +40,11 @@ final class AgentGroup {
             }
         } while (!formed());
         return epoch;
+    }
+
+    /** Sets the JSON of the detection settings for later epochs. */
+    void detection(String json) {
+        detection = json;
     }
 
     /** Replaces an agent that has ended. */
@@ -76,7 +82,7 @@ final class AgentGroup {
                         "{\"id\":\"m%d\",\"address\":\"%s:7946\",\"node\":\"n%d\"}".formatted(i, network.address(i), i))
                 .collect(Collectors.joining(","));
         Path next = folder.resolve("roster.next");
-        Files.writeString(next, "{\"group\":\"group\",\"epoch\":" + epoch + ",\"members\":[" + members + "]}");
+        Files.writeString(next, "{\"group\":\"group\",\"epoch\":%d,\"detection\":%s,\"members\":[%s]}".formatted(epoch, detection, members));
         Files.move(next, folder.resolve("roster.json"), StandardCopyOption.ATOMIC_MOVE);
     }
 }

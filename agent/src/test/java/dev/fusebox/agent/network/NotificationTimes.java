@@ -16,11 +16,15 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Measures how soon the survivors of 16 agents are notified of a kill and of a cut. A measurement, so its name keeps it
  * out of the test suite. {@code -Dhomes=A,B} names builds of the agent, which take turns; {@code -Drounds} says how often.
+ * A build that ends in {@code :patient} runs with the settings for training. {@code -Dfaults=kill} leaves out the cuts.
  */
 class NotificationTimes {
     private static final int MEMBERS = 16;
     private static final int FAULTS_PER_ROUND = 10;
     private static final int SETTLE_MILLIS = 4_000;
+
+    private static final String PATIENT = """
+            {"suspicionTimeoutMilliseconds":10000,"unresponsiveTimeoutMilliseconds":60000,"refusedTimeoutMilliseconds":0}""";
 
     private final Map<String, List<Long>> millis = new TreeMap<>();
 
@@ -33,7 +37,7 @@ class NotificationTimes {
             for (String home :
                     System.getProperty("homes", "target/fusebox-agent").split(",", -1)) {
                 try (TestNetwork network = TestNetwork.of(MEMBERS)) {
-                    measure(Path.of(home), network, new Random(round));
+                    measure(home, network, new Random(round));
                 }
             }
         }
@@ -46,10 +50,13 @@ class NotificationTimes {
         });
     }
 
-    private void measure(Path home, TestNetwork network, Random random) throws IOException, InterruptedException {
-        AgentGroup group = new AgentGroup(home, network, MEMBERS, Files.createTempDirectory(folder, "group"));
+    private void measure(String home, TestNetwork network, Random random) throws IOException, InterruptedException {
+        AgentGroup group = new AgentGroup(Path.of(home.replace(":patient", "")), network, MEMBERS, Files.createTempDirectory(folder, "group"));
+        if (home.endsWith(":patient")) {
+            group.detection(PATIENT);
+        }
         for (int fault = 0; fault < FAULTS_PER_ROUND; fault++) {
-            boolean kill = fault % 2 == 0;
+            boolean kill = fault % 2 == 0 || "kill".equals(System.getProperty("faults"));
             int victim = random.nextInt(MEMBERS);
             int epoch = group.formEpoch();
             // The fault comes to a settled group, at a random phase of its heartbeats.

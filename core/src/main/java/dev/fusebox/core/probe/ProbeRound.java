@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /**
  * One round of probing a suspect: directly, and through helpers on other nodes (SWIM: Das, Gupta, Motivala, DSN 2002,
- * section 3.1). With fewer helpers than wanted the direct probe is repeated. A refusal ends the round at once, since it
+ * section 3.1). With fewer helpers than wanted each probe is repeated, because one lost packet would
+ * otherwise decide the round. A refusal ends the round at once, since it
  * comes from the subject's own host. Not thread-safe; the caller sends the probes that {@link #due} returns.
  */
 public final class ProbeRound {
@@ -22,7 +23,7 @@ public final class ProbeRound {
     private final long startNanos;
     private final long lengthNanos;
     private final List<MemberId> helpers;
-    private final boolean repeatDirect;
+    private final boolean fewHelpers;
     private int directSent;
     private boolean helpersAsked;
     private boolean accepted;
@@ -67,7 +68,7 @@ public final class ProbeRound {
         this.startNanos = nowNanos;
         this.lengthNanos = lengthNanos;
         this.helpers = List.copyOf(helpers);
-        this.repeatDirect = helpers.size() < wantedHelpers;
+        this.fewHelpers = helpers.size() < wantedHelpers;
     }
 
     /**
@@ -90,12 +91,13 @@ public final class ProbeRound {
             return actions;
         }
         long passed = nowNanos - startNanos;
-        int directDue = repeatsDirect() ? (int) Math.min(QUARTERS, 1 + passed * QUARTERS / lengthNanos) : 1;
-        if (directSent < directDue) {
+        int directDue = repeats() ? (int) Math.min(QUARTERS, 1 + passed * QUARTERS / lengthNanos) : 1;
+        boolean repeat = directSent < directDue;
+        if (repeat) {
             directSent = directDue;
             actions.add(new DirectProbe());
         }
-        if (!helpersAsked && !accepted && passed >= lengthNanos / QUARTERS) {
+        if ((!helpersAsked || repeat) && !accepted && passed >= lengthNanos / QUARTERS) {
             helpersAsked = true;
             helpers.forEach(helper -> actions.add(new IndirectProbe(helper)));
         }
@@ -110,18 +112,18 @@ public final class ProbeRound {
         if (outcome.isPresent()) {
             return Nanos.NEVER;
         }
-        boolean quarterMatters = (repeatsDirect() && directSent < QUARTERS) || (!helpersAsked && !accepted);
-        int nextQuarter = repeatsDirect() ? Math.max(1, directSent) : 1;
+        boolean quarterMatters = (repeats() && directSent < QUARTERS) || (!helpersAsked && !accepted);
+        int nextQuarter = repeats() ? Math.max(1, directSent) : 1;
         return quarterMatters && nextQuarter < QUARTERS
                 ? startNanos + (lengthNanos * nextQuarter + QUARTERS - 1) / QUARTERS
                 : startNanos + lengthNanos;
     }
 
     /**
-     * Returns whether to repeat the direct probe. Repeats only cover packet loss, so they stop once the host accepts.
+     * Returns whether to repeat the probes. Repeats only cover packet loss, so they stop once the host accepts.
      */
-    private boolean repeatsDirect() {
-        return repeatDirect && !accepted;
+    private boolean repeats() {
+        return fewHelpers && !accepted;
     }
 
     /** Records an answer through a helper. This proves the subject alive, though a direct answer may still follow. */

@@ -53,9 +53,9 @@ class ProbeRoundTest {
     }
 
     @Test
-    void probeRoundRepeatsTheDirectProbeEachQuarterWhenHelpersAreFew() {
+    void probeRoundRepeatsItsProbesEachQuarterWhenHelpersAreFew() {
         assertThat(silentRun(round(H1)))
-                .containsExactly("0 direct", "25 direct", "25 ask h1", "50 direct", "75 direct", "100 SILENT");
+                .containsExactly("0 direct", "25 direct", "25 ask h1", "50 direct", "50 ask h1", "75 direct", "75 ask h1", "100 SILENT");
         assertThat(silentRun(round())).containsExactly("0 direct", "25 direct", "50 direct", "75 direct", "100 SILENT");
     }
 
@@ -116,6 +116,6 @@ class ProbeRoundTest {
     @Test
     void probeRoundSendsAllItsProbesWhenItsLengthIsNotDivisibleByFour() {
         ProbeRound round = new ProbeRound(1, START, 100 * MS + 3, List.of(H1), 3);
-        assertThat(silentRun(round)).hasSize(6);
+        assertThat(silentRun(round)).hasSize(8);
     }
 }

@@ -122,7 +122,9 @@ abstract class ConformanceScript {
     void apiServerMarksAnAlreadyTerminatingPodAsEvicted() {
         String name = name();
         String path = PODS + "/" + name;
-        String uid = uid(requests().post(PODS, pod(name)).body());
+        // The garbage collector changes a terminating pod without a node at any time, and one on a missing node
+        // only after 40 s.
+        String uid = uid(requests().post(PODS, pod(name, "node-of-" + name)).body());
         requests()
                 .patch(
                         path,
@@ -236,6 +238,10 @@ abstract class ConformanceScript {
 
     /** Returns a pod that is never scheduled, so that it needs no node. */
     private static Map<String, Object> pod(String name) {
+        return pod(name, "");
+    }
+
+    private static Map<String, Object> pod(String name, String node) {
         return Map.of(
                 "apiVersion",
                 "v1",
@@ -244,7 +250,7 @@ abstract class ConformanceScript {
                 "metadata",
                 Map.of("name", name, "namespace", "default", "labels", Map.of("app", name)),
                 "spec",
-                Map.of("schedulerName", "nobody", "containers", List.of(Map.of("name", "c", "image", "none"))));
+                Map.of("schedulerName", "nobody", "nodeName", node, "containers", List.of(Map.of("name", "c", "image", "none"))));
     }
 
     private static Map<String, Object> group(String name) {

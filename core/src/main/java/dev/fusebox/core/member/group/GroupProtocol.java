@@ -299,10 +299,12 @@ public final class GroupProtocol {
             }
         } else if (statement.flooded() && statement.statement() instanceof Evidence.Vouch) {
             broadcast.onObjection(subject, from, nowNanos);
-        } else if (!statement.aboutLoss()
-                && monitors.containsKey(subject)
-                && !verdicts.of(subject).votes.record(statement, nowNanos)) {
-            out.count(MetricCounter.DROPPED_STALE);
+        } else if (!statement.aboutLoss() && monitors.containsKey(subject)) {
+            if (!verdicts.of(subject).votes.record(statement, nowNanos)) {
+                out.count(MetricCounter.DROPPED_STALE);
+            } else if (statement.statement() instanceof Evidence.Vouch) {
+                monitor(subject).orElseThrow().vouchedFor(nowNanos);
+            }
         }
     }
 

@@ -192,6 +192,7 @@ final class VerdictEvaluator {
         return switch (monitor.map(SubjectMonitor::cause).orElse(SubjectMonitor.Cause.UNKNOWN)) {
             case REFUSED -> detection.refusedTimeoutNanos();
             case STALLED -> detection.timeoutAfterStallNanos();
+            case BAD_LINK -> Math.max(detection.suspicionTimeoutNanos(), VerdictTable.UNSTABLE_TIMEOUT_NANOS);
             case UNKNOWN -> detection.suspicionTimeoutNanos();
         };
     }

@@ -23,6 +23,9 @@ public final class SubjectMonitor {
 
     private static final long SLOW_ROUND_PERIOD_NANOS = Nanos.ofMillis(1_000);
 
+    /** Leaves time for further rounds before the isolation timeout, if one helper is this member's only contact. */
+    private static final long ONE_HELPER_PERIOD_NANOS = Nanos.ofMillis(400);
+
     private final Prober prober;
     private final MemberId subject;
     private final Detector detector;
@@ -41,6 +44,7 @@ public final class SubjectMonitor {
     private int sameOutcomes;
     private int failedRounds;
     private boolean everResponded;
+    private boolean heardOnlyThroughHelpers;
     private boolean streamBroken;
     private boolean probeRequested;
     private long backlogEndsNanos = Long.MIN_VALUE;
@@ -66,6 +70,8 @@ public final class SubjectMonitor {
         REFUSED,
         /** The host accepts connections, and the unresponsive timeout has expired. */
         STALLED,
+        /** The subject was last heard through a helper, so a delay on the helper's links looks like silence. */
+        BAD_LINK,
         /** Host or network may be gone, or may come back. */
         UNKNOWN
     }
@@ -146,6 +152,11 @@ public final class SubjectMonitor {
     private void recordAlive(long nowNanos) {
         lastAliveNanos = Math.max(lastAliveNanos, nowNanos);
         lastHostContactNanos = lastAliveNanos;
+    }
+
+    /** Records another observer's vouch. It has no proof, and shows only that this member is not cut off. */
+    public void vouchedFor(long nowNanos) {
+        lastHostContactNanos = Math.max(lastHostContactNanos, nowNanos);
     }
 
     /** Expects sequence numbers from 1 again, because the subject restarted or forgot this member. */
@@ -288,6 +299,10 @@ public final class SubjectMonitor {
                 // An answer through a helper counts as contact, so this member is not cut off.
                 recordAlive(nowNanos);
                 setReachability(Reachability.INDIRECT_ONLY);
+                if (ended.helpers().size() == 1) {
+                    long periodNanos = Math.max(ONE_HELPER_PERIOD_NANOS, settings.intervalNanos);
+                    nextRoundNanos = Math.min(nextRoundNanos, ended.startNanos() + periodNanos);
+                }
             }
             case ACCEPTED, CANNOT_TELL -> {
                 long timeoutAtNanos = lastAliveNanos + settings.unresponsiveNanos;
@@ -319,6 +334,9 @@ public final class SubjectMonitor {
     private void setReachability(Reachability now) {
         failedRounds = now == Reachability.SILENT ? failedRounds + 1 : 0;
         reachability = now;
+        if (now == Reachability.REACHABLE || now == Reachability.INDIRECT_ONLY) {
+            heardOnlyThroughHelpers = now == Reachability.INDIRECT_ONLY;
+        }
     }
 
     private boolean suspicious(long nowNanos) {
@@ -333,7 +351,10 @@ public final class SubjectMonitor {
 
     /** Returns why the subject is silent; {@link Cause#UNKNOWN} if it is not. */
     public Cause cause() {
-        return reachability == Reachability.SILENT ? cause : Cause.UNKNOWN;
+        if (reachability != Reachability.SILENT) {
+            return Cause.UNKNOWN;
+        }
+        return cause == Cause.UNKNOWN && heardOnlyThroughHelpers ? Cause.BAD_LINK : cause;
     }
 
     /** Returns whether the subject was heard so recently that no probe is needed. */
@@ -351,7 +372,7 @@ public final class SubjectMonitor {
     }
 
     /**
-     * Returns the time of the last sign of life or accepted connection, moved back by this member's stalls so that its
+     * Returns the time of the last sign of life, accepted connection or vouch, moved back by this member's stalls so that its
      * age is in clock time. Used to detect isolation.
      */
     public long lastHostContactNanos() {

@@ -35,6 +35,14 @@ class FlapDampingTest {
     }
 
     @Test
+    void flapDampingLengthensNoTimeoutBeyondSixteenSeconds() {
+        long limit = FlapDamping.MAX_DAMPED_NANOS;
+        backAfter(0, 1);
+        assertThat(flapDamping.dampedTimeoutNanos(A, limit / 2, 1)).isEqualTo(limit);
+        assertThat(flapDamping.dampedTimeoutNanos(A, limit * 2, 1)).isEqualTo(limit * 2);
+    }
+
+    @Test
     void flapDampingKeepsTheBaseTimeoutWhenAMemberReturnsAfterTheFlapWindow() {
         backAfter(0, SOON + 1);
         assertThat(patience(SOON + 1)).isEqualTo(250);

@@ -35,8 +35,8 @@ final class SimMember {
     final Map<Long, SimProbes.Call> calls = new LinkedHashMap<>();
     final Map<Long, SimProbes.PendingProbe> asked = new HashMap<>();
 
-    /** The call numbers of this member's pending probe queries, by subject. */
-    final Map<Integer, Long> questions = new HashMap<>();
+    /** The call numbers of this member's pending probe queries. */
+    final Map<SimProbes.Question, Long> questions = new HashMap<>();
 
     final Set<MemberId> rosterMembers = new HashSet<>();
 

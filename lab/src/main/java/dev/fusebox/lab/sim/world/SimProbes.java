@@ -13,7 +13,8 @@ import java.util.OptionalLong;
 /**
  * Simulates probes, each on its own connection. The subject's kernel accepts the connection whatever the process is
  * doing; the reply follows when the process runs. A host without the process refuses, and a vanished host is silent.
- * While a member's query to a subject is pending, its further probes of that subject only connect.
+ * While a member's query to a subject is pending, its further probes of that subject only connect. A helper sends
+ * one query for each round.
  *
  * <p>An agent first connects to the host. The query needs a second connection, and waits for the peer's settings on
  * that connection.
@@ -56,6 +57,13 @@ final class SimProbes {
      */
     record Call(int carrier, MemberId asker, long number, long deadlineNanos) {}
 
+    /** Identifies a pending query. The round is the nonce for a helper's query, and otherwise 0. */
+    record Question(int subject, long round) {
+        static Question of(SimMember sender, SimMember subject, ProbeQuery query) {
+            return new Question(subject.index, query.asker().equals(sender.id) ? 0 : query.nonce());
+        }
+    }
+
     private record Request(ProbeQuery query, long deadlineNanos) {}
 
     SimProbes(World world, NetworkMedium medium, LinkModel links) {
@@ -73,7 +81,7 @@ final class SimProbes {
     }
 
     void ask(SimMember asker, SimMember subject, ProbeQuery query, long timeoutNanos) {
-        ask(asker, subject, query, !asker.questions.containsKey(subject.index), timeoutNanos);
+        ask(asker, subject, query, !asker.questions.containsKey(Question.of(asker, subject, query)), timeoutNanos);
     }
 
     private void ask(SimMember asker, SimMember subject, ProbeQuery query, boolean question, long timeoutNanos) {
@@ -126,7 +134,7 @@ final class SimProbes {
             asker.asked.remove(call);
             return;
         }
-        asker.questions.putIfAbsent(subject.index, call);
+        asker.questions.putIfAbsent(Question.of(asker, subject, probe.query), call);
         probe.deadlineNanos = world.now() + ANSWER_TIMEOUT_NANOS;
         if (links.handshakes()) {
             long roundTripNanos = world.now() - probe.connectedNanos;
@@ -189,7 +197,7 @@ final class SimProbes {
 
     /** Ends a probe. Returns whether it was still pending and within its deadline. */
     private boolean ended(SimMember asker, SimMember subject, long call) {
-        asker.questions.remove(subject.index, call);
+        asker.questions.values().remove(call);
         PendingProbe probe = asker.asked.remove(call);
         return probe != null && world.now() < probe.deadlineNanos;
     }

@@ -37,10 +37,11 @@ class SwarmTest {
 
     /**
      * In 954 a lone vote is lost on its way to the other observer. In 1103 the only peer of a suspended host leaves. In
-     * 3274 the only helper answers just after the round.
+     * 3274 the only helper answers just after the round. In 2279 and 8258 a lone observer loses its link to the
+     * subject, and packets to its helper.
      */
     @ParameterizedTest
-    @ValueSource(longs = {954, 1103, 3274})
+    @ValueSource(longs = {954, 1103, 3274, 2279, 8258})
     void noInvariantIsViolatedForSeedsKnownToProduceRareScenarios(long seed) {
         assertThat(ScenarioRun.of(RandomScenario.of(seed), seed).invariantsViolated())
                 .isEmpty();
