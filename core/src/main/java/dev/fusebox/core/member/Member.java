@@ -59,6 +59,9 @@ public final class Member {
     private final PersistedState kept;
     private long nextDeadlineNanos;
 
+    /** The operator has reported that a pod left or failed, and no verdict has been reached since. */
+    private boolean podEndPending;
+
     /**
      * Creates a member.
      *
@@ -220,7 +223,7 @@ public final class Member {
             case Input.FreshProbeRefused refusal -> receiver.refused(refusal.subject(), refusal.nonce());
             case Input.FreshProbeAccepted accepted -> receiver.accepted(accepted.subject(), accepted.nonce(), nowNanos);
             case Input.FreshProbeNotSent unsent -> receiver.notSent(unsent.subject(), unsent.nonce());
-            case Input.RosterReceived received -> groups.rosterReceived(received.roster(), nowNanos);
+            case Input.RosterReceived received -> rosterReceived(received.roster(), nowNanos);
             case Input.GroupRemoved removed -> groups.removed(removed.group(), removed.reason(), nowNanos);
             case Input.EpochEnded ended -> epochEnded(ended, nowNanos);
             case Input.FactReported fact -> factReported(fact, nowNanos);
@@ -250,7 +253,16 @@ public final class Member {
         }
     }
 
+    /** The roster that drops a pod follows right after the report of its end, which needs its verdict first. */
+    private void rosterReceived(Roster roster, long nowNanos) {
+        if (podEndPending) {
+            advance();
+        }
+        groups.rosterReceived(roster, nowNanos);
+    }
+
     private void advance() {
+        podEndPending = false;
         long nowNanos = clock.nowNanos();
         EarliestDeadline next = new EarliestDeadline();
         self.advance(nowNanos, next);
@@ -287,6 +299,8 @@ public final class Member {
     }
 
     private void factReported(Input.FactReported fact, long nowNanos) {
+        podEndPending |=
+                fact.fact() == Input.FactReported.Fact.POD_LEFT || fact.fact() == Input.FactReported.Fact.POD_FAILED;
         if (fact.subject().equals(self.id())) {
             // The end of the own pod holds in every epoch.
             switch (fact.fact()) {
