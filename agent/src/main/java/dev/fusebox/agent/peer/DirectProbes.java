@@ -60,7 +60,12 @@ final class DirectProbes {
     /** Identifies a pending probe call. The round is the nonce for a helper's call, and otherwise 0. */
     private record Path(MemberId asker, MemberId subject, PeerAddress address, long round) {}
 
-    DirectProbes(MemberId self, PeerChannels channels, MemberAddresses members, Consumer<Input> inputs, AgentCounters counts) {
+    DirectProbes(
+            MemberId self,
+            PeerChannels channels,
+            MemberAddresses members,
+            Consumer<Input> inputs,
+            AgentCounters counts) {
         this.self = self;
         this.channels = channels;
         this.members = members;
@@ -139,8 +144,7 @@ final class DirectProbes {
             this.connectMilliseconds = connectMilliseconds;
             this.channel = channels.open(path.address, connectMilliseconds, () -> accepted = true);
             this.call = channel.newCall(
-                    PeerGrpcMethods.PROBE,
-                    CallOptions.DEFAULT.withDeadlineAfter(answerNanos, TimeUnit.NANOSECONDS));
+                    PeerGrpcMethods.PROBE, CallOptions.DEFAULT.withDeadlineAfter(answerNanos, TimeUnit.NANOSECONDS));
         }
 
         void ask() {

@@ -82,7 +82,10 @@ final class AgentGroup {
                         "{\"id\":\"m%d\",\"address\":\"%s:7946\",\"node\":\"n%d\"}".formatted(i, network.address(i), i))
                 .collect(Collectors.joining(","));
         Path next = folder.resolve("roster.next");
-        Files.writeString(next, "{\"group\":\"group\",\"epoch\":%d,\"detection\":%s,\"members\":[%s]}".formatted(epoch, detection, members));
+        Files.writeString(
+                next,
+                "{\"group\":\"group\",\"epoch\":%d,\"detection\":%s,\"members\":[%s]}"
+                        .formatted(epoch, detection, members));
         Files.move(next, folder.resolve("roster.json"), StandardCopyOption.ATOMIC_MOVE);
     }
 }

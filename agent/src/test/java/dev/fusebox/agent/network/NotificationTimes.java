@@ -51,7 +51,8 @@ class NotificationTimes {
     }
 
     private void measure(String home, TestNetwork network, Random random) throws IOException, InterruptedException {
-        AgentGroup group = new AgentGroup(Path.of(home.replace(":patient", "")), network, MEMBERS, Files.createTempDirectory(folder, "group"));
+        AgentGroup group = new AgentGroup(
+                Path.of(home.replace(":patient", "")), network, MEMBERS, Files.createTempDirectory(folder, "group"));
         if (home.endsWith(":patient")) {
             group.detection(PATIENT);
         }

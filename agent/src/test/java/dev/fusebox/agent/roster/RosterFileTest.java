@@ -3,6 +3,7 @@ package dev.fusebox.agent.roster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fusebox.agent.wire.RosterCodec;
 import dev.fusebox.core.roster.DetectionSettings;
 import dev.fusebox.core.roster.DetectorKind;
 import dev.fusebox.core.roster.Fate;
@@ -103,6 +104,22 @@ class RosterFileTest {
         Path other = Files.writeString(folder.resolve("other.json"), beginning + members, charset);
 
         assertThat(RosterFile.read(other, M0)).usingRecursiveComparison().isEqualTo(plain);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    "suspicionTimeoutMilliseconds":250 | 0
+                    "suspicionTimeoutMilliseconds":251 | 251
+                    "suspicionTimeoutMilliseconds":9000,"refusedTimeoutMilliseconds":0 | 0
+                    "refusedTimeoutMilliseconds":700 | 700
+                    """)
+    void refusedTimeoutIsTheGivenOneOrARaisedSuspicionTimeout(String detection, int expected) throws Exception {
+        Roster roster = RosterFile.read(file("""
+                        {"group":"g","epoch":1,"detection":{%s},"members":[{"id":"m0","address":"10.0.0.1:1"}]}
+                        """.formatted(detection)), M0);
+
+        assertThat(roster.detection().refusedTimeoutMilliseconds()).isEqualTo(expected);
+        assertThat(RosterCodec.decode(RosterCodec.encode(roster)).detection()).isEqualTo(roster.detection());
     }
 
     @Test

@@ -12,14 +12,14 @@ class LoneObserverTest {
     private final VirtualGroup group = new VirtualGroup(3, 2, 5).formed();
 
     @Test
-    void helperThatIsDelayedForHalfASecondBesideABrokenLinkCausesNoBurn() {
+    void shortOutageOfTheHelpersPathBesideABrokenLinkCausesNoBurn() {
         breakLink();
         for (int delay = 0; delay < 10; delay++) {
-            group.cut(Set.of(m(1)));
-            group.run(500);
+            group.cut(Set.of(m(0)));
+            group.run(400);
             breakLink();
         }
-        assertThat(group.burns(1)).isEmpty();
+        assertThat(group.burns(2)).isEmpty();
     }
 
     @Test

@@ -55,7 +55,15 @@ class ProbeRoundTest {
     @Test
     void probeRoundRepeatsItsProbesEachQuarterWhenHelpersAreFew() {
         assertThat(silentRun(round(H1)))
-                .containsExactly("0 direct", "25 direct", "25 ask h1", "50 direct", "50 ask h1", "75 direct", "75 ask h1", "100 SILENT");
+                .containsExactly(
+                        "0 direct",
+                        "25 direct",
+                        "25 ask h1",
+                        "50 direct",
+                        "50 ask h1",
+                        "75 direct",
+                        "75 ask h1",
+                        "100 SILENT");
         assertThat(silentRun(round())).containsExactly("0 direct", "25 direct", "50 direct", "75 direct", "100 SILENT");
     }
 

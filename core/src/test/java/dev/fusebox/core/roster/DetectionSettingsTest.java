@@ -21,6 +21,7 @@ class DetectionSettingsTest {
                 new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, value, 3, 250, 30, false);
             case "indirectProbes" ->
                 new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, value, 250, 30, false);
+            case "refusedTimeoutMilliseconds" -> DetectionSettings.DEFAULTS.withRefusedTimeout(value);
             case "suspicionTimeoutMilliseconds" ->
                 new DetectionSettings(DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, value, 30, false);
             case "startupGraceSeconds" ->
@@ -46,6 +47,7 @@ class DetectionSettingsTest {
         "observersPerMember, 1, 16",
         "indirectProbes, 0, 10",
         "suspicionTimeoutMilliseconds, 200, 60000",
+        "refusedTimeoutMilliseconds, 0, 60000",
         "startupGraceSeconds, 1, 3600",
         "timeoutMilliseconds, 10, 60000",
     })

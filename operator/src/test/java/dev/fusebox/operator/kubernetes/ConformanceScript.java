@@ -250,7 +250,13 @@ abstract class ConformanceScript {
                 "metadata",
                 Map.of("name", name, "namespace", "default", "labels", Map.of("app", name)),
                 "spec",
-                Map.of("schedulerName", "nobody", "nodeName", node, "containers", List.of(Map.of("name", "c", "image", "none"))));
+                Map.of(
+                        "schedulerName",
+                        "nobody",
+                        "nodeName",
+                        node,
+                        "containers",
+                        List.of(Map.of("name", "c", "image", "none"))));
     }
 
     private static Map<String, Object> group(String name) {

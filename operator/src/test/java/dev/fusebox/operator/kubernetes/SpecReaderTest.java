@@ -41,6 +41,15 @@ class SpecReaderTest {
                 .isEqualTo(Detection.Detector.valueOf(onTheWire(detector)));
     }
 
+    @Test
+    void refusedTimeoutIsOnTheWireOnlyIfTheSpecSetsIt() {
+        assertThat(read(spec -> {}).detection().hasRefusedTimeoutMilliseconds()).isFalse();
+        Detection zero =
+                read(spec -> spec.detection.refusedTimeoutMilliseconds = 0).detection();
+        assertThat(zero.hasRefusedTimeoutMilliseconds()).isTrue();
+        assertThat(zero.getRefusedTimeoutMilliseconds()).isZero();
+    }
+
     @ParameterizedTest
     @EnumSource
     void specFateMapsToTheWireValueOfTheSameName(GroupFate fate) {
