@@ -50,6 +50,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +66,7 @@ final class Agent {
     private static final long CERTIFICATE_POLL_SECONDS = 60;
     private static final long BEAT_SECONDS = 10;
     private static final long FILES_DELAY_MILLISECONDS = 100;
+    private static final long LATE_LOOP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final Logger LOG = Logger.getLogger(Agent.class.getName());
 
@@ -265,11 +267,15 @@ final class Agent {
         return "http://127.0.0.1:" + localPort;
     }
 
-    /** Shuts down gracefully. Blocks until the last messages are acknowledged, normally for at most a second. */
+    /** Shuts down gracefully. Blocks until the last messages are acknowledged, for at most 2.5 s. */
     void terminate() {
-        eventLoop.execute(pod.restarts()::terminating);
-        GracefulShutdown shutdown = new GracefulShutdown(eventLoop, loop, pod.application());
-        shutdown.run();
+        CountDownLatch done = new CountDownLatch(1);
+        eventLoop.execute(() -> pod.terminate(done::countDown));
+        try {
+            done.await(GracefulShutdown.MAX_LEAVE_NANOS + LATE_LOOP_NANOS, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void begin(AgentOptions options, EffectHandlers handlers, Optional<OperatorLink> operator) {

@@ -15,6 +15,7 @@ import dev.fusebox.agent.pod.RestartOrder;
 import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.restart.RestartStore;
 import dev.fusebox.agent.supervisor.Supervision;
+import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.member.EpochStatus;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.message.Message;
@@ -51,6 +52,7 @@ public final class PodLifecycle
     private final ApplicationChecks checks;
     private final CaseProbeRunner cases;
     private final Supervision supervision;
+    private boolean hookProvesPlan;
     private Optional<PeerLinks> peers = Optional.empty();
     private Optional<OperatorLink> operator = Optional.empty();
     private final CommandFailures failures =
@@ -87,9 +89,11 @@ public final class PodLifecycle
         return application;
     }
 
-    /** Reports an application that is about to be restarted as failed, so that no new epoch starts with it. */
+    /** Reports an application that is about to be restarted, or is down, as failed, so that no new epoch starts with it. */
     public ApplicationState applicationState() {
-        if (restarts.pending() || hasFailed()) {
+        boolean downAfterBurn =
+                application.isExitHeldBack() && epochs().stream().anyMatch(epoch -> epoch.fuse() == FuseState.BURNT);
+        if (restarts.pending() || hasFailed() || downAfterBurn) {
             return ApplicationState.APPLICATION_FAILED_STATE;
         }
         if (application.finished()) {
@@ -124,6 +128,22 @@ public final class PodLifecycle
         loop.views().forEach(view -> view.cause()
                 .ifPresent(cause -> restarts.burnt(view.groupEpoch(), cause.kind(), nowNanos())));
         restarts.known().forEach(checks::rules);
+    }
+
+    /** Handles the agent's termination signal, and runs the action when the agent may exit. */
+    public void terminate(Runnable done) {
+        restarts.terminating();
+        new GracefulShutdown(scheduler(), host.clock(), loop, application, done).begin();
+    }
+
+    @Override
+    public void podMayFinish(boolean mayFinish) {
+        hookProvesPlan = !mayFinish;
+    }
+
+    @Override
+    public void exitAnswered(long number, boolean planned) {
+        application.onExitAnswer(number, planned);
     }
 
     @Override
@@ -246,6 +266,16 @@ public final class PodLifecycle
     @Override
     public boolean dependsOnExecHook() {
         return localPrestop && !isAttached();
+    }
+
+    @Override
+    public boolean hookProvesPlan() {
+        return hookProvesPlan;
+    }
+
+    @Override
+    public boolean askAboutExit(long number) {
+        return operator.map(link -> link.askAboutExit(number)).orElse(false);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.fusebox.operator;
 
 import dev.fusebox.operator.connection.WatchMonitor;
+import dev.fusebox.operator.health.AgentPush;
 import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubInput;
@@ -10,6 +11,7 @@ import dev.fusebox.operator.ingest.AgentGateway;
 import dev.fusebox.operator.kubernetes.DefinitionCheck;
 import dev.fusebox.operator.kubernetes.DeniedPermissions;
 import dev.fusebox.operator.kubernetes.EventQueue;
+import dev.fusebox.operator.kubernetes.ExitAnswers;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.kubernetes.KubernetesApi;
 import dev.fusebox.operator.kubernetes.RbacPermission;
@@ -37,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -189,7 +192,10 @@ public final class Main implements Callable<Integer> {
                                 orders,
                                 leadership::term,
                                 moments)::run),
-                        outputs(monitoring, events));
+                        outputs(
+                                new KubernetesApi(client, namespace, instance, candidacy::holdsLease),
+                                monitoring,
+                                events));
                 TransportSecurity security = security(client, instance, hub.hub(), monitoring, clock, wall);
                 AgentGateway agents = new AgentGateway(
                         agentsPort,
@@ -247,9 +253,11 @@ public final class Main implements Callable<Integer> {
                         .or(() -> Optional.of("the operator is still reading from the API server"));
     }
 
-    private HubLoop.Outputs outputs(OperatorMetrics monitoring, EventQueue events) {
+    private HubLoop.Outputs outputs(KubernetesApi api, OperatorMetrics monitoring, EventQueue events) {
+        Consumer<AgentPush> agents = push -> gateway.ifPresent(g -> g.push(push.uid(), push.message()));
         return new HubLoop.Outputs(
-                push -> gateway.ifPresent(g -> g.push(push.uid(), push.message())),
+                agents,
+                new ExitAnswers(api::pod, ExitAnswers.boundedExecutor(), agents)::answer,
                 key -> reconciler.ifPresent(r -> r.enqueue(key)),
                 (group, event) -> {
                     monitoring.count(event);

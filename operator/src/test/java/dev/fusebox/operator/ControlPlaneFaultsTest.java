@@ -41,6 +41,7 @@ class ControlPlaneFaultsTest {
             orders -> job -> Result.DONE,
             new HubLoop.Outputs(
                     push -> {},
+                    question -> {},
                     key -> reconciler.ifPresent(r -> r.enqueue(key)),
                     (group, event) -> {},
                     (uid, reason) -> {}));

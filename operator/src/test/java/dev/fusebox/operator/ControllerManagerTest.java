@@ -69,6 +69,7 @@ class ControllerManagerTest {
                         push -> rosters.add(new long[] {
                             push.message().getRoster().getGroupEpoch().getEpoch(), storedEpoch()
                         }),
+                        question -> {},
                         key -> reconciler.ifPresent(r -> r.enqueue(key)),
                         (group, event) -> {},
                         (uid, reason) -> {}));

@@ -53,6 +53,12 @@ public final class ApplicationHealth implements NoticeListener {
         /** Returns whether the first sign of a termination would be a preStop hook that has to start a program. */
         boolean dependsOnExecHook();
 
+        /** Returns whether the kubelet is known to restart a crashed application, and so to run no hook after a crash. */
+        boolean hookProvesPlan();
+
+        /** Asks the operator whether the pod is being deleted. Returns false if no operator can be asked. */
+        boolean askAboutExit(long number);
+
         /** Makes checks count only from their next success: all, or only those of progress. */
         void resetChecks(boolean progressOnly);
 
@@ -86,6 +92,11 @@ public final class ApplicationHealth implements NoticeListener {
      */
     public boolean finished() {
         return left && leftBySupervisor && lifelines.isEmpty();
+    }
+
+    /** Returns whether a lifeline has closed, and it is not known yet whether that was planned. */
+    public boolean isExitHeldBack() {
+        return exits.isHeldBack();
     }
 
     /** Returns the number of progress reports. */
@@ -194,9 +205,22 @@ public final class ApplicationHealth implements NoticeListener {
      * termination is a consequence, and no leave.
      */
     public void terminationBegins() {
+        beginTermination(!exits.hookMayFollowCrash());
+    }
+
+    /** Handles the operator's answer about a closed lifeline. A deletion counts like the preStop hook. */
+    public void onExitAnswer(long number, boolean planned) {
+        if (planned) {
+            beginTermination(true);
+        } else {
+            exits.onUnplanned(number);
+        }
+    }
+
+    private void beginTermination(boolean planned) {
         podTerminates = true;
         environment.podTerminates();
-        if (environment.hasFailed()) {
+        if (!planned || environment.hasFailed()) {
             return;
         }
         terminating = true;
@@ -212,7 +236,7 @@ public final class ApplicationHealth implements NoticeListener {
 
     /** Handles {@code /prestop} on the health port, which any pod may have sent. */
     public void onNetworkPrestop() {
-        if (!environment.hasFailed()) {
+        if (!environment.hasFailed() && !exits.hookMayFollowCrash()) {
             exits.onNetworkPrestop();
         }
     }

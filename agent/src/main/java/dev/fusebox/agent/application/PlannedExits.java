@@ -7,12 +7,13 @@ import java.util.Optional;
 /**
  * Distinguishes a planned exit of the application from a failure. The kubelet runs the pod's preStop hook while it
  * stops the application, so the preStop request may arrive after the lifeline has closed. If such a request may still
- * come, the failure is held back from the other members for a grace period. On the loop's thread.
+ * come, the failure is held back from the other members for a grace period. The operator is asked whether
+ * the pod is being deleted, and its answer ends the wait. On the loop's thread.
  */
 final class PlannedExits {
     /**
-     * The extra latency of an exec hook in the agent's container over an HTTP hook. An attached operator announces a
-     * planned exit sooner than either, so this delays failure reports only while no operator is attached.
+     * The extra latency of an exec hook in the agent's container over an HTTP hook. It is the grace period without an
+     * operator in a pod whose hook may also follow a crash.
      */
     private static final long EXEC_HOOK_NANOS = Nanos.ofMillis(300);
 
@@ -30,10 +31,16 @@ final class PlannedExits {
     private static final long LATE_PRESTOP_NANOS = Nanos.ofMillis(1_000);
 
     /**
-     * Grace period in a changing group. On a busy node the preStop request comes up to 0.6 s after the exit, and all
-     * members should learn of a failure within a second.
+     * The full grace period. On a busy node the preStop request comes up to 0.6 s after the exit, and all members should
+     * learn of a failure within a second.
      */
-    private static final long CHANGE_GRACE_NANOS = Nanos.ofMillis(800);
+    private static final long GRACE_NANOS = Nanos.ofMillis(800);
+
+    /**
+     * The member publishes a failure after 100 ms. An answer within this shorter time therefore delays no crash; without
+     * one, the failure is taken back and held.
+     */
+    private static final long PROMPT_ANSWER_NANOS = Nanos.ofMillis(80);
 
     /** A lifeline that reopens within this time belongs to the same application: no container restarts that fast. */
     private static final long RECONNECT_NANOS = Nanos.ofMillis(100);
@@ -58,6 +65,14 @@ final class PlannedExits {
     /** A delayed failure has not been published yet; a recovery must wait until it has. */
     private boolean failureUnpublished;
 
+    /** The number of the latest question to the operator. */
+    private long question;
+
+    /** The exit of that question is still undecided. */
+    private boolean unanswered;
+
+    private boolean hookMayFollowCrash;
+
     PlannedExits(ApplicationHealth.Environment environment, Runnable onFailure, Runnable onRecovery) {
         this.environment = environment;
         this.onFailure = onFailure;
@@ -69,6 +84,18 @@ final class PlannedExits {
     /** Returns whether a closed lifeline counts as a failure now. */
     boolean failed() {
         return failing || failureUnpublished;
+    }
+
+    boolean isHeldBack() {
+        return waiting.isPresent();
+    }
+
+    /**
+     * Returns whether only the operator can still excuse the exit. In a Job the kubelet also runs the hook after a crash,
+     * so a wait for the operator must not give that hook more time.
+     */
+    boolean hookMayFollowCrash() {
+        return hookMayFollowCrash;
     }
 
     /** Returns whether a preStop request from the network is still valid. */
@@ -104,12 +131,16 @@ final class PlannedExits {
             failLate();
         }
         failing = false;
+        forgetQuestion();
     }
 
     /** Handles a lifeline that closed without a leave. */
     void closed() {
         if (waiting.isEmpty()) {
             closedNanos = environment.nowNanos();
+            if (!failing && !environment.hasFailed()) {
+                ask(++question);
+            }
             long graceNanos = graceNanos();
             if (graceNanos > 0) {
                 await(graceNanos);
@@ -117,6 +148,42 @@ final class PlannedExits {
                 fail();
             }
         }
+    }
+
+    /** Handles the operator's answer that the pod is not being deleted. */
+    void onUnplanned(long number) {
+        if (isUnanswered(number)) {
+            unanswered = false;
+            if (!hasNetworkPrestop() && cancelWait()) {
+                hookMayFollowCrash = !environment.hookProvesPlan();
+                failLate();
+            }
+        }
+    }
+
+    private void ask(long number) {
+        unanswered = environment.askAboutExit(number);
+        if (unanswered) {
+            environment.scheduler().after(PROMPT_ANSWER_NANOS, () -> holdUnlessAnswered(number));
+        }
+    }
+
+    private void holdUnlessAnswered(long number) {
+        if (isUnanswered(number) && failing && !environment.hasFailed()) {
+            retractFailure();
+            unanswered = true;
+            hookMayFollowCrash = !environment.hookProvesPlan();
+            await(GRACE_NANOS - PROMPT_ANSWER_NANOS);
+        }
+    }
+
+    private boolean isUnanswered(long number) {
+        return unanswered && number == question;
+    }
+
+    private void forgetQuestion() {
+        unanswered = false;
+        hookMayFollowCrash = false;
     }
 
     void onNotice(Notice notice) {
@@ -127,9 +194,10 @@ final class PlannedExits {
     }
 
     private long graceNanos() {
-        long stableNanos = environment.dependsOnExecHook() ? EXEC_HOOK_NANOS : 0;
+        long hookNanos = environment.hookProvesPlan() ? GRACE_NANOS : EXEC_HOOK_NANOS;
+        long stableNanos = environment.dependsOnExecHook() ? hookNanos : 0;
         return Math.max(
-                changes.underWay(environment.nowNanos()) ? CHANGE_GRACE_NANOS : stableNanos, networkPrestopLeftNanos());
+                changes.underWay(environment.nowNanos()) ? GRACE_NANOS : stableNanos, networkPrestopLeftNanos());
     }
 
     private long networkPrestopLeftNanos() {
@@ -145,6 +213,7 @@ final class PlannedExits {
 
     /** Retracts a failure that is held back or may not have reached other members. Returns whether there was one. */
     boolean retractFailure() {
+        forgetQuestion();
         boolean reported = failing;
         if (reported) {
             failing = false;

@@ -25,6 +25,12 @@ public interface OperatorCommandListener {
     /** Takes what a group waits for before its next epoch. */
     default void barrier(BarrierStatus status) {}
 
+    /** Takes whether the pod can end with its application, as in a Job. */
+    default void podMayFinish(boolean mayFinish) {}
+
+    /** Takes the answer to {@link OperatorLink#askAboutExit}. */
+    default void exitAnswered(long number, boolean planned) {}
+
     /** Handles the removal of a group. */
     void removed(String group);
 

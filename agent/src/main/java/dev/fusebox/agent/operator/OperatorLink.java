@@ -19,6 +19,7 @@ import dev.fusebox.proto.v1.AgentMessage;
 import dev.fusebox.proto.v1.ApplicationState;
 import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.CommandFailure;
+import dev.fusebox.proto.v1.ExitQuestion;
 import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.IdleSummary;
 import dev.fusebox.proto.v1.MemberReport;
@@ -69,6 +70,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
     private String attemptTarget = "";
     private final AttachmentLog attachment = new AttachmentLog(LOG);
     private boolean begun;
+    private boolean answersExits;
     private ApplicationState reportedApplication = ApplicationState.APPLICATION_UNKNOWN;
     private SupervisorReports reportedSupervisors = SupervisorReports.getDefaultInstance();
 
@@ -169,6 +171,18 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
                 AgentMessage.newBuilder().setProbed(report).build());
     }
 
+    /** Asks whether the pod is being deleted. Returns false without a stream to an operator that offers answers. */
+    public boolean askAboutExit(long number) {
+        if (answersExits) {
+            put(
+                    new ReportQueue.Topic.Exit(),
+                    AgentMessage.newBuilder()
+                            .setExitQuestion(ExitQuestion.newBuilder().setNumber(number))
+                            .build());
+        }
+        return answersExits;
+    }
+
     /** Returns true if the queue is empty or no stream is open. */
     public boolean flushed() {
         OperatorStream stream = current;
@@ -253,6 +267,11 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             case OperatorCodec.AtBarrier waiting -> pod.barrier(waiting.status());
             case OperatorCodec.WatchCases watching -> pod.watch(watching.subjects());
             case OperatorCodec.Acknowledged acknowledged -> acks.acknowledged();
+            case OperatorCodec.ExitAnswersOffered offer -> {
+                answersExits = true;
+                pod.podMayFinish(offer.podMayFinish());
+            }
+            case OperatorCodec.ExitAnswered answer -> pod.exitAnswered(answer.number(), answer.planned());
             case OperatorCodec.Refused refusal -> {
                 refused = Optional.of(refusal);
                 stream.cancel("refused");
@@ -300,6 +319,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             return;
         }
         current = null;
+        answersExits = false;
         rosters = new StreamRosters();
         acks = new AckDeadline(scheduler);
         queue.clear();

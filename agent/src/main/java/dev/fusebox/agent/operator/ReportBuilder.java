@@ -62,7 +62,8 @@ final class ReportBuilder {
         AgentHello.Builder hello = agent.self().toBuilder()
                 .setApplication(agent.application())
                 .setRosterDiffs(true)
-                .setAcks(true);
+                .setAcks(true)
+                .setExitQuestions(true);
         List<GroupReport> reports = new ArrayList<>();
         agent.views().forEach(view -> reports.add(group(view, nowNanos)));
         List<GroupEpoch> known =

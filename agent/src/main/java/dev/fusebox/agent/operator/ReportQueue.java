@@ -40,6 +40,8 @@ final class ReportQueue {
         record Idle() implements Topic {}
 
         record Failure() implements Topic {}
+
+        record Exit() implements Topic {}
     }
 
     ReportQueue(Runnable dropped) {

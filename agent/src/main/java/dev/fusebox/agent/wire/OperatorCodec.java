@@ -61,6 +61,12 @@ public final class OperatorCodec {
     /** The operator has received the hello, or the report of a burn. */
     public record Acknowledged() implements Command {}
 
+    /** The operator answers questions about the application's exit on this stream. */
+    public record ExitAnswersOffered(boolean podMayFinish) implements Command {}
+
+    /** The answer to the question with that number. */
+    public record ExitAnswered(long number, boolean planned) implements Command {}
+
     /** Decodes a message; returns empty if it is malformed. */
     public static Optional<Command> decode(OperatorMessage wire) {
         try {
@@ -95,6 +101,12 @@ public final class OperatorCodec {
                         case CASES -> watching(wire.getCases());
                         case BARRIER -> atBarrier(wire.getBarrier());
                         case ACK -> new Acknowledged();
+                        case EXIT_ANSWER_OFFER ->
+                            new ExitAnswersOffered(wire.getExitAnswerOffer().getPodMayFinish());
+                        case EXIT_ANSWER ->
+                            new ExitAnswered(
+                                    wire.getExitAnswer().getNumber(),
+                                    wire.getExitAnswer().getPlanned());
                         case BODY_NOT_SET -> throw FieldValidator.unknown("body");
                     });
         } catch (IllegalArgumentException malformed) {

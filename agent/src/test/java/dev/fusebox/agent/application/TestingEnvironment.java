@@ -17,6 +17,9 @@ public final class TestingEnvironment implements ApplicationHealth.Environment {
     List<Roster> rosters = List.of();
     boolean failed;
     boolean execHook;
+    boolean hookProvesPlan;
+    boolean operatorAnswers;
+    final List<Long> questions = new ArrayList<>();
     private final Consumer<Input> inputs;
     private final PriorityQueue<Due> due = new PriorityQueue<>(Comparator.comparingLong(Due::atNanos));
     private long nowNanos;
@@ -80,6 +83,16 @@ public final class TestingEnvironment implements ApplicationHealth.Environment {
     @Override
     public boolean dependsOnExecHook() {
         return execHook;
+    }
+
+    @Override
+    public boolean hookProvesPlan() {
+        return hookProvesPlan;
+    }
+
+    @Override
+    public boolean askAboutExit(long number) {
+        return operatorAnswers && questions.add(number);
     }
 
     @Override

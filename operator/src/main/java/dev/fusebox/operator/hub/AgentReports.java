@@ -14,7 +14,12 @@ import java.util.function.Consumer;
  * Stores agents' messages in {@link AgentStates}. An agent may report only about its own groups, and only about epochs
  * that the operator has begun. Not thread-safe.
  */
-record AgentReports(AgentStates agentStates, ClusterFacts facts, ManagedGroups groups, Consumer<HubEffect> effects) {
+record AgentReports(
+        AgentStates agentStates,
+        ClusterFacts facts,
+        ManagedGroups groups,
+        ExitQuestions exits,
+        Consumer<HubEffect> effects) {
     /** Records one message of an agent. */
     void record(String uid, AgentMessage message, long nowNanos) {
         agentStates.onContact(uid, nowNanos);
@@ -55,6 +60,7 @@ record AgentReports(AgentStates agentStates, ClusterFacts facts, ManagedGroups g
                 }
             }
             case ORDER_RESULT -> effects.accept(new HubEffect.OrderAnswered(uid, message.getOrderResult()));
+            case EXIT_QUESTION -> exits.asked(uid, message.getExitQuestion().getNumber(), nowNanos);
             case HELLO, BODY_NOT_SET -> {}
         }
     }

@@ -54,6 +54,7 @@ public final class Hub {
     private final TickSchedule schedule = new TickSchedule();
     private final LoopLag loopLag = new LoopLag();
     private final Consumer<HubEffect> effects;
+    private final ExitQuestions exits;
     private final AgentReports reports;
     private final RepairPlanner planner;
     private final SizeLimits sizeLimits = new SizeLimits();
@@ -83,7 +84,8 @@ public final class Hub {
         this.now = start;
         this.epochStoredNanos = start.nanos();
         this.tickAtNanos = start.nanos() + TICK_NANOS;
-        this.reports = new AgentReports(agentStates, facts, groups, effects);
+        this.exits = new ExitQuestions(facts, effects);
+        this.reports = new AgentReports(agentStates, facts, groups, exits, effects);
         this.planner = new RepairPlanner(facts, agentStates, nodeActionNamespaces, this::emit);
     }
 
@@ -249,6 +251,7 @@ public final class Hub {
         boolean wasEvicted = facts.pod(pod.uid()).filter(PodFact::evicted).isPresent();
         if (facts.pod(pod)) {
             agentPods.put(pod);
+            exits.podChanged(pod);
             groups.podChanged(pod);
         }
         if (!wasEvicted && pod.evicted()) {
@@ -286,12 +289,14 @@ public final class Hub {
         groups.agentChanged(uid);
         send(groups.dismissals(hello));
         probeAssignments.reattached(uid);
+        exits.attached(hello);
     }
 
     private void forgetAgent(String uid) {
         sizeLimits.forget(uid);
         agentStates.forget(uid);
         probeAssignments.forget(uid);
+        exits.forget(uid);
     }
 
     private void markGroupsOf(Set<String> podUids) {

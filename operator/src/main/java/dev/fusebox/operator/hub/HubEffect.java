@@ -5,6 +5,7 @@ import dev.fusebox.operator.health.HealthEvent;
 import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.OrderResult;
 
 /** Something that the {@link Hub} wants done. */
@@ -26,6 +27,9 @@ public sealed interface HubEffect {
 
     /** Pass an agent's answer to the job that sent the order. */
     record OrderAnswered(String uid, OrderResult result) implements HubEffect {}
+
+    /** Read the pod from the API server, and answer its agent's question with that number. */
+    record AnswerExit(PodFact pod, long number) implements HubEffect {}
 
     /** Report a bug. It cost one evaluation of one group. */
     record Defect(RuntimeException cause) implements HubEffect {}

@@ -90,6 +90,8 @@ final class AgentSendQueue {
             case RESTART -> "restart/" + message.getRestart().getId();
             case CASES -> "cases";
             case ACK -> "ack";
+            case EXIT_ANSWER_OFFER -> "offer";
+            case EXIT_ANSWER -> "exit";
             case ROSTER_DIFF -> throw new IllegalArgumentException("only whole rosters can be queued");
             case BODY_NOT_SET -> "";
         };

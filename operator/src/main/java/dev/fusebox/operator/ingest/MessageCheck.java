@@ -65,7 +65,7 @@ public final class MessageCheck {
                 printable
                         .getOrderResultBuilder()
                         .setDetail(clean(message.getOrderResult().getDetail()));
-            case MEMBER, EVIDENCE, IDLE, PROBED, BODY_NOT_SET -> {
+            case MEMBER, EVIDENCE, IDLE, PROBED, EXIT_QUESTION, BODY_NOT_SET -> {
                 return message;
             }
         }
@@ -131,6 +131,7 @@ public final class MessageCheck {
                                 : Optional.empty());
             case PROBED -> id(message.getProbed().getSubject(), "probed.subject");
             case ORDER_RESULT -> id(message.getOrderResult().getId(), "order_result.id");
+            case EXIT_QUESTION -> Optional.empty();
             case BODY_NOT_SET -> Optional.of("the message is empty");
         };
     }

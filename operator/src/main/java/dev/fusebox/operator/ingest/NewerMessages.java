@@ -21,7 +21,7 @@ final class NewerMessages {
             case EVIDENCE ->
                 message.getEvidence().getStatementCase() == Evidence.StatementCase.STATEMENT_NOT_SET
                         && hasUnknownFields(message.getEvidence());
-            case HELLO, IDLE, PROBED, ORDER_RESULT -> false;
+            case HELLO, IDLE, PROBED, ORDER_RESULT, EXIT_QUESTION -> false;
         };
     }
 

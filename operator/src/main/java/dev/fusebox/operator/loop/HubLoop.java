@@ -43,6 +43,7 @@ public final class HubLoop implements AgentListener, AutoCloseable {
     /** The receivers of the hub's effects. None may block. */
     public record Outputs(
             Consumer<AgentPush> agents,
+            Consumer<HubEffect.AnswerExit> exits,
             Consumer<String> statuses,
             BiConsumer<GroupSpec, HealthEvent> events,
             DropListener dropped) {}
@@ -138,6 +139,7 @@ public final class HubLoop implements AgentListener, AutoCloseable {
     private void execute(HubEffect effect) {
         switch (effect) {
             case HubEffect.Send(AgentPush push) -> outputs.agents().accept(push);
+            case HubEffect.AnswerExit question -> outputs.exits().accept(question);
             case HubEffect.WriteStatus(String key) -> outputs.statuses().accept(key);
             case HubEffect.Emit emit -> outputs.events().accept(emit.group(), emit.event());
             case HubEffect.Dropped drop -> outputs.dropped().dropped(drop.uid(), drop.reason());

@@ -149,7 +149,8 @@ class LargeGroupsTest {
     void repeatedProbeResultDoesNotTriggerAGroupEvaluation() {
         ManagedGroup group = group(3);
         agents.attached(AgentHello.newBuilder().setMember("p0").build(), 0);
-        AgentReports reports = new AgentReports(agents, facts, groups, effect -> {});
+        AgentReports reports =
+                new AgentReports(agents, facts, groups, new ExitQuestions(facts, effect -> {}), effect -> {});
         AgentMessage result = AgentMessage.newBuilder()
                 .setProbed(CaseReport.newBuilder().setSubject("p1"))
                 .build();

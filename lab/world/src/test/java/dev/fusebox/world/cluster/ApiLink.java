@@ -61,6 +61,17 @@ final class ApiLink {
         return latency < TIMEOUT_SECONDS ? reply : Reply.NONE;
     }
 
+    /** Draws the time that a read for an agent's question takes, from {@link World#planned}. */
+    long readNanos() {
+        return World.nanos(world.planned.nextDouble(0.5, 1) * Math.max(0.02, world.api.latencySeconds));
+    }
+
+    /** Returns the answer to such a read, which arrives now. */
+    Reply sendBesideRepairs(String method, String path, String type, String body) {
+        boolean answered = isOpen() && world.planned.nextDouble() >= world.api.refusedShare;
+        return answered ? world.api.send(method, path, type, body) : Reply.NONE;
+    }
+
     /** Returns the answer to a request that arrives now. */
     Reply answer(Supplier<Reply> request) {
         if (!isOpen()) {

@@ -37,6 +37,7 @@ final class Informers {
     private boolean connected = true;
     private boolean dead;
     private int silentSeconds;
+    private int delays;
 
     Informers(World world, Replica replica) {
         this.world = world;
@@ -57,6 +58,14 @@ final class Informers {
             undelivered.add(change);
             replica.process.after(DELAY_NANOS, this::deliver);
         }
+    }
+
+    void delay(double seconds) {
+        delays++;
+        replica.process.after(World.nanos(seconds), () -> {
+            delays--;
+            deliver();
+        });
     }
 
     void silence() {
@@ -81,7 +90,7 @@ final class Informers {
     }
 
     private void deliver() {
-        while (connected && !isSilent() && !replica.link.cutOff && !undelivered.isEmpty()) {
+        while (connected && delays == 0 && !isSilent() && !replica.link.cutOff && !undelivered.isEmpty()) {
             deliver(undelivered.removeFirst());
         }
     }

@@ -56,6 +56,11 @@ public final class Operators {
                 .findFirst();
     }
 
+    /** Makes the watches of all replicas deliver nothing for that long. */
+    void delayWatches(double seconds) {
+        replicas.forEach(replica -> replica.delayWatches(seconds));
+    }
+
     /** Starts a replica again after that time, as soon as it can list the cluster. */
     void restart(String name, double seconds) {
         world.after(seconds, () -> world.api.whenUp(() -> add(name)));

@@ -2,8 +2,9 @@ package dev.fusebox.world.cluster;
 
 import java.util.Optional;
 
-/** An application without a supervisor: it holds a lifeline, starts with its agent, and ends at once. */
+/** An application without a supervisor: it holds a lifeline, starts with its agent, and ends soon after SIGTERM. */
 final class PlainApplication implements Application {
+    private final World world;
     private final SimPod pod;
 
     /** Closes the lifeline of the running application. */
@@ -12,7 +13,8 @@ final class PlainApplication implements Application {
     private int starts;
     private int backoffSeconds = FIRST_BACKOFF_SECONDS;
 
-    PlainApplication(SimPod pod) {
+    PlainApplication(World world, SimPod pod) {
+        this.world = world;
         this.pod = pod;
     }
 
@@ -63,15 +65,18 @@ final class PlainApplication implements Application {
     @Override
     public void terminate() {
         pod.agent().ifPresent(agent -> {
-            agent.runPrestop(0);
-            agent.process.after(World.nanos(0.1), this::end);
-            agent.terminate(0.2);
+            double hook = world.planned.nextDouble(world.timing.hookSeconds);
+            double exit = world.planned.nextDouble(world.timing.exitSeconds);
+            agent.runPrestop(hook);
+            agent.process.after(World.nanos(exit), this::end);
+            agent.terminate(Math.max(hook, exit) + 0.05);
         });
     }
 
     @Override
     public boolean hasTerminated() {
-        return true;
+        // A frozen agent gets SIGKILL.
+        return !pod.agentRuns();
     }
 
     private void end() {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /** Knows what really happened. Judges the operator's actions by the rules of the test of ordinary life. */
 public final class Referee {
     final ConditionReferee condition = new ConditionReferee();
+    public final PlannedReferee planned;
 
     private final World world;
     private final RepairDeadlines deadlines;
@@ -47,6 +48,7 @@ public final class Referee {
 
     Referee(World world) {
         this.world = world;
+        this.planned = new PlannedReferee(this::violation);
         this.deadlines = new RepairDeadlines(world, this::violation);
         world.everySecond(() -> {
             sample();
@@ -75,7 +77,7 @@ public final class Referee {
                 .toList();
     }
 
-    /** Returns the wrong actions, and the repairs that did not come in time. */
+    /** Returns the wrong actions, the repairs that did not come in time, and planned changes that counted as failures. */
     public List<String> violations() {
         return Stream.concat(wrongActions().stream(), violations.stream()).toList();
     }

@@ -5,6 +5,9 @@ import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.hub.HubEffect;
 import dev.fusebox.operator.hub.HubInput;
+import dev.fusebox.operator.kubernetes.ExitAnswers;
+import dev.fusebox.operator.kubernetes.KubernetesApi;
+import dev.fusebox.operator.kubernetes.Read;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.leader.LeadershipListener;
 import dev.fusebox.operator.leader.Redirects;
@@ -34,6 +37,7 @@ public final class Replica implements LeadershipListener {
     private final Redirects redirects;
     private final Informers informers;
     private final ReplicaWorker worker;
+    private final ExitAnswers exits;
     private final Map<String, AgentStream> streams = new TreeMap<>();
     private final List<HubInput> inbox = new ArrayList<>();
 
@@ -47,6 +51,9 @@ public final class Replica implements LeadershipListener {
         link = new ApiLink(world);
         informers = new Informers(world, this);
         worker = new ReplicaWorker(world, this);
+        KubernetesApi api = new KubernetesApi(
+                link::sendBesideRepairs, "fusebox-system", name, () -> new Read.Found<>(true), world::wall);
+        exits = new ExitAnswers(api::pod, read -> process.after(link.readNanos(), read), this::send);
         process.after(0, this::tick);
         election = new ReplicaElection(world, this, worker);
     }
@@ -69,6 +76,10 @@ public final class Replica implements LeadershipListener {
     public void silenceWatches() {
         world.log("the watches of operator " + name + " go silent");
         informers.silence();
+    }
+
+    void delayWatches(double seconds) {
+        informers.delay(seconds);
     }
 
     public int attachedAgents() {
@@ -130,6 +141,7 @@ public final class Replica implements LeadershipListener {
     private void execute(HubEffect effect) {
         switch (effect) {
             case HubEffect.Send(AgentPush push) -> send(push);
+            case HubEffect.AnswerExit question -> exits.answer(question);
             case HubEffect.WriteStatus(String key) -> informers.enqueue(key);
             case HubEffect.Emit emit -> {
                 GroupEvent event = EventComposer.of(emit.event());

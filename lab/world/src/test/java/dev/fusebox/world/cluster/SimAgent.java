@@ -107,7 +107,13 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
         loop.start(new EffectHandlers(
                 this,
                 state -> pod.state = state,
-                List.of(localApi, lifecycle.application(), lifecycle.supervision(), lifecycle.restarts(), link),
+                List.of(
+                        localApi,
+                        lifecycle.application(),
+                        lifecycle.supervision(),
+                        lifecycle.restarts(),
+                        link,
+                        (notice, nowNanos) -> world.referee.planned.onNotice(pod, notice)),
                 link::report,
                 counts::count));
         lifecycle.start(this, Optional.of(link));
@@ -140,12 +146,9 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
         process.after(World.nanos(seconds), lifecycle.application()::terminationBegins);
     }
 
-    /** Sends the agent SIGTERM after that time. */
+    /** Sends the agent SIGTERM after that time. It exits when its shutdown is done. */
     void terminate(double seconds) {
-        process.after(World.nanos(seconds), () -> {
-            lifecycle.application().terminated();
-            loop.accept(new Input.Terminating());
-        });
+        process.after(World.nanos(seconds), () -> lifecycle.terminate(() -> pod.endAgent(true)));
     }
 
     void kill(boolean hostStaysUp) {

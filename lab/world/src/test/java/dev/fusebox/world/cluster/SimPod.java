@@ -49,7 +49,7 @@ public final class SimPod {
         this.path = "/api/v1/namespaces/" + group.name + "/pods/" + name;
         this.application = group.job
                 .<Application>map(job -> new SupervisedApplication(world, this, job))
-                .orElseGet(() -> new PlainApplication(this));
+                .orElseGet(() -> new PlainApplication(world, this));
         String containers = group.job
                 .map(job -> "'containers':[{'name':'app','command':['/fusebox/bin/fusebox-run','--','train']}],"
                         + "'terminationGracePeriodSeconds':" + job.settings.terminationGraceSeconds())
@@ -79,7 +79,7 @@ public final class SimPod {
     }
 
     /** Returns whether the kubelet has begun to end the pod. */
-    boolean isTerminating() {
+    public boolean isTerminating() {
         return terminating;
     }
 
@@ -120,12 +120,16 @@ public final class SimPod {
 
     /** Makes the application's health check fail until its next start, or succeed again. */
     public void setUnhealthy(boolean now) {
+        if (now) {
+            world.referee.planned.onFault(this);
+        }
         unhealthy = now && application.runs();
         agent.ifPresent(running -> running.process.after(0, () -> running.setCheckFailed(unhealthy)));
     }
 
     /** Ends the application, which its kubelet starts again after a back-off. */
     public void crash() {
+        world.referee.planned.onFault(this);
         application.crash();
     }
 
@@ -159,7 +163,7 @@ public final class SimPod {
         }
     }
 
-    private void endAgent(boolean hostStaysUp) {
+    void endAgent(boolean hostStaysUp) {
         agent.ifPresent(running -> running.kill(hostStaysUp));
         world.hosts.stop(host, hostStaysUp);
         agent = Optional.empty();
@@ -173,7 +177,12 @@ public final class SimPod {
 
     /** Asks the Eviction API to remove the pod, as a drain or a descheduler does. */
     public void evict() {
-        world.api.whenUp(() -> world.api.post(path + "/eviction", Map.of()));
+        world.api.whenUp(() -> {
+            if (isLive() && !group.refusesEvictions()) {
+                world.operators.delayWatches(world.planned.nextDouble(world.timing.watchSeconds));
+            }
+            world.api.post(path + "/eviction", Map.of());
+        });
     }
 
     /** Sends a message to the operator in the agent's name. */
@@ -206,6 +215,7 @@ public final class SimPod {
             reportStatus();
         } else if (!terminating) {
             terminating = true;
+            world.referee.planned.terminationBegins(this);
             application.terminate();
         } else if (application.hasTerminated()) {
             group.job.ifPresent(job -> reportStatus());

@@ -17,6 +17,7 @@ final class SupervisedApplication implements Application {
 
     private Optional<SimSupervisor> supervisor = Optional.empty();
     private boolean frozen;
+    private double hookEndsAt;
     private int starts;
     private int backoffSeconds = FIRST_BACKOFF_SECONDS;
 
@@ -90,15 +91,28 @@ final class SupervisedApplication implements Application {
                 ? job.settings.terminationGraceSeconds()
                 : SHORTEST_GRACE_SECONDS;
         world.log("the kubelet ends " + pod + " within " + seconds + " s");
-        pod.agent().ifPresent(agent -> agent.runPrestop(job.random.nextDouble(0.6)));
+        pod.agent().ifPresent(agent -> {
+            double hook = job.random.nextDouble(0.6);
+            hookEndsAt = world.now() + hook;
+            agent.runPrestop(hook);
+        });
         supervisor.ifPresentOrElse(SimSupervisor::onSigterm, this::endAgent);
         kubelet.after(World.nanos(seconds), this::crash);
     }
 
     /** The agent is a sidecar, so it outlives the application. */
     private void endAgent() {
-        pod.agent().ifPresent(agent -> agent.terminate(0.1));
-        kubelet.after(World.nanos(0.7), () -> pod.kill(true));
+        // The kubelet sends SIGTERM only after the hook has returned.
+        pod.agent().ifPresent(agent -> agent.terminate(Math.max(0, hookEndsAt - world.now()) + 0.1));
+        kubelet.after(World.nanos(0.7), this::killUnlessAgentRuns);
+    }
+
+    private void killUnlessAgentRuns() {
+        if (pod.agentRuns()) {
+            kubelet.after(World.nanos(0.1), this::killUnlessAgentRuns);
+        } else {
+            pod.kill(true);
+        }
     }
 
     @Override

@@ -25,6 +25,11 @@ public final class World implements AutoCloseable {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     public final SplittableRandom random;
+
+    /** Draws the timing of planned changes. It is a stream of its own, so that it changes no other draw of a seed. */
+    final SplittableRandom planned;
+
+    public final PlannedTiming timing = new PlannedTiming();
     public final ApiServer api = new ApiServer();
     public final List<SimNode> nodes = new ArrayList<>();
     public final List<SimGroup> groups = new ArrayList<>();
@@ -40,6 +45,7 @@ public final class World implements AutoCloseable {
     /** Creates a cluster with that many nodes, two replicas of the operator, and no group. */
     public World(long seed, int nodeCount) {
         random = new SplittableRandom(seed);
+        planned = new SplittableRandom(seed).split();
         hosts = new Hosts(MAX_PODS, seed);
         api.model.clock(this::wall);
         api.store(TEMPLATE, "{'metadata':{'name':'fence'},'spec':{'template':{'spec':{'how':'off'}}}}");

@@ -57,6 +57,7 @@ final class TestingOperator implements AutoCloseable {
                 orders -> job -> Result.DONE,
                 new HubLoop.Outputs(
                         push -> sender.ifPresent(g -> g.push(push.uid(), push.message())),
+                        question -> {},
                         this::news,
                         (group, happening) -> {},
                         (uid, reason) -> refused.add(reason.text())));

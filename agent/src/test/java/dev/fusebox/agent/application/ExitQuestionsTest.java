@@ -1,0 +1,149 @@
+package dev.fusebox.agent.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.core.member.Notice;
+import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.MemberId;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the end of a lifeline counts as while an operator offers answers. */
+class ExitQuestionsTest {
+    private final TestingEnvironment agent = new TestingEnvironment(input -> {});
+    private final List<String> reported = agent.reported;
+    private final ApplicationHealth health = new ApplicationHealth(agent);
+
+    @BeforeEach
+    void attach() {
+        agent.operatorAnswers = true;
+    }
+
+    private Runnable open() {
+        Runnable close = health.lifelineOpened(new Caller("", false));
+        reported.clear();
+        return close;
+    }
+
+    private void exit() {
+        open().run();
+    }
+
+    private void answer(boolean planned) {
+        health.onExitAnswer(agent.questions.getLast(), planned);
+    }
+
+    @Test
+    void crashIsNotDelayedWhenTheAnswerIsPrompt() {
+        exit();
+        assertThat(reported).containsExactly("failing");
+        agent.run(79);
+        answer(false);
+        agent.run(2_000);
+        assertThat(reported).containsExactly("failing");
+    }
+
+    @Test
+    void exitIsALeaveWithoutAHookWhenALateAnswerSaysPlanned() {
+        exit();
+        agent.run(799);
+        answer(true);
+        agent.run(2_000);
+        assertThat(reported).containsExactly("failing", "well", "leave");
+    }
+
+    @Test
+    void crashIsReportedWithALateAnswer() {
+        exit();
+        agent.run(300);
+        answer(false);
+        assertThat(reported).containsExactly("failing", "well", "failing");
+    }
+
+    @Test
+    void crashIsReportedAfter800MsWithoutAnAnswer() {
+        exit();
+        agent.run(799);
+        assertThat(health.isExitHeldBack()).isTrue();
+        agent.run(1);
+        assertThat(reported).containsExactly("failing", "well", "failing");
+    }
+
+    @Test
+    void lateHookExcusesAnExitInAPodThatRestartsItsContainers() {
+        agent.hookProvesPlan = true;
+        exit();
+        agent.run(799);
+        health.terminationBegins();
+        agent.run(2_000);
+        assertThat(reported).containsExactly("failing", "well", "leave");
+    }
+
+    @Test
+    void hookOfACrashedJobPodCausesNoLeaveWhileTheAnswerIsMissing() {
+        exit();
+        agent.run(300);
+        health.terminationBegins();
+        health.onNetworkPrestop();
+        health.terminated();
+        agent.run(2_000);
+        assertThat(reported).containsExactly("failing", "well", "failing");
+    }
+
+    @Test
+    void hookOfACrashedJobPodCausesNoLeaveJustAfterALateAnswer() {
+        health.onNotice(new Notice.MemberLeft(new GroupEpoch("g", 1), new MemberId("other")), 0);
+        exit();
+        agent.run(300);
+        answer(false);
+        health.terminationBegins();
+        assertThat(reported).containsExactly("failing");
+    }
+
+    @Test
+    void answerAfterTheHookExcusesTheExitOfADeletedJobPod() {
+        exit();
+        agent.run(300);
+        health.terminationBegins();
+        answer(true);
+        agent.run(2_000);
+        assertThat(reported).containsExactly("failing", "well", "leave");
+    }
+
+    @Test
+    void answerAboutAnEarlierExitDoesNotEndTheWait() {
+        exit();
+        exit();
+        agent.run(300);
+        health.onExitAnswer(agent.questions.getFirst(), false);
+        assertThat(health.isExitHeldBack()).isTrue();
+    }
+
+    @Test
+    void lifelinesThatCloseTogetherCauseOneQuestion() {
+        List.of(open(), open(), open()).forEach(Runnable::run);
+        assertThat(agent.questions).hasSize(1);
+    }
+
+    @Test
+    void answerDoesNotTakeBackAFailureThatIsFinal() {
+        exit();
+        agent.run(900);
+        agent.failed = true;
+        answer(true);
+        assertThat(reported).doesNotContain("leave");
+    }
+
+    @Test
+    void hookGets800MsWithoutAnOperatorInAPodThatRestartsItsContainers() {
+        agent.operatorAnswers = false;
+        agent.execHook = true;
+        agent.hookProvesPlan = true;
+        exit();
+        agent.run(799);
+        health.terminationBegins();
+        agent.run(2_000);
+        assertThat(reported).containsExactly("leave");
+    }
+}
