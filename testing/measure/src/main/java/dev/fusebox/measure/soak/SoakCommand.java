@@ -3,6 +3,7 @@ package dev.fusebox.measure.soak;
 import static dev.fusebox.harness.command.CommandLines.within;
 
 import dev.fusebox.harness.cluster.EmbeddedCluster;
+import dev.fusebox.harness.command.CommandFailure;
 import dev.fusebox.harness.command.CommandLines;
 import dev.fusebox.measure.setup.ClusterOptions;
 import dev.fusebox.measure.setup.ReservedCluster;
@@ -26,6 +27,18 @@ public final class SoakCommand implements Callable<Integer> {
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "30", description = "how long (30)")
     private int minutes;
 
+    @Option(
+            names = "--planned",
+            description = "only a rolling update or a drain every minute; the exit code is 0 if no group burnt")
+    private boolean planned;
+
+    @Option(
+            names = "--neighbours",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "busy loops, with --planned (0)")
+    private int neighbours;
+
     public static void main(String[] arguments) {
         System.exit(CommandLines.run(new SoakCommand(), arguments));
     }
@@ -33,8 +46,18 @@ public final class SoakCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         within("--minutes", minutes, 1, 600);
+        within("--neighbours", neighbours, 0, 32);
+        if (neighbours > 0 && !planned) {
+            throw new CommandFailure("--neighbours needs --planned, because a lost node would end the neighbours");
+        }
         try (ReservedCluster fixture = options.startCluster("podActions.enabled=true", "nodeActions.enabled=true")) {
             Diagnostics diagnostics = new Diagnostics(fixture.access(), options.logs());
+            if (planned) {
+                try (PlannedRun changes =
+                        new PlannedRun(fixture.access(), options.members(), diagnostics, System.out)) {
+                    return changes.run(Duration.ofMinutes(minutes), neighbours) ? 0 : 1;
+                }
+            }
             EmbeddedCluster cluster = new EmbeddedCluster(fixture.root());
             try (SoakRun life = new SoakRun(fixture.access(), cluster, options.members(), diagnostics, System.out)) {
                 return life.run(Duration.ofMinutes(minutes)) ? 0 : 1;

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -113,6 +114,16 @@ final class SoakGroup implements AutoCloseable {
                 .forEach(incident -> eventLog.burnt(
                         namespace() + " in epoch " + incident.epoch() + " by a planned change: " + incident.cause()));
         return after;
+    }
+
+    /** Returns each burn that a status has shown so far, with its first cause. */
+    List<String> burns() {
+        Map<Long, String> causes = new TreeMap<>();
+        watch.states().stream()
+                .flatMap(state -> state.incidents().stream())
+                .forEach(incident -> causes.putIfAbsent(
+                        incident.epoch(), namespace() + " in epoch " + incident.epoch() + ": " + incident.cause()));
+        return List.copyOf(causes.values());
     }
 
     /** Makes the pod's application exit with that status. */
