@@ -74,7 +74,8 @@ image:
   pullPolicy: ""
 
 # The sidecar's image, for injected pods and for the snippet in the ConfigMap RELEASE-sidecar. The keys are those of
-# image.
+# image. Pods under fusebox-run --warm start at the same time as their agent only if tag is the chart's appVersion, or
+# both tag and digest are empty.
 agentImage:
   registry: ""
   repository: fusebox/agent

@@ -6,6 +6,9 @@
 {{- $agent := omit (first $pod.initContainers) "resources" "restartPolicyRules" }}
 {{- $_ := set $agent "args" (without $agent.args "--restart-in-place") }}
 {{- $_ := set $agent "securityContext" (fromYaml (include "fusebox.restricted" .)) }}
+{{- /* An image of another version may lack the hook's command, and a hook that fails ends the agent. */}}
+{{- $version := toString (.Values.agentImage.tag | default (ternary .Chart.AppVersion "" (empty .Values.agentImage.digest))) }}
+{{- $install := dict "exec" (dict "command" (list "/fusebox/bin/probe" "--install" "/var/run/fusebox")) }}
 {{- $resources := .Values.agent.resources | default dict }}
 {{- $guaranteed := fromYaml (include "fusebox.guaranteedResources" .) }}
 {{- $limited := merge (deepCopy $resources) (dict "limits" (dict "cpu" $guaranteed.limits.cpu)) }}
@@ -89,6 +92,11 @@ spec:
       object.spec.?securityContext.?runAsUser.orValue(1) == 0 ? 65532 : 0
   - name: group
     expression: "object.spec.containers[0].?securityContext.?runAsGroup.orValue(0)"
+  # Whether every container runs fusebox-run --warm, which waits for the agent by itself and imports meanwhile.
+  - name: warm
+    expression: >-
+      object.spec.containers.all(c, c.?command[?0].orValue('') == '/var/run/fusebox/bin/fusebox-run' &&
+        '--warm' in c.command + c.?args.orValue([]) && !c.?lifecycle.?postStart.hasValue())
   - name: agentPath
     expression: "'/spec/initContainers/' + string(size(object.spec.?initContainers.orValue([])))"
   # A pod may still have volumes and mounts of the snippet, which must not be added twice. Nothing can be mounted
@@ -121,6 +129,11 @@ spec:
         (variables.labels[?'fusebox.dev/restart-in-place'].or(variables.namespaceLabels[?'fusebox.dev/restart-in-place']).orValue('') == 'false' ? [] :
           [JSONPatch{op: "add", path: variables.agentPath + "/restartPolicyRules", value: {{ include "fusebox.cel" . }}},
            JSONPatch{op: "add", path: variables.agentPath + "/args/-", value: "--restart-in-place"}]) +
+        {{- end }}
+        {{- if eq $version .Chart.AppVersion }}
+        (!variables.warm ? [] :
+          [JSONPatch{op: "remove", path: variables.agentPath + "/startupProbe"},
+           JSONPatch{op: "add", path: variables.agentPath + "/lifecycle/postStart", value: {{ include "fusebox.cel" $install }}}]) +
         {{- end }}
         {{ until 16 | toJson }}.filter(i, i < size(object.spec.containers) &&
           !object.spec.containers[i].?volumeMounts.orValue([]).exists(m,

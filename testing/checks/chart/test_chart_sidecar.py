@@ -112,3 +112,22 @@ def test_injection_policy_exists_from_kubernetes_1_36(render):
 @pytest.mark.parametrize("option", ["--kube-version=1.35.0", "--set=injection=off"])
 def test_injection_policy_is_left_out_before_kubernetes_1_36_or_when_off(render, option):
     assert render(option).all("MutatingAdmissionPolicy") == []
+
+
+@pytest.mark.parametrize("values", ["agentImage.registry=r.example", f"agentImage.digest={DIGEST},agentImage.tag=%s"])
+def test_injection_can_install_fusebox_run_by_a_hook_with_an_agent_of_the_charts_version(render, version, values):
+    chart = render("--kube-version=1.36.0", "--set=" + values.replace("%s", version))
+    assert "/lifecycle/postStart" in chart.injection
+
+
+@pytest.mark.parametrize("values", ["agentImage.tag=0.2.0", f"agentImage.digest={DIGEST}"])
+def test_injection_keeps_the_startup_probe_with_an_agent_of_another_or_unknown_version(render, values):
+    injection = render("--kube-version=1.36.0", f"--set={values}").injection
+    assert "startupProbe" in injection
+    assert "postStart" not in injection
+
+
+def test_snippet_starts_the_application_only_after_the_agent_answers(render):
+    agent = render().agent
+    assert agent["startupProbe"]["exec"]["command"] == ["/fusebox/bin/probe", "7118"]
+    assert "postStart" not in agent["lifecycle"]

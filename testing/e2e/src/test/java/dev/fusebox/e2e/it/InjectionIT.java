@@ -32,6 +32,9 @@ class InjectionIT {
     private static final String NAMESPACE = "e2e-injection";
     private static final int MEMBERS = 2;
     private static final List<String> COMMAND = List.of("sleep", "3600");
+    /** Starts before its agent answers, and would fail its pod if fusebox-run were missing or did not wait. */
+    private static final String WARM_COMMAND =
+            "[/var/run/fusebox/bin/fusebox-run, --warm, --agent-wait=0s, sleep, '3600']";
 
     private static final String GROUP = """
             apiVersion: fusebox.dev/v1alpha1
@@ -48,7 +51,7 @@ class InjectionIT {
                   %3$s
                   terminationGracePeriodSeconds: 1
                   containers:
-                  - {name: own, image: "%2$s", imagePullPolicy: Never, command: [sleep, "3600"]}
+                  - {name: own, image: "%2$s", imagePullPolicy: Never, command: %4$s}
             """;
 
     private static final String DEPLOYMENT = """
@@ -96,7 +99,11 @@ class InjectionIT {
     }
 
     private void apply(String name, String workload, String further) {
-        String yaml = (GROUP + workload + TEMPLATE).formatted(name, NoisyNeighbours.IMAGE, further);
+        apply(name, workload, further, "[sleep, '3600']");
+    }
+
+    private void apply(String name, String workload, String further, String command) {
+        String yaml = (GROUP + workload + TEMPLATE).formatted(name, NoisyNeighbours.IMAGE, further, command);
         List<HasMetadata> items = access.client()
                 .load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
                 .items();
@@ -109,8 +116,9 @@ class InjectionIT {
         apply("deployment", DEPLOYMENT, "restartPolicy: Always");
         apply("stateful-set", STATEFUL_SET, "restartPolicy: Always");
         apply("job", JOB, "restartPolicy: Never");
+        apply("warm", JOB, "restartPolicy: Never", WARM_COMMAND);
 
-        for (String name : List.of("deployment", "stateful-set", "job")) {
+        for (String name : List.of("deployment", "stateful-set", "job", "warm")) {
             try (GroupWatch watch = new GroupWatch(access.client(), NAMESPACE, name)) {
                 watch.await("intact", state -> state.isIntact(MEMBERS), TestGroup.TIMEOUT);
             }
@@ -127,6 +135,10 @@ class InjectionIT {
             assertThat(own.getCommand()).isEqualTo(COMMAND);
             assertThat(own.getVolumeMounts()).hasSize(2);
         }
+        var warm = access.client().pods().inNamespace(NAMESPACE).withLabel("app", "warm");
+        assertThat(warm.list().getItems()).hasSize(MEMBERS).allSatisfy(pod -> assertThat(
+                        pod.getSpec().getInitContainers().getFirst().getStartupProbe())
+                .isNull());
     }
 
     @Test

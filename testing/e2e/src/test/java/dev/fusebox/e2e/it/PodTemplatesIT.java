@@ -123,6 +123,18 @@ class PodTemplatesIT {
         assertThat(agent(injected("gpu-training")).getArgs()).doesNotContain("--restart-in-place");
     }
 
+    @ParameterizedTest
+    @MethodSource("dev.fusebox.e2e.it.PodTemplate#all")
+    void containersWaitForTheAgentUnlessAllRunFuseboxRunWithWarm(PodTemplate template) {
+        if (template.skipReason().isEmpty()) {
+            Container agent = agent(injected(template.name()));
+            boolean warm = template.name().equals("warm");
+            assertThat(agent.getStartupProbe() == null).isEqualTo(warm);
+            assertThat(agent.getLifecycle().getPostStart() != null).isEqualTo(warm);
+            assertThat(agent.getLifecycle().getPreStop()).isNotNull();
+        }
+    }
+
     @Test
     void agentGetsNoCpuLimitWhenThePodHasNone() {
         assertThat(agent(injected("web")).getResources().getLimits()).containsOnlyKeys("memory");

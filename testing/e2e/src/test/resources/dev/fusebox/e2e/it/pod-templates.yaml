@@ -41,6 +41,25 @@ gpu-training:
     containers:
     - {name: app, resources: {limits: {cpu: "1", memory: 1Gi, nvidia.com/gpu: 1}}, volumeMounts: [{name: shm, mountPath: /dev/shm}]}
     volumes: [{name: shm, emptyDir: {medium: Memory}}]
+warm:
+  runs: false
+  spec:
+    containers:
+    - {name: app, command: [/var/run/fusebox/bin/fusebox-run, --warm, --, python, train.py]}
+    - {name: second, command: [/var/run/fusebox/bin/fusebox-run], args: [--warm, python, serve.py]}
+warm-with-exporter:
+  runs: false
+  spec: {containers: [{name: app, command: [/var/run/fusebox/bin/fusebox-run, --warm, python, train.py]}, {name: exporter}]}
+warm-with-hook:
+  runs: false
+  spec:
+    containers:
+    - name: app
+      command: [/var/run/fusebox/bin/fusebox-run, --warm, python, train.py]
+      lifecycle: {postStart: {exec: {command: [register]}}}
+cold:
+  runs: false
+  spec: {containers: [{name: app, command: [/var/run/fusebox/bin/fusebox-run, python, train.py]}]}
 guaranteed:
   spec:
     initContainers: [{name: prepare, command: [sleep, "0"], resources: {limits: {cpu: 100m, memory: 32Mi}}}]
