@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from cluster_client import ClusterClient
-from cluster_job import MOUNTED_SOURCES
+from cluster_job import MOUNTED_SOURCES, PATIENT
 from drained_job import DrainedJob
 from fault_plan import PODS
 
@@ -42,7 +42,7 @@ def test_drained_job_resumes_from_a_save_after_the_signal_and_never_ends_early(
     ranks_per_pod, options, command = PROGRAMS[program]
     drains = pytestconfig.getoption("drains")
     job.kube.install()
-    job.start(command, ranks_per_pod, [*OPTIONS, *options])
+    job.start(command, ranks_per_pod, [*OPTIONS, *options], PATIENT)
     epoch = job.until_resumed(after_epoch=0)
     for number in range(drains):
         index = number % PODS
