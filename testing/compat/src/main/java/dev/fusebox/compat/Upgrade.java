@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
         description = "Installs the operator of an earlier release on the embedded cluster, gives it work,"
                 + " and upgrades it with helm in the middle of that: a node is cordoned, an action is"
                 + " written down and not settled, and a group has spent its budget. The exit code is 0"
-                + " if the new one takes all that over and does nothing twice. RELEASE is a name from"
+                + " if the new one takes all that over and does nothing twice, and a rollback burns no group."
+                + " RELEASE is a name from"
                 + " testing/compat/releases.tsv, by default the first, or a commit.")
 public final class Upgrade implements Callable<Integer> {
     private static final int NODES = 3;
@@ -53,7 +54,7 @@ public final class Upgrade implements Callable<Integer> {
             UpgradeChecks checks = new UpgradeChecks(access, cluster, earlier, actions, System.out);
             progress.step("upgrading");
             access.chart().install("podActions.enabled=true", "nodeActions.enabled=true");
-            return checks.check(node) ? 0 : 1;
+            return checks.check(node) && new Rollback(access, earlier, System.out).check() ? 0 : 1;
         }
     }
 }

@@ -1,0 +1,54 @@
+package dev.fusebox.compat;
+
+import dev.fusebox.harness.cluster.Chart;
+import dev.fusebox.harness.cluster.ClusterAccess;
+import dev.fusebox.harness.cluster.SampleWorkload;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Objects;
+
+/** Sets a field that the earlier release does not know, and rolls back as docs/operate/upgrade.md says. */
+record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
+    private static final Duration KUBECTL = Duration.ofMinutes(1);
+
+    /** Returns whether the earlier release leads the group again, without a burn or a restart of its own. */
+    boolean check() {
+        EarlierRelease.Group group = earlier.holder();
+        setRefusedTimeout("0");
+        setRefusedTimeout("null");
+        long epoch = group.newest().epoch();
+        Object leader = earlier.holdersObject().get("status", "leaderEpoch");
+        access.chart().rollBack();
+        EarlierRelease.await(
+                "a status of the earlier release",
+                () -> !Objects.equals(leader, earlier.holdersObject().get("status", "leaderEpoch"))
+                        && group.newest().isIntact(EarlierRelease.HOLDERS));
+        boolean passed = group.newest().epoch() == epoch && operatorRestarts() == 0;
+        out.printf(
+                "%s the rollback: epoch %d, now %d; %d restarts of the operator%n",
+                passed ? "passed" : "FAILED", epoch, group.newest().epoch(), operatorRestarts());
+        return passed;
+    }
+
+    private void setRefusedTimeout(String json) {
+        String patch = "{\"spec\":{\"detection\":{\"refusedTimeoutMilliseconds\":" + json + "}}}";
+        String namespace = earlier.holder().workload().namespace();
+        access.kubectl(
+                        "--namespace",
+                        namespace,
+                        "patch",
+                        "failuregroup",
+                        SampleWorkload.NAME,
+                        "--type=merge",
+                        "-p",
+                        patch)
+                .run(KUBECTL);
+    }
+
+    private int operatorRestarts() {
+        return access.client().pods().inNamespace(Chart.NAMESPACE).list().getItems().stream()
+                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+                .mapToInt(container -> container.getRestartCount())
+                .sum();
+    }
+}
