@@ -13,6 +13,9 @@ public final class VerdictTable {
     /** Minimum time that L votes must be active before they declare a member failed. */
     public static final long UNSTABLE_TIMEOUT_NANOS = Nanos.ofMillis(1_500);
 
+    /** A member finds itself isolated less than this long after the suspicion timeout. */
+    private static final long ISOLATION_NANOS = Nanos.ofMillis(1_000);
+
     private static final List<Function<VerdictInput, Optional<Ruling>>> ROWS = List.of(
             VerdictTable::row1Silent,
             VerdictTable::row2Left,
@@ -54,6 +57,14 @@ public final class VerdictTable {
         return ROWS.stream().flatMap(row -> row.apply(input).stream()).findFirst();
     }
 
+    /**
+     * Returns how long L votes must be active for a verdict. In a small group the own vote is enough, so a member that
+     * is cut off must find itself isolated first, or it would blame a peer.
+     */
+    public static long slowTimeoutNanos(long timeoutNanos) {
+        return timeoutNanos > UNSTABLE_TIMEOUT_NANOS ? timeoutNanos + ISOLATION_NANOS : UNSTABLE_TIMEOUT_NANOS;
+    }
+
     static Optional<Ruling> row1Silent(VerdictInput s) {
         return when(s.evaluatorSilent(), Ruling.none());
     }
@@ -85,7 +96,7 @@ public final class VerdictTable {
     }
 
     static Optional<Ruling> row7UnreachableSlowly(VerdictInput s) {
-        long dwellNanos = Math.max(UNSTABLE_TIMEOUT_NANOS, s.timeoutNanos());
+        long dwellNanos = slowTimeoutNanos(s.timeoutNanos());
         boolean enough = s.silentToMe() && s.count().atLeastLow();
         return when(enough && s.tally().unansweredNanos() >= dwellNanos, Ruling.unreachable(s));
     }

@@ -276,14 +276,15 @@ class VerdictTableTest {
         assertThat(pair.sinceUnanswered(9_000).verdict()).isEmpty();
     }
 
-    /** A suspicion timeout of five seconds applies to every row. */
+    /** A suspicion timeout of five seconds applies to every row. Without a quorum, isolation comes first. */
     @ParameterizedTest
-    @CsvSource({"2, 5", "4, 5", "1, 1"})
-    void verdictWaitsForALongSuspicionTimeoutWhateverTheQuorumSize(int votes, int size) {
+    @CsvSource({"2, 5, 6000", "4, 5, 5000", "1, 1, 5000"})
+    void verdictWaitsForALongSuspicionTimeoutWhateverTheQuorumSize(int votes, int size, long due) {
         Facts patient = facts().suspicionTimeout(5_000)
                 .quorum(size, size == 1 ? 2 : 4, size == 1 ? 1 : 2)
                 .votes(votes);
-        assertThat(patient.sinceQuorum(4_999).sinceUnanswered(4_999).verdict()).isEmpty();
-        assertThat(patient.sinceQuorum(5_000).sinceUnanswered(5_000).verdict()).contains(VerdictKind.UNREACHABLE);
+        assertThat(patient.sinceQuorum(due - 1).sinceUnanswered(due - 1).verdict())
+                .isEmpty();
+        assertThat(patient.sinceQuorum(due).sinceUnanswered(due).verdict()).contains(VerdictKind.UNREACHABLE);
     }
 }

@@ -87,6 +87,13 @@ class PatientGroupTest {
     }
 
     @Test
+    void memberThatIsCutOffFromSeveralPeersBlamesItself() {
+        form(PATIENT).cut(Set.of(m(HIT)));
+        group.run(12_000);
+        assertThat(group.burns(HIT).getFirst().cause().subjects()).containsExactly(m(size == 2 ? 0 : HIT));
+    }
+
+    @Test
     void agentThatStallsForFiftySecondsBurnsNothing() {
         form(PATIENT).pause(HIT);
         group.run(50_000);

@@ -82,7 +82,7 @@ final class Suspicion {
 
     /** Names the times at which the verdict table can give another result without a new statement. */
     void wakeAtTimeouts(long timeoutNanos, long nowNanos, EarliestDeadline next) {
-        long slowly = Math.max(timeoutNanos, VerdictTable.UNSTABLE_TIMEOUT_NANOS);
+        long slowly = VerdictTable.slowTimeoutNanos(timeoutNanos);
         for (long since : List.of(quorumSinceNanos, unansweredSinceNanos)) {
             if (since != Nanos.NEVER) {
                 next.at(since + timeoutNanos > nowNanos ? since + timeoutNanos : Nanos.NEVER);
