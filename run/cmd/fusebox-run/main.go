@@ -113,7 +113,7 @@ func groupAt(endpoint string, o options.Options) (*rendezvous.Group, error) {
 	client, err := agent.NewClient(endpoint)
 	return &rendezvous.Group{
 		Client: client, Name: o.Group, Timeout: o.Wait, AgentTimeout: o.AgentWait, LogDelay: 5 * time.Second,
-		Grace: o.LongestGrace(), ContinueOnJoin: o.ContinueOnJoin, Log: log,
+		Grace: o.LongestGrace(), ContinueOnJoin: o.ContinueOnJoin, BurnOnDeparture: o.SaveWithin > 0, Log: log,
 	}, err
 }
 

@@ -1,12 +1,16 @@
 package agent
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // The reasons with which a supervisor burns the fuse for a planned change. The other supervisors compare them, and so
 // does the operator for ReasonJoined.
 const (
-	ReasonJoined  = "a member joined"
-	ReasonDeparts = "it was told to end, so all members save"
+	ReasonJoined       = "a member joined"
+	ReasonDeparts      = "it was told to end, so all members save"
+	ReasonOtherDeparts = "another member's pod ends, so all members save"
 )
 
 // Cause is why a fuse burnt.
@@ -23,9 +27,10 @@ type Cause struct {
 // epochEnd describes the end of an epoch that has burnt with this cause.
 func (c Cause) epochEnd() EpochEnd {
 	byLeave := c.Verdict == "Left"
+	planned := []string{ReasonJoined, ReasonDeparts, ReasonOtherDeparts}
 	return EpochEnd{
 		Reason: c.String(), ByLeave: byLeave, Unexplained: c.Kind == "Tombstone",
-		Planned: byLeave || (c.Kind == "Signal" && (c.Detail == ReasonJoined || c.Detail == ReasonDeparts)),
+		Planned: byLeave || (c.Kind == "Signal" && slices.Contains(planned, c.Detail)),
 	}
 }
 

@@ -10,6 +10,7 @@ func TestOnlyALeaveAJoinOrADepartureIsAPlannedEnd(t *testing.T) {
 		{cause: Cause{Kind: "Verdict", Verdict: "Left"}, planned: true},
 		{cause: Cause{Kind: "Signal", Detail: ReasonJoined}, planned: true},
 		{cause: Cause{Kind: "Signal", Detail: ReasonDeparts}, planned: true},
+		{cause: Cause{Kind: "Signal", Detail: ReasonOtherDeparts}, planned: true},
 		{cause: Cause{Kind: "Signal", Detail: "rank 1 ended with exit code 1"}},
 		{cause: Cause{Kind: "Verdict", Verdict: "Unreachable"}},
 		{cause: Cause{Kind: "Tombstone"}, unexplained: true},

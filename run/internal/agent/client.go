@@ -20,6 +20,8 @@ const terminatingTimeout = time.Second
 type Client struct {
 	// OnHang, if set, runs in a goroutine of its own when a watched group waits for this member.
 	OnHang func(context.Context, Hang)
+	// OnLeave, if set, gets the id of each member that leaves a watched epoch. It must not block.
+	OnLeave func(id string)
 
 	address string
 	// process identifies this process to the agent, so that its leave applies to its own lifeline.

@@ -80,6 +80,9 @@ func (c Client) readEvents(ctx context.Context, group string, epoch int64, onEve
 			name = value
 		case "data":
 			onEvent()
+			if name == "member-left" {
+				c.onMemberLeft(value, group, epoch)
+			}
 			state := parseEvent(name, value)
 			if end := findEpochEnd(state, group, epoch); end != (EpochEnd{}) {
 				return end, nil
@@ -93,6 +96,17 @@ func (c Client) readEvents(ctx context.Context, group string, epoch int64, onEve
 		}
 	}
 	return EpochEnd{}, unexpectedEOF(lines.Err())
+}
+
+func (c Client) onMemberLeft(data, group string, epoch int64) {
+	var left struct {
+		Group  string
+		Epoch  int64
+		Member Member
+	}
+	if c.OnLeave != nil && json.Unmarshal([]byte(data), &left) == nil && left.Group == group && left.Epoch == epoch {
+		c.OnLeave(left.Member.ID)
+	}
 }
 
 func findEpochEnd(state Groups, group string, epoch int64) EpochEnd {

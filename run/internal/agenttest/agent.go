@@ -26,6 +26,7 @@ type Agent struct {
 	groups   agent.Groups
 	dropping bool
 	calls    []string
+	leaves   []string
 	old      atomic.Bool
 	first    agent.FirstError
 	// barrier is what the operator says about the next epoch.
@@ -67,6 +68,14 @@ func (a *Agent) SetGroup(group agent.Group) {
 func (a *Agent) Remove() {
 	a.change("", func() {
 		a.groups = agent.Groups{Removed: []agent.Removal{{Group: a.groups.Groups[0].Name, Reason: "deleted"}}}
+	})
+}
+
+// MemberLeaves sends the event of another member's leave. The member stays in the roster.
+func (a *Agent) MemberLeaves(id string) {
+	a.change("", func() {
+		group := a.groups.Groups[0]
+		a.leaves = append(a.leaves, fmt.Sprintf(`{"group":%q,"epoch":%d,"member":{"id":%q}}`, group.Name, group.Epoch, id))
 	})
 }
 
@@ -276,11 +285,16 @@ func (a *Agent) await(w http.ResponseWriter, r *http.Request) {
 }
 
 func (a *Agent) events(w http.ResponseWriter, r *http.Request) {
-	for {
+	for sent := 0; ; {
 		a.mutex.Lock()
 		changed := a.changed
 		now, _ := json.Marshal(a.groups)
+		leaves := a.leaves[sent:]
 		a.mutex.Unlock()
+		for _, data := range leaves {
+			fmt.Fprintf(w, "event: member-left\ndata: %s\n\n", data)
+		}
+		sent += len(leaves)
 		fmt.Fprintf(w, "id: 1\nevent: snapshot\ndata: %s\n\n", now)
 		w.(http.Flusher).Flush()
 		select {

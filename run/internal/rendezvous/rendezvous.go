@@ -29,7 +29,9 @@ type Group struct {
 	LogDelay time.Duration
 	// ContinueOnJoin is whether running commands continue when a member joins late.
 	ContinueOnJoin bool
-	Log            func(string)
+	// BurnOnDeparture is whether Watch ends the epoch when another member's pod terminates.
+	BurnOnDeparture bool
+	Log             func(string)
 
 	// hadLeft is whether this member had left before this program started.
 	hadLeft  bool
@@ -158,6 +160,9 @@ func (g *Group) Burn(ctx context.Context, epoch int64, reason string) (first boo
 
 // Watch returns when that epoch is over, with the reason, or when the context ends.
 func (g *Group) Watch(ctx context.Context, epoch int64) agent.EpochEnd {
+	if g.BurnOnDeparture && epoch != agent.UntilPodDeleted {
+		return g.watchWithDepartures(ctx, epoch)
+	}
 	return g.Client.Watch(ctx, g.Name, epoch, g.Log)
 }
 

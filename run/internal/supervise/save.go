@@ -26,7 +26,7 @@ func (x *execution) onFirstSIGTERM() {
 
 func (x *execution) announceDeparture() {
 	if _, err := x.Group.Burn(x.ctx, x.world.Epoch, agent.ReasonDeparts); err != nil {
-		x.Log("the agent did not answer, so the other members were not told to save: " +
+		x.Log("the agent did not answer, so only the operator can tell the other members to save: " +
 			"check that the job goes on, and from which checkpoint")
 	}
 }

@@ -102,7 +102,7 @@ func TestDepartingPodSendsOneSIGTERMAndDoesNotSucceed(t *testing.T) {
 		},
 		"a second later, when the agent does not answer": {
 			runs: saves, signals: sigtermAt(10 * s), agentAwayUntil: forever, code: 143,
-			story: "0 start 1; 11 SIGTERM; 72 close", logs: "the other members were not told to save",
+			story: "0 start 1; 11 SIGTERM; 72 close", logs: "only the operator can tell the other members",
 		},
 		"and has only --grace when it is deleted by force": {
 			runs: saves, signals: sigtermAt(10 * s), code: 137,
