@@ -165,14 +165,14 @@ final class SimProbes {
     }
 
     void answered(SimMember asker, SimMember subject, long call, ProbeReply reply) {
-        if (ended(asker, subject, call)) {
+        if (ended(asker, call)) {
             world.deliver(asker, new Input.FreshProbeAnswered(subject.id, reply));
         }
     }
 
     void refused(SimMember asker, SimMember subject, long call) {
         PendingProbe probe = asker.asked.get(call);
-        if (probe != null && ended(asker, subject, call)) {
+        if (probe != null && ended(asker, call)) {
             world.deliver(asker, new Input.FreshProbeRefused(subject.id, probe.query.nonce()));
         }
     }
@@ -184,7 +184,7 @@ final class SimProbes {
             return;
         }
         if (world.now() >= probe.deadlineNanos) {
-            ended(asker, subject, call);
+            ended(asker, call);
             return;
         }
         if (!probe.accepted && links.handshakes()) {
@@ -196,7 +196,7 @@ final class SimProbes {
     }
 
     /** Ends a probe. Returns whether it was still pending and within its deadline. */
-    private boolean ended(SimMember asker, SimMember subject, long call) {
+    private boolean ended(SimMember asker, long call) {
         asker.questions.values().remove(call);
         PendingProbe probe = asker.asked.remove(call);
         return probe != null && world.now() < probe.deadlineNanos;
