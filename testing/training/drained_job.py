@@ -26,6 +26,9 @@ class DrainedJob(ClusterJob):
             pod["spec"]["volumes"].append({"name": f"path-{number}", "hostPath": {"path": str(folder)}})
         variables = {"PYTHONPATH": ":".join(map(str, self._python_path)), "HF_HUB_OFFLINE": "1"}
         container["env"] += [{"name": key, "value": value} for key, value in variables.items()]
+        if index == 1:
+            # This pod is out of the roster before its SIGTERM, so the other members have to end the epoch.
+            container["lifecycle"] = {"preStop": {"sleep": {"seconds": 3}}}
         pod["spec"]["terminationGracePeriodSeconds"] = 90
         return pod
 
