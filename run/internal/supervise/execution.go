@@ -39,7 +39,7 @@ const (
 	signalled
 	// plannedEnd means that the fuse has burnt because a member leaves or joins. It needs SaveWithin.
 	plannedEnd
-	// departing means that a SIGTERM from outside ends the epoch for all members. It needs SaveWithin.
+	// departing means that the end of this pod ends the epoch for all members. It needs SaveWithin.
 	departing
 )
 
@@ -171,6 +171,10 @@ func (x *execution) onLease(status leaseStatus) {
 	if x.heldSIGTERM && !status.stale {
 		x.heldSIGTERM, x.senderOwnsDeadline = false, true
 		x.onFirstSIGTERM()
+	}
+	if status.terminating && !status.stale && x.SaveWithin > 0 && x.cause == none {
+		// A slow preStop hook delays SIGTERM, and the ranks may save and exit with 0 in the meantime.
+		x.depart("this pod terminates")
 	}
 	if status.expired != "" && x.cause == none && !x.senderOwnsDeadline {
 		x.Log(status.expired + ": ending the command, so that no rank runs twice")

@@ -16,12 +16,16 @@ func (x *execution) onFirstSIGTERM() {
 	case x.saves:
 		// signalProcesses sends it.
 	case x.SaveWithin > 0 && x.cause == none:
-		x.Log(fmt.Sprintf("got SIGTERM: ending epoch %d as planned, so that all members save", x.world.Epoch))
-		x.saves = true
-		x.end(departing)
+		x.depart("got SIGTERM")
 	default:
 		x.Command.Signal(syscall.SIGTERM)
 	}
+}
+
+func (x *execution) depart(why string) {
+	x.Log(fmt.Sprintf("%s: ending epoch %d as planned, so that all members save", why, x.world.Epoch))
+	x.saves = true
+	x.end(departing)
 }
 
 func (x *execution) announceDeparture() {

@@ -92,9 +92,9 @@ func TestDepartingPodSendsOneSIGTERMAndDoesNotSucceed(t *testing.T) {
 			runs: saves, signals: sigtermAt(11 * s), epochEnds: plannedEndAt(10 * s), code: 143,
 			story: "0 start 1; 10 SIGTERM; 71 close",
 		},
-		"when the burn comes during a slow preStop hook": {
-			runs: saves, agent: terminatingFrom(5 * s), signals: sigtermAt(40 * s), epochEnds: plannedEndAt(10 * s),
-			code: 143, story: "0 start 1; 10 SIGTERM; 71 close",
+		"when a slow preStop hook delays the kubelet's SIGTERM": {
+			runs: saves, agent: terminatingFrom(5 * s), signals: sigtermAt(40 * s),
+			code: 143, story: "0 start 1; 5 SIGTERM; 66 close",
 		},
 		"when the save outlasts the option, because the kubelet sets the deadline": {
 			runs: []run{{saves: 100 * s}}, signals: sigtermAt(10 * s), code: 143,
