@@ -429,6 +429,8 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
             <arg>-XDcompilePolicy=simple</arg>
+            <!-- Otherwise each concatenation generates classes at its first use, which for many is a failure. -->
+            <arg>-XDstringConcat=inline</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
@@ -509,6 +511,7 @@
               <annotationProcessorPaths combine.self="override"/>
               <compilerArgs combine.self="override">
                 <arg>-Xlint:none</arg>
+                <arg>-XDstringConcat=inline</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
               </compilerArgs>

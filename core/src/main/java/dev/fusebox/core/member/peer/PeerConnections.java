@@ -42,6 +42,9 @@ public final class PeerConnections {
 
     private static final long STUCK_STREAM_GRACE_NANOS = Nanos.ofMillis(300);
 
+    /** A working stream usually closes because its peer has ended. A dial would take CPU time from the verdict. */
+    private static final long REDIAL_PAUSE_NANOS = Nanos.ofMillis(200);
+
     private final OwnState self;
     private final EffectCollector out;
     private final Map<MemberId, Peer> peers = new HashMap<>();
@@ -178,10 +181,15 @@ public final class PeerConnections {
         }
     }
 
+    /** Handles a stream that the peer or the network has closed. */
     public void closed(Peer peer, long nowNanos) {
+        dialLater(peer, nowNanos, peer.greeted() ? REDIAL_PAUSE_NANOS : 0);
+    }
+
+    private void dialLater(Peer peer, long nowNanos, long pauseNanos) {
         peer.failedDials += peer.stream == Peer.Stream.DIALING ? 1 : 0;
         peer.stream = Peer.Stream.CLOSED;
-        peer.dialAtNanos = nowNanos + peer.dialBackoff.nextNanos(self.random());
+        peer.dialAtNanos = nowNanos + pauseNanos + peer.dialBackoff.nextNanos(self.random());
         dueNanos = nowNanos;
     }
 
@@ -312,7 +320,7 @@ public final class PeerConnections {
         if (peer.stream != Peer.Stream.CLOSED) {
             out.count(MetricCounter.STREAMS_RENEWED);
             out.add(new Effect.Drop(peer.id));
-            closed(peer, nowNanos);
+            dialLater(peer, nowNanos, 0);
         }
     }
 
