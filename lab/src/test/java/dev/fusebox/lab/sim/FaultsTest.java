@@ -32,11 +32,11 @@ class FaultsTest {
     }
 
     @Test
-    void simulatedProcessKillIsSuspectedAtOnceAndDeclaredWithin300Milliseconds() {
+    void simulatedProcessKillIsSuspectedAndDeclaredAtOnce() {
         RunReport report = run("- {at: 10s, kill: [m3]}", 60);
 
         assertThat(first(report).firstSuspicionMillis().orElseThrow()).isLessThan(10);
-        assertThat(first(report).firstVerdictMillis().orElseThrow()).isBetween(250.0, 300.0);
+        assertThat(first(report).firstVerdictMillis().orElseThrow()).isLessThan(10);
         assertThat(report.cuts()).containsExactly(new RunReport.Cut(List.of("m3"), 7));
         assertThat(report.outcome().faultyKept()).isEmpty();
     }

@@ -35,7 +35,7 @@ class TableCommandTest {
         assertThat(lines).hasSize(3);
         assertThat(lines.get(0)).isEqualTo("| scenario | bound | figure | met | command |");
         assertThat(lines.get(2))
-                .contains("| kill (refused), n = 3..32 | p50 <= 300 ms |", "n=3: 25", "n=5: ")
+                .contains("| kill (refused), n = 3..32 | p50 <= 300 ms |", "n=3: 2 ms", "n=5: ")
                 .contains("| yes | `./fusebox lab table kill --seeds 2 --largest 5` |")
                 .doesNotContain("n=8");
         assertThat(run.code()).isZero();
