@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A refusal leads to a verdict at once, while a patient group waits out silence and a missing agent. */
@@ -74,6 +75,22 @@ class PatientGroupTest {
             group.heal();
             group.run(5_000);
         }
+        assertNoBurn();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3_000, 8_000})
+    void outagesOfTwoMembersInARowDoNotAddUp(int firstMilliseconds) {
+        form(PATIENT).cut(Set.of(m(HIT)));
+        group.run(firstMilliseconds);
+        group.heal();
+        // A pair has only one link, which has to carry something between two outages.
+        group.run(size == 2 ? 2_000 : 0);
+        group.cut(Set.of(m(0)));
+        group.run(8_000);
+        group.heal();
+        group.run(20_000);
+
         assertNoBurn();
     }
 

@@ -360,6 +360,7 @@ public final class GroupProtocol {
             revalidate(nowNanos, next);
         }
         updateMonitors(nowNanos);
+        isolation.discountOwnOutage(detection(), nowNanos);
         boolean cutOff = isolation.cutOff(detection(), nowNanos);
         boolean sure = !fuse.inDoubt() && !self.leaving();
         // A peer that has dropped its stream to this member names a burnt epoch only in the reply to a probe.

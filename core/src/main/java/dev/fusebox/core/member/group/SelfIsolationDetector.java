@@ -21,6 +21,9 @@ import java.util.function.ToLongFunction;
  * probe; an accepted connection counts as contact. Not thread-safe.
  */
 final class SelfIsolationDetector {
+    /** A member that hears too few peers for this long has an outage itself. */
+    private static final long OUTAGE_NANOS = Nanos.ofMillis(1_500);
+
     private final MemberId self;
     private final Map<MemberId, SubjectMonitor> monitors;
     private final VerdictEvaluator verdicts;
@@ -30,6 +33,7 @@ final class SelfIsolationDetector {
     private long lastContactNanos;
     private long countsFromNanos = Long.MIN_VALUE / 2;
     private long probedNanos = Nanos.NEVER;
+    private boolean inOutage;
 
     /**
      * Creates a detector that counts silence from now.
@@ -88,6 +92,21 @@ final class SelfIsolationDetector {
         return nowNanos >= probedNanos + probeNanos
                 ? Optional.of(new Verdict(self, VerdictKind.ISOLATED, true, "too few other members answer it"))
                 : Optional.empty();
+    }
+
+    /**
+     * Restarts the suspicion timeouts at the beginning and at the end of an outage of this member, during which it
+     * cannot hear a subject come back. Otherwise the outages of two members would add up to a verdict.
+     */
+    void discountOwnOutage(DetectionSettings detection, long nowNanos) {
+        if (detection.suspicionTimeoutNanos() <= OUTAGE_NANOS) {
+            return;
+        }
+        long silenceNanos = silenceNanos(nowNanos);
+        if (inOutage != (silenceNanos > OUTAGE_NANOS)) {
+            inOutage = !inOutage;
+            verdicts.countSilenceFrom(inOutage ? nowNanos - silenceNanos : nowNanos, monitors);
+        }
     }
 
     /** Returns whether this member declared itself isolated and still hears too few peers. */

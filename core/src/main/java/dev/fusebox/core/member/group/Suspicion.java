@@ -80,6 +80,12 @@ final class Suspicion {
                 elapsedNanos(unansweredSinceNanos, nowNanos));
     }
 
+    /** Lets the timers that run count from that time at the earliest. */
+    void countFrom(long earliestNanos) {
+        quorumSinceNanos = Math.max(quorumSinceNanos, earliestNanos);
+        unansweredSinceNanos = Math.max(unansweredSinceNanos, earliestNanos);
+    }
+
     /** Names the times at which the verdict table can give another result without a new statement. */
     void wakeAtTimeouts(long timeoutNanos, long nowNanos, EarliestDeadline next) {
         long slowly = VerdictTable.slowTimeoutNanos(timeoutNanos);

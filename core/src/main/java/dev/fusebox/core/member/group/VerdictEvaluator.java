@@ -116,6 +116,15 @@ final class VerdictEvaluator {
         left.keySet().removeIf(member -> !members.contains(member));
     }
 
+    /** Lets the suspicion timeout of silent subjects count from that time. A refusal or a stall keeps its time. */
+    void countSilenceFrom(long earliestNanos, Map<MemberId, SubjectMonitor> monitors) {
+        monitors.forEach((subject, monitor) -> {
+            if (monitor.cause() == SubjectMonitor.Cause.UNKNOWN || monitor.cause() == SubjectMonitor.Cause.BAD_LINK) {
+                find(subject).ifPresent(suspicion -> suspicion.countFrom(earliestNanos));
+            }
+        });
+    }
+
     private Quorum quorum(MemberId subject) {
         return Quorum.of(members.observersOf(subject), members.nodes());
     }
