@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// terminatingTimeout is short because the pod's preStop hook waits for the call.
-const terminatingTimeout = time.Second
+// terminatingTimeout is short because the pod's preStop hook waits for the call, but allows for an overloaded node.
+const terminatingTimeout = 5 * time.Second
 
 // Client calls the agent at one address. Each call has its own deadline and connection.
 type Client struct {

@@ -1,5 +1,6 @@
 package dev.fusebox.agent;
 
+import dev.fusebox.agent.application.NodeLoad;
 import dev.fusebox.agent.check.ApplicationCheckClient;
 import dev.fusebox.agent.count.AgentCounters;
 import dev.fusebox.agent.count.DropReason;
@@ -44,6 +45,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -125,6 +127,7 @@ final class Agent {
                         new SecureRandom(),
                         new RestartStore(options.stateFolder(), BootClock.ofThisMachine()::now),
                         new ApplicationCheckClient(eventLoop),
+                        new NodeLoad(Path.of("/proc"))::slowdown,
                         restart));
         PeerTransport peers = new PeerTransport(
                 eventLoop,

@@ -29,6 +29,7 @@ import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.OrderResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -62,6 +63,7 @@ public final class PodLifecycle
      * What the process gets from its machine.
      *
      * @param clock monotonic nanoseconds
+     * @param slowdown see {@link dev.fusebox.agent.application.NodeLoad#slowdown}
      * @param exit ends this process with {@link RestartController#EXIT_CODE}
      */
     public record Host(
@@ -70,6 +72,7 @@ public final class PodLifecycle
             RandomGenerator random,
             RestartStore store,
             CheckAttempt checks,
+            DoubleSupplier slowdown,
             Runnable exit) {}
 
     /** Creates the parts; {@link #start} starts them. */
@@ -271,6 +274,11 @@ public final class PodLifecycle
     @Override
     public boolean hookProvesPlan() {
         return hookProvesPlan;
+    }
+
+    @Override
+    public double slowdown() {
+        return host.slowdown().getAsDouble();
     }
 
     @Override

@@ -56,6 +56,9 @@ public final class ApplicationHealth implements NoticeListener {
         /** Returns whether the kubelet is known to restart a crashed application, and so to run no hook after a crash. */
         boolean hookProvesPlan();
 
+        /** Returns how many times longer than on a quiet node a preStop hook takes now; at least 1. */
+        double slowdown();
+
         /** Asks the operator whether the pod is being deleted. Returns false if no operator can be asked. */
         boolean askAboutExit(long number);
 

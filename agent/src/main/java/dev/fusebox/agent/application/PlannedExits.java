@@ -31,10 +31,16 @@ final class PlannedExits {
     private static final long LATE_PRESTOP_NANOS = Nanos.ofMillis(1_000);
 
     /**
-     * The full grace period. On a busy node the preStop request comes up to 0.6 s after the exit, and all members should
-     * learn of a failure within a second.
+     * The full grace period on a node with a processor for each thread. There the preStop request comes up to 0.6 s after
+     * the exit, and all members should learn of a failure within a second.
      */
     private static final long GRACE_NANOS = Nanos.ofMillis(800);
+
+    /** On an overloaded node the grace period grows with the load, as the time of the hook does, up to this. */
+    private static final long LONGEST_GRACE_NANOS = Nanos.ofMillis(10_000);
+
+    /** From this slowdown on, the agent itself may be too late to take a failure back. */
+    private static final double OVERLOADED = 2;
 
     /**
      * The member publishes a failure after 100 ms. An answer within this shorter time therefore delays no crash; without
@@ -58,6 +64,7 @@ final class PlannedExits {
     private Optional<Runnable> waiting = Optional.empty();
 
     private long closedNanos;
+    private long fullGraceNanos = GRACE_NANOS;
 
     /** A failure was reported to the member and may still be retracted. */
     private boolean failing;
@@ -141,9 +148,13 @@ final class PlannedExits {
             if (!failing && !environment.hasFailed()) {
                 ask(++question);
             }
+            double slowdown = environment.slowdown();
+            fullGraceNanos = Math.min(LONGEST_GRACE_NANOS, (long) (GRACE_NANOS * slowdown));
             long graceNanos = graceNanos();
             if (graceNanos > 0) {
                 await(graceNanos);
+            } else if (unanswered && !failing && slowdown >= OVERLOADED) {
+                awaitAnswer(fullGraceNanos);
             } else {
                 fail();
             }
@@ -172,9 +183,13 @@ final class PlannedExits {
         if (isUnanswered(number) && failing && !environment.hasFailed()) {
             retractFailure();
             unanswered = true;
-            hookMayFollowCrash = !environment.hookProvesPlan();
-            await(GRACE_NANOS - PROMPT_ANSWER_NANOS);
+            awaitAnswer(fullGraceNanos - PROMPT_ANSWER_NANOS);
         }
+    }
+
+    private void awaitAnswer(long nanos) {
+        hookMayFollowCrash = !environment.hookProvesPlan();
+        await(nanos);
     }
 
     private boolean isUnanswered(long number) {
@@ -194,10 +209,10 @@ final class PlannedExits {
     }
 
     private long graceNanos() {
-        long hookNanos = environment.hookProvesPlan() ? GRACE_NANOS : EXEC_HOOK_NANOS;
+        long hookNanos = environment.hookProvesPlan() ? fullGraceNanos : EXEC_HOOK_NANOS;
         long stableNanos = environment.dependsOnExecHook() ? hookNanos : 0;
         return Math.max(
-                changes.underWay(environment.nowNanos()) ? GRACE_NANOS : stableNanos, networkPrestopLeftNanos());
+                changes.underWay(environment.nowNanos()) ? fullGraceNanos : stableNanos, networkPrestopLeftNanos());
     }
 
     private long networkPrestopLeftNanos() {

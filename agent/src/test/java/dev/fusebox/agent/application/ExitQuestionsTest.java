@@ -71,6 +71,35 @@ class ExitQuestionsTest {
     }
 
     @Test
+    void overloadedNodeWaitsLongerForTheAnswerAndReportsNothingMeanwhile() {
+        agent.slowdown = 5;
+        exit();
+        agent.run(3_999);
+        answer(true);
+        agent.run(2_000);
+        assertThat(reported).containsExactly("leave");
+    }
+
+    @Test
+    void crashOnAnOverloadedNodeIsReportedWithTheAnswer() {
+        agent.slowdown = 5;
+        exit();
+        agent.run(20);
+        answer(false);
+        assertThat(reported).containsExactly("failing");
+    }
+
+    @Test
+    void crashIsReportedAfterTenSecondsWithoutAnAnswerHoweverHighTheLoadIs() {
+        agent.slowdown = 500;
+        exit();
+        agent.run(9_999);
+        assertThat(reported).isEmpty();
+        agent.run(1);
+        assertThat(reported).containsExactly("failing");
+    }
+
+    @Test
     void lateHookExcusesAnExitInAPodThatRestartsItsContainers() {
         agent.hookProvesPlan = true;
         exit();

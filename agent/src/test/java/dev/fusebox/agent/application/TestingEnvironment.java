@@ -19,6 +19,7 @@ public final class TestingEnvironment implements ApplicationHealth.Environment {
     boolean execHook;
     boolean hookProvesPlan;
     boolean operatorAnswers;
+    double slowdown = 1;
     final List<Long> questions = new ArrayList<>();
     private final Consumer<Input> inputs;
     private final PriorityQueue<Due> due = new PriorityQueue<>(Comparator.comparingLong(Due::atNanos));
@@ -83,6 +84,11 @@ public final class TestingEnvironment implements ApplicationHealth.Environment {
     @Override
     public boolean dependsOnExecHook() {
         return execHook;
+    }
+
+    @Override
+    public double slowdown() {
+        return slowdown;
     }
 
     @Override

@@ -79,6 +79,7 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
                         random,
                         restarts,
                         (kind, timeout, healthy) -> {},
+                        () -> 1,
                         () -> pod.kill(true)));
         localApi = new SimLocalApi(pod.name, process, loop, lifecycle);
         AgentCounters counts = new AgentCounters();
