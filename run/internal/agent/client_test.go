@@ -103,7 +103,7 @@ func TestClientReturnsARetryableErrorWhenTheConnectionCloses(t *testing.T) {
 	}
 }
 
-func TestTerminatingTimesOutAfterOneSecondWhenTheAgentIsSilent(t *testing.T) {
+func TestTerminatingTimesOutAfterFiveSecondsWhenTheAgentIsSilent(t *testing.T) {
 	silent, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -114,7 +114,7 @@ func TestTerminatingTimesOutAfterOneSecondWhenTheAgentIsSilent(t *testing.T) {
 	err = client(t, "http://"+silent.Addr().String()).WithTimeout(time.Hour).Terminating(testenv.Context(t))
 
 	var slow net.Error
-	if !errors.As(err, &slow) || !slow.Timeout() || agent.TerminatingTimeout != time.Second {
+	if !errors.As(err, &slow) || !slow.Timeout() || agent.TerminatingTimeout != 5*time.Second {
 		t.Fatal(agent.TerminatingTimeout, err)
 	}
 }
