@@ -1703,7 +1703,7 @@ spec:
           limits:
             memory: 384Mi
           requests:
-            cpu: 50m
+            cpu: 250m
             memory: 192Mi
         securityContext:
           runAsNonRoot: true

@@ -149,7 +149,8 @@ networkPolicy:
 # The operator's heap and its limit of agents grow with limits.memory: 160 MiB and 5000 agents for each 384Mi.
 resources:
   requests:
-    cpu: 50m
+    # On a busy node the operator gets only this share of a core. With much less it answers agents too late.
+    cpu: 250m
     memory: 192Mi
   limits:
     memory: 384Mi
