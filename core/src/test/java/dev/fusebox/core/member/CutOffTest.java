@@ -78,6 +78,45 @@ class CutOffTest {
         assertThat(lone.view().fuse()).isEqualTo(FuseState.INTACT);
     }
 
+    @Test
+    void memberWhoseSubjectLeavesDuringTheFinalProbeProbesAgainBeforeDeclaringItselfIsolated() {
+        LoneMember lone = silencedFor(1_140);
+        lone.give(new Input.FactReported(EPOCH, peer(3), Input.FactReported.Fact.POD_LEFT, "deleted"));
+        lone.run(45);
+        assertThat(lone.view().fuse()).isEqualTo(FuseState.INTACT);
+        lone.run(10);
+        assertThat(lone.view().fuse()).isEqualTo(FuseState.BURNT);
+    }
+
+    /** Without its stalls, this member has heard its subjects a moment ago. */
+    @Test
+    void memberThatStallsAgainAndAgainProbesEveryPeerBeforeDeclaringItselfIsolated() {
+        LoneMember lone = silencedFor(0);
+        for (int stall = 0; stall < 2; stall++) {
+            lone.stall(700);
+            lone.give(new Input.TimerFired());
+        }
+        assertThat(lone.effects(Effect.ConnectProbe.class))
+                .extracting(Effect.ConnectProbe::subject)
+                .contains(peer(1), peer(2), peer(3));
+    }
+
+    @Test
+    void voteIsWithdrawnWhenTheAcceptedConnectionOfItsRoundIsReadLate() {
+        LoneMember lone = LoneMember.formed(4);
+        lone.run(2_000);
+        lone.talking.remove(peer(3));
+        lone.log.clear();
+        for (int waited = 0; waited < 1_000 && statements(lone).isEmpty(); waited++) {
+            lone.run(1);
+        }
+        long nonce = lone.effects(Effect.ConnectProbe.class).getLast().nonce();
+        lone.give(new Input.FreshProbeAccepted(peer(3), nonce));
+        assertThat(statements(lone))
+                .extracting(Evidence::statement)
+                .hasExactlyElementsOfTypes(Evidence.Vote.class, Evidence.Withdrawal.class);
+    }
+
     /** An isolated member cannot know whether its peers are silent or it cannot receive. */
     @Test
     void isolatedMemberWithdrawsItsVotesAgainstItsPeers() {

@@ -452,6 +452,9 @@ public final class GroupProtocol {
             isolation.onContact(nowNanos + detection().startupGraceNanos());
         }
         Set<MemberId> subjects = self.leaving() ? Set.of() : members.subjects();
+        if (!subjects.equals(monitors.keySet())) {
+            isolation.onSubjectsChanged();
+        }
         monitors.keySet().stream().filter(s -> !subjects.contains(s)).toList().forEach(subject -> {
             monitors.remove(subject);
             unwatched(subject, nowNanos);
@@ -475,10 +478,6 @@ public final class GroupProtocol {
     }
 
     private void finalProbe(long nowNanos) {
-        monitors.forEach((subject, monitor) -> {
-            if (nowNanos - monitor.lastAliveNanos() > intervalNanos()) {
-                prober.connectProbe(subject, self.nonce(), intervalNanos(), nowNanos);
-            }
-        });
+        monitors.keySet().forEach(subject -> prober.connectProbe(subject, self.nonce(), intervalNanos(), nowNanos));
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * Detects that this member is cut off in one epoch: row 9 of the verdict table. Silence counts in clock time, because
- * the kernel keeps receiving while the process waits for CPU. Before the verdict, all silent subjects get a final
+ * the kernel keeps receiving while the process waits for CPU. Before the verdict, all subjects get a final
  * probe; an accepted connection counts as contact. Not thread-safe.
  */
 final class SelfIsolationDetector {
@@ -69,6 +69,11 @@ final class SelfIsolationDetector {
     void onLongStall(long nowNanos) {
         lastContactNanos = Math.max(lastContactNanos, nowNanos);
         countsFromNanos = nowNanos;
+    }
+
+    /** Discards a final probe that is under way. Its subjects may have left, and the new ones were not asked. */
+    void onSubjectsChanged() {
+        probedNanos = Nanos.NEVER;
     }
 
     /** Returns the isolation verdict once it is due. The caller burns the fuse with it. */

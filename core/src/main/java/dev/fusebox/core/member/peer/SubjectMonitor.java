@@ -189,10 +189,16 @@ public final class SubjectMonitor {
 
     // ---- results of a probe round ----
 
-    /** Records that the subject's host accepted the connection of a probe. */
+    /**
+     * Records that the subject's host accepted the connection of a probe. A member that is starved of CPU may read this
+     * only after the round, which was then not silent.
+     */
     public void accepted(long nonce, long nowNanos) {
         lastHostContactNanos = nowNanos;
         open(nonce).ifPresent(ProbeRound::accepted);
+        if (failedRounds == 1 && unanswered(nonce).isPresent()) {
+            setReachability(Reachability.UNRESPONSIVE);
+        }
     }
 
     /** Records that the subject's host refused the connection of a probe. */

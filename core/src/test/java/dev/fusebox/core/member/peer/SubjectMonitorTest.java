@@ -240,7 +240,9 @@ class SubjectMonitorTest {
     @Test
     void silentSubjectStaysSilentWhenOnlyItsHostStartsAcceptingConnections() {
         until(1_700);
-        until(2_000, () -> monitor.accepted(nonces, now * MS));
+        long nextRound = nonces + 1;
+        until(2_000, () -> monitor.accepted(nextRound, now * MS));
+        assertThat(nonces).isGreaterThanOrEqualTo(nextRound);
         assertThat(monitor.reachability()).isEqualTo(Reachability.SILENT);
     }
 
