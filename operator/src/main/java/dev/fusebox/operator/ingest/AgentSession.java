@@ -107,6 +107,10 @@ final class AgentSession implements StreamObserver<AgentGrpcMethods.Incoming> {
             acknowledge();
         }
         Optional<String> sender = uid;
+        if (over) {
+            // Another thread has just ended the session and cleared the UID, so this is not a first message.
+            return;
+        }
         if (sender.isEmpty()) {
             handleHello(message);
         } else if (message.hasHello()) {

@@ -31,6 +31,7 @@ class AgentGatewayTest {
     private final RecordingListener listener = new RecordingListener();
     private final AtomicLong clock = new AtomicLong();
     private volatile Optional<Refusal> admission = Optional.empty();
+    private volatile Runnable onClockRead = () -> {};
     private AgentGateway gateway;
 
     @BeforeEach
@@ -43,7 +44,10 @@ class AgentGatewayTest {
                 listener::drops,
                 listener::quarantined,
                 List.of(),
-                clock::get);
+                () -> {
+                    onClockRead.run();
+                    return clock.get();
+                });
     }
 
     @AfterEach
@@ -63,6 +67,22 @@ class AgentGatewayTest {
             assertThat(listener.next()).isEqualTo("a GROUP");
         }
         assertThat(listener.next()).isEqualTo("detached a");
+    }
+
+    /** The session reads the clock for its rate limit, in the middle of each message. */
+    @Test
+    void agentThatIsDismissedWhileItsReportIsReadDoesNotCountAsAStranger() throws InterruptedException {
+        try (FakeAgent agent = agent()) {
+            agent.send(FakeAgent.hello("a"));
+            assertThat(listener.next()).isEqualTo("attached a");
+            onClockRead = () -> gateway.dismissAll(all -> Refusal.getDefaultInstance());
+            agent.send(FakeAgent.report(GROUP, 1, FuseState.INTACT));
+            assertThat(listener.next()).isEqualTo("detached a");
+        }
+        try (FakeAgent next = agent()) {
+            next.send(FakeAgent.hello("b"));
+            assertThat(listener.next()).isEqualTo("attached b");
+        }
     }
 
     @Test
