@@ -57,7 +57,9 @@ public final class Member {
     private final HangProtocols hangs;
     private final MessageReceiver receiver;
     private final PersistedState kept;
-    private long nextDeadlineNanos;
+
+    /** The next deadline, in loop time. */
+    private long dueLoopNanos;
 
     /** The operator has reported that a pod left or failed, and no verdict has been reached since. */
     private boolean podEndPending;
@@ -73,7 +75,7 @@ public final class Member {
     public Member(MemberAuthenticator identity, PersistedState kept, RandomGenerator random, long nowNanos) {
         Session session = new Session(kept.bootCounter() + 1, random.nextLong());
         this.kept = kept;
-        this.nextDeadlineNanos = nowNanos;
+        this.dueLoopNanos = nowNanos;
         this.clock = new LoopClock(nowNanos);
         this.self = new OwnState(identity, session, kept.incarnation(), random);
         this.fuseTable = new FuseTable(self.id());
@@ -114,6 +116,8 @@ public final class Member {
     public List<Effect> receive(Input input, long atNanos) {
         wake(atNanos);
         dispatch(input, clock.nowNanos());
+        // The deadline stands until it is checked, so a stall between two inputs is a stall too.
+        clock.expect(Math.max(dueLoopNanos, clock.nowNanos()));
         return out.drain();
     }
 
@@ -131,7 +135,7 @@ public final class Member {
 
     /** Returns when {@link #advance} is due, in monotonic nanoseconds. Changes with every input. */
     public long nextDeadlineNanos() {
-        return nextDeadlineNanos;
+        return clock.onClock(dueLoopNanos);
     }
 
     /**
@@ -270,9 +274,8 @@ public final class Member {
         groups.advance(nowNanos, next);
         peers.advance(nowNanos, next);
         heartbeats.advance(clock.lagScore(), nowNanos, next);
-        long dueNanos = Math.max(next.nanos(), nowNanos + MIN_PAUSE_NANOS);
-        clock.expect(dueNanos);
-        nextDeadlineNanos = clock.onClock(dueNanos);
+        dueLoopNanos = Math.max(next.nanos(), nowNanos + MIN_PAUSE_NANOS);
+        clock.expect(dueLoopNanos);
     }
 
     private void signalled(String group, String reason, long nowNanos) {

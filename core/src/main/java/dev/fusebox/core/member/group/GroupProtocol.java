@@ -16,6 +16,7 @@ import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.MetricCounter;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.member.OwnState;
+import dev.fusebox.core.member.peer.Peer;
 import dev.fusebox.core.member.peer.PeerConnections;
 import dev.fusebox.core.member.peer.SubjectMonitor;
 import dev.fusebox.core.message.Evidence;
@@ -330,6 +331,7 @@ public final class GroupProtocol {
 
     /** Reports a stall to the monitors. Loop time does not show the stall, and a subject may have died during it. */
     public void onStall(long stallNanos, long nowNanos) {
+        isolation.endAnsweredProbe(detection(), nowNanos);
         monitors.values().forEach(monitor -> monitor.onStall(stallNanos, nowNanos));
     }
 
@@ -459,17 +461,22 @@ public final class GroupProtocol {
             monitors.remove(subject);
             unwatched(subject, nowNanos);
         });
+        subjects.forEach(subject -> monitors.computeIfAbsent(subject, s -> newMonitor(s, nowNanos)));
+    }
+
+    private SubjectMonitor newMonitor(MemberId subject, long nowNanos) {
         DetectionSettings detection = detection();
         SubjectMonitor.Settings settings = new SubjectMonitor.Settings(
                 detection.intervalNanos(),
                 DetectorFactory.threshold(detection),
                 detection.unresponsiveTimeoutNanos(),
                 DetectorFactory.usesHeartbeats(detection.detector()));
-        for (MemberId subject : subjects) {
-            monitors.computeIfAbsent(
-                    subject,
-                    s -> new SubjectMonitor(prober, s, DetectorFactory.of(detection, nowNanos), settings, nowNanos));
+        SubjectMonitor monitor =
+                new SubjectMonitor(prober, subject, DetectorFactory.of(detection, nowNanos), settings, nowNanos);
+        if (peers.find(subject).flatMap(Peer::session).isEmpty()) {
+            monitor.awaitFirstStream(nowNanos);
         }
+        return monitor;
     }
 
     /** Withdraws this member's vote against a subject that it no longer observes. */

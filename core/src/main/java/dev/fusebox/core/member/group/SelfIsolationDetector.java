@@ -76,6 +76,13 @@ final class SelfIsolationDetector {
         probedNanos = Nanos.NEVER;
     }
 
+    /** Ends a final probe that enough subjects have answered, before a stall makes their answers look old. */
+    void endAnsweredProbe(DetectionSettings detection, long nowNanos) {
+        if (nowNanos < isolatedAtNanos(detection, nowNanos) - finalProbeNanos(detection)) {
+            probedNanos = Nanos.NEVER;
+        }
+    }
+
     /** Returns the isolation verdict once it is due. The caller burns the fuse with it. */
     Optional<Verdict> advance(DetectionSettings detection, long nowNanos, EarliestDeadline next) {
         if (!verdicts.isWatched(self)) {

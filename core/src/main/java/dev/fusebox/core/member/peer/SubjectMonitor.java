@@ -26,6 +26,9 @@ public final class SubjectMonitor {
     /** Leaves time for further rounds before the isolation timeout, if one helper is this member's only contact. */
     private static final long ONE_HELPER_PERIOD_NANOS = Nanos.ofMillis(400);
 
+    /** On a busy node, an agent that has just started needs seconds for its first TLS handshakes. */
+    private static final long FIRST_STREAM_NANOS = Nanos.ofMillis(10_000);
+
     private final Prober prober;
     private final MemberId subject;
     private final Detector detector;
@@ -48,6 +51,7 @@ public final class SubjectMonitor {
     private boolean streamBroken;
     private boolean probeRequested;
     private long backlogEndsNanos = Long.MIN_VALUE;
+    private long firstStreamDueNanos = Long.MIN_VALUE;
 
     /** How well the observer reaches the subject. */
     public enum Reachability {
@@ -110,6 +114,11 @@ public final class SubjectMonitor {
         recordAlive(nowNanos + settings.intervalNanos);
     }
 
+    /** Allows a subject whose host accepts connections more time, until its first heartbeat arrives. */
+    public void awaitFirstStream(long nowNanos) {
+        firstStreamDueNanos = nowNanos + FIRST_STREAM_NANOS;
+    }
+
     // ---- input from the subject ----
 
     /** Records a heartbeat. The sender is alive; if it cannot receive, it detects that itself as isolation. */
@@ -118,6 +127,7 @@ public final class SubjectMonitor {
                 ? detector.heartbeat(sequence, nowNanos)
                 : sequence > highestHeartbeat && !suspicious(nowNanos);
         highestHeartbeat = Math.max(highestHeartbeat, sequence);
+        firstStreamDueNanos = Long.MIN_VALUE;
         if (isNew) {
             streamBroken = false;
             onAlive(nowNanos);
@@ -286,9 +296,13 @@ public final class SubjectMonitor {
      * requested, the subject is silent, or this is the last round before the timeout.
      */
     private boolean needsReply(ProbeRound open) {
-        long timeoutAtNanos = lastAliveNanos + settings.unresponsiveNanos;
+        long timeoutAtNanos = unresponsiveAtNanos();
         boolean lastRound = open.startNanos() + settings.intervalNanos >= timeoutAtNanos;
         return streamBroken || probeRequested || reachability == Reachability.SILENT || lastRound;
+    }
+
+    private long unresponsiveAtNanos() {
+        return Math.max(lastAliveNanos + settings.unresponsiveNanos, firstStreamDueNanos);
     }
 
     private void conclude(ProbeRound ended, Outcome outcome, long nowNanos) {
@@ -311,7 +325,7 @@ public final class SubjectMonitor {
                 }
             }
             case ACCEPTED, CANNOT_TELL -> {
-                long timeoutAtNanos = lastAliveNanos + settings.unresponsiveNanos;
+                long timeoutAtNanos = unresponsiveAtNanos();
                 // If the host was silent before, the network fails intermittently. Only a message from the process ends
                 // that state, or several accepted rounds in a row.
                 boolean networkFails = reachability == Reachability.SILENT && !(slow && outcome == Outcome.ACCEPTED);

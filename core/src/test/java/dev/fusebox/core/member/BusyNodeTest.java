@@ -1,0 +1,105 @@
+package dev.fusebox.core.member;
+
+import static dev.fusebox.core.member.LoneMember.SELF;
+import static dev.fusebox.core.member.LoneMember.peer;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fusebox.core.fuse.FuseState;
+import dev.fusebox.core.message.Evidence;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A member that gets little CPU time, or whose subject does. */
+class BusyNodeTest {
+    @Test
+    void stallBetweenTwoInputsDoesNotEndAProbeRound() {
+        LoneMember lone = LoneMember.formed(4);
+        lone.talking.remove(peer(3));
+        lone.give(new Input.StreamClosed(peer(3)));
+
+        stallAfterAnInput(lone, 300);
+        lone.give(new Input.TimerFired());
+
+        assertThat(hasVoted(lone)).isFalse();
+        lone.run(60);
+        assertThat(hasVoted(lone)).isTrue();
+    }
+
+    @Test
+    void memberIsNotIsolatedWhenItStallsAfterReadingTheAnswersToItsFinalProbe() {
+        LoneMember lone = LoneMember.formed(4);
+        lone.talking.forEach(lone::beat);
+        lone.talking.clear();
+        lone.run(1_140);
+        for (int i = 1; i < 4; i++) {
+            lone.member.receive(new Input.FreshProbeAccepted(peer(i), 1), lone.now);
+        }
+
+        stallAfterAnInput(lone, 700);
+        stallAfterAnInput(lone, 700);
+        lone.run(20);
+
+        assertThat(lone.view().fuse()).isEqualTo(FuseState.INTACT);
+    }
+
+    @Test
+    void subjectWithoutAFirstStreamGetsTenSecondsWhileItsHostAcceptsConnections() {
+        LoneMember lone = withoutStreamToTheLastPeer();
+        runWhileHostsAccept(lone, 9_900);
+        assertThat(hasVoted(lone)).isFalse();
+        runWhileHostsAccept(lone, 300);
+        assertThat(hasVoted(lone)).isTrue();
+    }
+
+    @Test
+    void subjectGetsOnlyTheUnresponsiveTimeoutAfterItsFirstHeartbeat() {
+        LoneMember lone = withoutStreamToTheLastPeer();
+        lone.greet(peer(3));
+        lone.beat(peer(3));
+        runWhileHostsAccept(lone, 2_400);
+        assertThat(hasVoted(lone)).isTrue();
+    }
+
+    @Test
+    void subjectWithoutAFirstStreamGetsNoExtraTimeWhenItsHostIsSilent() {
+        LoneMember lone = withoutStreamToTheLastPeer();
+        lone.run(1_500);
+        assertThat(hasVoted(lone)).isTrue();
+    }
+
+    /** Returns a member that knows only from the others that {@code m3} has joined. */
+    private static LoneMember withoutStreamToTheLastPeer() {
+        LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
+        lone.give(new Input.RosterReceived(LoneMember.roster(4)));
+        for (int i = 1; i < 3; i++) {
+            lone.greet(peer(i));
+            lone.talking.add(peer(i));
+        }
+        return lone;
+    }
+
+    private static void stallAfterAnInput(LoneMember lone, long milliseconds) {
+        lone.member.receive(new Input.TimerFired(), lone.now);
+        lone.stall(milliseconds);
+    }
+
+    private static void runWhileHostsAccept(LoneMember lone, long milliseconds) {
+        for (int passed = 0; passed < milliseconds; passed++) {
+            int known = lone.log.size();
+            lone.run(1);
+            for (LoneMember.Sent sent : List.copyOf(lone.log.subList(known, lone.log.size()))) {
+                if (sent.effect() instanceof Effect.ConnectProbe probe) {
+                    lone.give(new Input.FreshProbeAccepted(probe.subject(), probe.nonce()));
+                } else if (sent.effect() instanceof Effect.SendFreshProbe probe) {
+                    lone.give(new Input.FreshProbeAccepted(
+                            probe.query().subject(), probe.query().nonce()));
+                }
+            }
+        }
+    }
+
+    private static boolean hasVoted(LoneMember lone) {
+        return lone.effects(Effect.Report.class).stream()
+                .anyMatch(report -> report.evidence().statement() instanceof Evidence.Vote);
+    }
+}
