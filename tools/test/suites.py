@@ -72,7 +72,7 @@ def run_quick(runner: Runner) -> None:
 
 def run_all(runner: Runner) -> None:
     # The first build of Kubernetes takes all cores for minutes, so no test runs beside it.
-    runner.run([Suite("build-kubernetes", "./fusebox cluster build")])
+    runner.run([Suite("build-kubernetes", "./fusebox cluster build --controllers jobset,lws")])
     # The cluster's own tests mostly wait, so they run beside the build.
     sources = pytest("sources", "not (agent or images or cluster or cluster_lifecycle)")
     embedded_cluster = pytest("embedded-cluster", "cluster_lifecycle")

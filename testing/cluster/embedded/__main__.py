@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NoReturn
 
 from . import commands
+from .controllers import catalogue
 from .failure import Failure
 from .faults import duration, fault
 from .layout import MOST_NODES
@@ -51,7 +52,9 @@ def _parser() -> argparse.ArgumentParser:
         metavar="DIR",
         help="take kube-apiserver, kube-controller-manager, kube-scheduler, kubelet and kube-proxy from this folder",
     )
-    _verb(verbs, "build", commands.build, "build the cluster's programs without starting them; up does so too")
+    _controllers(up, "run")
+    build = _verb(verbs, "build", commands.build, "build the cluster's programs without starting them; up does so too")
+    _controllers(build, "build")
     _verb(verbs, "down", commands.down, "remove the cluster and all that belongs to it")
     _machine_output(_verb(verbs, "status", commands.status, "is it up and healthy? Exit code 0 if so"))
     _verb(
@@ -111,6 +114,16 @@ def _verb(verbs: Verbs, name: str, run: Callable[[argparse.Namespace], int], abo
     parser: argparse.ArgumentParser = verbs.add_parser(name, help=about, description=about)
     parser.set_defaults(run=run)
     return parser
+
+
+def _controllers(parser: argparse.ArgumentParser, verb: str) -> None:
+    parser.add_argument(
+        "--controllers",
+        type=catalogue.parse,
+        default=[],
+        metavar="LIST",
+        help=f"also {verb} these job controllers: all, or some of {','.join(catalogue.CONTROLLERS)}",
+    )
 
 
 def _machine_output(parser: argparse.ArgumentParser) -> None:

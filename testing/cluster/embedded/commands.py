@@ -17,15 +17,20 @@ def up(options: Namespace) -> int:
 
     with lock.exclusive():
         print(up.up(options.nodes, options.kubernetes))
+        if options.controllers:
+            print(up.add_controllers(_cluster(), options.controllers))
     return 0
 
 
-def build(_: Namespace) -> int:
+def build(options: Namespace) -> int:
     from . import binaries, prerequisites
+    from .controllers import programs
 
     with lock.exclusive():
         prerequisites.check()
         print(f"the cluster's programs are in {binaries.obtain().directory}")
+        for controller in options.controllers:
+            print(f"the controller {controller.name} is in {programs.obtain(controller)}")
     return 0
 
 

@@ -40,9 +40,14 @@ def find() -> Path:
 
 def build(go: Path, module: Path, *arguments: object) -> None:
     """`go build` in the module's folder."""
+    call(go, module, "build", *OPTIONS, *arguments)
+
+
+def call(go: Path, module: Path, verb: str, *arguments: object) -> str:
+    """The output of a go command in the module's folder."""
     environment = {"GOTOOLCHAIN": "auto", **os.environ, **ENVIRONMENT}
     done = subprocess.run(
-        [*DIES_WITH_US, str(go), "build", *OPTIONS, *map(str, arguments)],
+        [*DIES_WITH_US, str(go), verb, *map(str, arguments)],
         check=False,
         cwd=module,
         env=environment,
@@ -51,5 +56,6 @@ def build(go: Path, module: Path, *arguments: object) -> None:
         timeout=BUILD_SECONDS,
     )
     if done.returncode != 0:
-        said = [line.strip() for line in done.stderr.splitlines() if line.strip()]
-        raise Failure(f"go build in {module} failed: {' | '.join(said[-3:])}")
+        said = [line.strip() for line in (done.stderr or done.stdout).splitlines() if line.strip()]
+        raise Failure(f"go {verb} in {module} failed: {' | '.join(said[-3:])}")
+    return done.stdout

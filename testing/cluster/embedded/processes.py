@@ -13,6 +13,7 @@ from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from .controllers.catalogue import CONTROLLERS
 from .failure import Failure
 from .layout import LOGS, STATE, Node
 
@@ -26,6 +27,7 @@ PROGRAMS = {
     "containerd",
     "containerd-shim-runc-v2",
     "coredns",
+    *CONTROLLERS,
 }
 # A program starts through these launchers. Its path, `/.../bin/<program>`, is then a later word of the command line.
 _LAUNCHERS = {"sh", "nsenter", "unshare"}

@@ -1,7 +1,7 @@
 """What `up` wrote down when the cluster was whole. Without it, whatever is there is the rest of a killed run."""
 
 import json
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 
 from .layout import RECORD, Node, nodes
 
@@ -10,6 +10,7 @@ from .layout import RECORD, Node, nodes
 class Cluster:
     node_count: int
     binaries: str
+    controllers: list[str] = field(default_factory=list)
 
     @property
     def nodes(self) -> list[Node]:

@@ -7,6 +7,8 @@ from pathlib import Path
 
 from . import api, cgroups, control_plane, dns, network, node_programs, processes, waiting
 from .binaries import Binaries
+from .controllers.catalogue import CONTROLLERS
+from .controllers.start import start as start_controller
 from .layout import Node
 from .record import Cluster
 
@@ -16,10 +18,8 @@ READY_SECONDS = 90
 def missing(cluster: Cluster) -> list[str]:
     """Programs that should run and do not, as `program` or `program on node`."""
     running = {(process.program, process.node) for process in processes.find()}
-    host = [
-        (program, None)
-        for program in ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "coredns")
-    ]
+    always = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "coredns")
+    host = [(program, None) for program in (*always, *cluster.controllers)]
     inside = [(program, node.name) for node in cluster.nodes for program in ("containerd", "kubelet", "kube-proxy")]
     return [
         program if node is None else f"{program} on {node}"
@@ -44,6 +44,9 @@ def restart(cluster: Cluster) -> None:
     for node in cluster.nodes:
         if not processes.find("kube-proxy", node):
             node_programs.start_proxy(programs, node)
+    for name in cluster.controllers:
+        if not processes.find(name):
+            start_controller(programs, CONTROLLERS[name])
     dns.wait()
 
 

@@ -1,6 +1,7 @@
 """`up`: from nothing, or from what a killed run left, to a cluster whose nodes are Ready and whose DNS answers."""
 
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -26,6 +27,8 @@ from . import (
     waiting,
 )
 from .binaries import Binaries
+from .controllers.catalogue import Controller
+from .controllers.start import start as start_controller
 from .failure import Failure
 from .faults import heal
 from .faults.fault import all_faults
@@ -56,6 +59,16 @@ def up(count: int, kubernetes: Path | None = None) -> str:
     _bring_up(programs, nodes(count))
     next_step = 'eval "$(./fusebox cluster env)"'
     return f"the cluster is up: {count} nodes Ready after {progress.elapsed():.1f} s; next: {next_step}"
+
+
+def add_controllers(cluster: Cluster, wanted: list[Controller]) -> str:
+    """Starts the job controllers that the cluster does not have yet. They stay until `down`."""
+    for controller in wanted:
+        if controller.name not in cluster.controllers:
+            start_controller(Binaries(Path(cluster.binaries)), controller)
+            cluster = replace(cluster, controllers=[*cluster.controllers, controller.name])
+            record.write(cluster)
+    return f"these job controllers run: {', '.join(cluster.controllers)}"
 
 
 def _refuse_foreign_cluster() -> None:

@@ -1,0 +1,1 @@
+"""The real job controllers, as programs of the host beside the control plane."""
