@@ -2,6 +2,7 @@
 
 import os
 import shlex
+import shutil
 import subprocess
 from pathlib import Path
 
@@ -28,6 +29,10 @@ def pytest_addoption(parser):
     group.addoption("--seed", type=int, default=1, help="the seed from which they are drawn (1)")
     group.addoption("--drains", type=int, default=10, help="the number of drains under each framework (10)")
     group.addoption("--hiccups", type=int, default=10, help="the number of hiccups of each kind (10)")
+    group = parser.getgroup("the samples under real job controllers (testing/controllers, -m long)")
+    group.addoption("--controllers", default="jobset,lws,trainjob,pytorchjob", help="whose samples run (%(default)s)")
+    group.addoption("--scenario", action="append", help="only this fault of -k each_fault; may be repeated")
+    group.addoption("--fusebox", choices=("with", "without", "both"), default="both", help="which jobs run (both)")
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -77,6 +82,20 @@ def helm():
     if subprocess.run([program, "version"], capture_output=True, timeout=60).returncode != 0:
         output_of(ROOT / "fusebox", "cluster", "build")
     return program
+
+
+@pytest.fixture(scope="session")
+def promtool(root):
+    """The installed promtool, or Debian's, unpacked below target/. Installing that package would start a server."""
+    if installed := shutil.which("promtool"):
+        return installed
+    folder = root / "target/promtool"
+    if not (folder / "complete").exists():
+        folder.mkdir(parents=True, exist_ok=True)
+        unpack = "apt-get download prometheus && dpkg-deb -x prometheus_*.deb . && rm ./*.deb && touch complete"
+        if subprocess.run(["sh", "-c", unpack], cwd=folder, timeout=600).returncode != 0:
+            pytest.skip("promtool is missing, and apt-get could not download the package prometheus")
+    return folder / "usr/bin/promtool"
 
 
 @pytest.fixture(scope="session")

@@ -1,6 +1,8 @@
-# A PyTorchJob of Kubeflow's training operator (kubeflow.org/v1) whose pods live and die together.
-# Apply it to a namespace with the label fusebox.dev/inject=true.
-# This is a template: use your own image and program. The image below has no train.py, and has not been tested.
+# A PyTorchJob of Kubeflow's training operator (kubeflow.org) whose three pods live and die together.
+# docs/guides/controllers.md explains the settings, and how to allow the repair of a lost node.
+#   kubectl create namespace jobs && kubectl label namespace jobs fusebox.dev/inject=true
+#   kubectl -n jobs apply -f deploy/samples/pytorchjob.yaml
+#   kubectl -n jobs logs -l training.kubeflow.org/job-name=train -f --prefix
 apiVersion: fusebox.dev/v1alpha1
 kind: FailureGroup
 metadata:
@@ -9,7 +11,7 @@ spec:
   selector:
     matchLabels:
       training.kubeflow.org/job-name: train
-  minMembers: 4
+  minMembers: 3
   # Patient settings: a hiccup costs the job nothing, and a killed pod is known at once. See docs/guides/tuning.md.
   detection:
     suspicionTimeoutMilliseconds: 10000      # a pod without network
@@ -21,23 +23,75 @@ kind: PyTorchJob
 metadata:
   name: train
 spec:
+  runPolicy:
+    # Counts the restarts of all containers in the running pods, also the agents'. An eviction costs none.
+    backoffLimit: 5
+    # Without this, the pods of a failed job go on running.
+    cleanPodPolicy: Running
   pytorchReplicaSpecs:
     Master:
       replicas: 1
       restartPolicy: OnFailure
-      template:
+      template: &pod
         spec:
           containers:
           - name: pytorch
-            image: pytorch/pytorch:2.7.1-cuda12.6-cudnn9-runtime
-            # Put fusebox-run in front of your command.
-            command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --wait-for-all, --, python, train.py]
+            image: python:3.13-slim
+            # Put fusebox-run in front of your command. With --wait, a long wait for a free node costs no restart.
+            command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --wait-for-all, --restarts=3, --wait=24h, --,
+                      python, /program/train.py]
+            resources:
+              requests: {cpu: 20m, memory: 32Mi}
+            volumeMounts:
+            - {name: program, mountPath: /program}
+          volumes:
+          - name: program
+            configMap: {name: train}
+          # A repair needs witnesses on two other nodes.
+          topologySpreadConstraints:
+          - maxSkew: 1
+            topologyKey: kubernetes.io/hostname
+            whenUnsatisfiable: ScheduleAnyway
+            labelSelector:
+              matchLabels: {training.kubeflow.org/job-name: train}
     Worker:
-      replicas: 3
+      replicas: 2
       restartPolicy: OnFailure
-      template:
-        spec:
-          containers:
-          - name: pytorch
-            image: pytorch/pytorch:2.7.1-cuda12.6-cudnn9-runtime
-            command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --wait-for-all, --, python, train.py]
+      template: *pod
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: train
+data:
+  train.py: |
+    # Stands for a training program: the ranks meet at rank 0, and make steps together for a quarter of an hour.
+    import os, signal, socket, sys, time
+
+    RANK, SIZE = int(os.environ["RANK"]), int(os.environ["WORLD_SIZE"])
+    MASTER = os.environ["MASTER_ADDR"], int(os.environ["MASTER_PORT"])
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+
+    def connect():
+        if RANK == 0:
+            server = socket.create_server(("", MASTER[1]))
+            return [server.accept()[0] for _ in range(SIZE - 1)]
+        while True:
+            try:
+                return [socket.create_connection(MASTER)]
+            except OSError:
+                time.sleep(0.2)
+
+    def exchange(peers):
+        for peer in peers:
+            peer.sendall(b".")
+        if not all(peer.recv(1) for peer in peers):
+            raise ConnectionError("Connection closed by peer")
+
+    peers = connect()
+    exchange(peers)
+    print(f"rank {RANK} of {SIZE} runs", flush=True)
+    for step in range(900):
+        time.sleep(1)
+        exchange(peers)
+    print(f"rank {RANK} is done", flush=True)

@@ -80,6 +80,12 @@ def test_training_job_and_its_checker_pass_mypy_without_pytorch_installed(mypy_c
     mypy(mypy_cache, "--ignore-missing-imports", "--allow-subclassing-any", *files)
 
 
+def test_helpers_of_the_controller_tests_pass_mypy(mypy_cache):
+    files = [file for file in (ROOT / "testing/controllers").rglob("*.py") if "test" not in file.name]
+    # They use helpers of other tests, which have no annotations.
+    mypy(mypy_cache, "--ignore-missing-imports", "--allow-subclassing-any", *files)
+
+
 def test_go_files_are_formatted_with_gofmt():
     go_root = run(ROOT / "tools/go", "env", "GOROOT", cwd=ROOT / "run").strip()
     assert run(f"{go_root}/bin/gofmt", "-l", "run", "testing") == ""

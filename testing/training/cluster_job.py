@@ -29,6 +29,30 @@ PATIENT = {
 }
 
 
+def container_and_volumes(pod, folder, torch_environment):
+    """What a pod needs to run the job with this machine's PyTorch, except for the command."""
+    mounts, volumes = cluster.mounts(MOUNTED_SOURCES.lstrip("/"), SOURCES)
+    path = f"{torch_environment}/bin:/usr/bin:/bin"
+    for volume, folder in cluster.python_folders(torch_environment / "bin").items():
+        mounts.append({"name": volume, "mountPath": folder, "readOnly": True})
+        volumes.append({"name": volume, "hostPath": {"path": folder}})
+    mounts += [{"name": "shared", "mountPath": "/shared"}, {"name": "tmp", "mountPath": "/scratch"}]
+    volumes += [{"name": "shared", "hostPath": {"path": str(folder)}}, {"name": "tmp", "emptyDir": {}}]
+    # The image has neither users nor /tmp.
+    environment = {"PATH": path, "USER": "train", "HOME": "/scratch", "TMPDIR": "/scratch"}
+    environment |= variables(pod, "/shared", "eth0")
+    container = {
+        "name": "train",
+        "image": cluster.IMAGE,
+        "imagePullPolicy": "Never",
+        "env": [{"name": key, "value": value} for key, value in environment.items()],
+        "volumeMounts": mounts,
+        # Less than the agent's request, so that the imports of a restart do not starve the agent.
+        "resources": {"requests": {"cpu": "20m"}},
+    }
+    return container, volumes
+
+
 class ClusterJob(RunningJob):
     def __init__(self, folder, kube, torch_environment):
         super().__init__(folder)
@@ -72,29 +96,10 @@ class ClusterJob(RunningJob):
         return name
 
     def _manifest(self, name, index):
-        mounts, volumes = cluster.mounts(MOUNTED_SOURCES.lstrip("/"), SOURCES)
-        path = f"{self._torch_environment}/bin:/usr/bin:/bin"
-        for volume, folder in cluster.python_folders(self._torch_environment / "bin").items():
-            mounts.append({"name": volume, "mountPath": folder, "readOnly": True})
-            volumes.append({"name": volume, "hostPath": {"path": folder}})
-        mounts += [{"name": "shared", "mountPath": "/shared"}, {"name": "tmp", "mountPath": "/scratch"}]
-        volumes += [{"name": "shared", "hostPath": {"path": str(self.folder)}}, {"name": "tmp", "emptyDir": {}}]
-        # The image has neither users nor /tmp.
-        environment = {"PATH": path, "USER": "train", "HOME": "/scratch", "TMPDIR": "/scratch"}
-        environment |= variables(name, "/shared", "eth0")
-        container = {
-            "name": "train",
-            "image": cluster.IMAGE,
-            "imagePullPolicy": "Never",
-            "command": self._command,
-            "env": [{"name": key, "value": value} for key, value in environment.items()],
-            "volumeMounts": mounts,
-            # Less than the agent's request, so that the imports of a restart do not starve the agent.
-            "resources": {"requests": {"cpu": "20m"}},
-        }
+        container, volumes = container_and_volumes(name, self.folder, self._torch_environment)
         spec = {
             "nodeName": f"node{index + 1}",
-            "containers": [container],
+            "containers": [container | {"command": self._command}],
             "volumes": volumes,
             "restartPolicy": "OnFailure",
             "terminationGracePeriodSeconds": 30,

@@ -1,26 +1,11 @@
 """Metrics, scrapes, the dashboard and the alerts."""
 
 import json
-import shutil
 import subprocess
 from pathlib import Path
 
 import pytest
 from rendered_chart import named
-
-
-@pytest.fixture(scope="session")
-def promtool(root):
-    """The installed promtool, or Debian's, unpacked below target/. Installing that package would start a server."""
-    if installed := shutil.which("promtool"):
-        return installed
-    folder = root / "target/promtool"
-    if not (folder / "complete").exists():
-        folder.mkdir(parents=True, exist_ok=True)
-        unpack = "apt-get download prometheus && dpkg-deb -x prometheus_*.deb . && rm ./*.deb && touch complete"
-        if subprocess.run(["sh", "-c", unpack], cwd=folder, timeout=600).returncode != 0:
-            pytest.skip("promtool is missing, and apt-get could not download the package prometheus")
-    return folder / "usr/bin/promtool"
 
 
 def test_service_offers_the_metrics_port_by_default(render):

@@ -1,0 +1,115 @@
+# A TrainJob of Kubeflow Trainer (trainer.kubeflow.org) whose three pods live and die together.
+# docs/guides/controllers.md explains the settings, and how to allow the repair of a lost node.
+#   kubectl create namespace jobs && kubectl label namespace jobs fusebox.dev/inject=true
+#   kubectl -n jobs apply -f deploy/samples/trainjob.yaml
+#   kubectl -n jobs logs -l jobset.sigs.k8s.io/jobset-name=train -f --prefix
+apiVersion: fusebox.dev/v1alpha1
+kind: FailureGroup
+metadata:
+  name: train
+spec:
+  selector:
+    matchLabels:
+      # A TrainJob runs as a JobSet of the same name. Its own labels do not reach its pods.
+      jobset.sigs.k8s.io/jobset-name: train
+  minMembers: 3
+  # Patient settings: a hiccup costs the job nothing, and a killed pod is known at once. See docs/guides/tuning.md.
+  detection:
+    suspicionTimeoutMilliseconds: 10000      # a pod without network
+    unresponsiveTimeoutMilliseconds: 60000   # a frozen pod, or an agent that stalls or restarts
+    refusedTimeoutMilliseconds: 0            # a killed pod
+---
+apiVersion: trainer.kubeflow.org/v1alpha1
+kind: TrainingRuntime
+metadata:
+  name: train
+spec:
+  mlPolicy:
+    torch: {}
+  template:
+    spec:
+      failurePolicy:
+        maxRestarts: 3
+      replicatedJobs:
+      - name: node
+        template:
+          metadata:
+            labels:
+              trainer.kubeflow.org/trainjob-ancestor-step: trainer
+          spec:
+            # A failed pod fails the Job, and the JobSet starts all pods again.
+            backoffLimit: 0
+            # An evicted pod is replaced alone, and costs no restart.
+            podFailurePolicy:
+              rules:
+              - action: Ignore
+                onPodConditions: [{type: DisruptionTarget, status: "True"}]
+            template:
+              spec:
+                restartPolicy: Never
+                containers:
+                - name: node
+                  image: python:3.13-slim
+                  # Put fusebox-run in front of your command. With --wait, a long wait for a free node costs no restart.
+                  command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --wait-for-all, --restarts=3, --wait=24h, --,
+                            python, /program/train.py]
+                  resources:
+                    requests: {cpu: 20m, memory: 32Mi}
+                  volumeMounts:
+                  - {name: program, mountPath: /program}
+                volumes:
+                - name: program
+                  configMap: {name: train}
+                # A repair needs witnesses on two other nodes.
+                topologySpreadConstraints:
+                - maxSkew: 1
+                  topologyKey: kubernetes.io/hostname
+                  whenUnsatisfiable: ScheduleAnyway
+                  labelSelector:
+                    matchLabels: {jobset.sigs.k8s.io/jobset-name: train}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: train
+data:
+  train.py: |
+    # Stands for a training program: the ranks meet at rank 0, and make steps together for a quarter of an hour.
+    import os, signal, socket, sys, time
+
+    RANK, SIZE = int(os.environ["RANK"]), int(os.environ["WORLD_SIZE"])
+    MASTER = os.environ["MASTER_ADDR"], int(os.environ["MASTER_PORT"])
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+
+    def connect():
+        if RANK == 0:
+            server = socket.create_server(("", MASTER[1]))
+            return [server.accept()[0] for _ in range(SIZE - 1)]
+        while True:
+            try:
+                return [socket.create_connection(MASTER)]
+            except OSError:
+                time.sleep(0.2)
+
+    def exchange(peers):
+        for peer in peers:
+            peer.sendall(b".")
+        if not all(peer.recv(1) for peer in peers):
+            raise ConnectionError("Connection closed by peer")
+
+    peers = connect()
+    exchange(peers)
+    print(f"rank {RANK} of {SIZE} runs", flush=True)
+    for step in range(900):
+        time.sleep(1)
+        exchange(peers)
+    print(f"rank {RANK} is done", flush=True)
+---
+apiVersion: trainer.kubeflow.org/v1alpha1
+kind: TrainJob
+metadata:
+  name: train
+spec:
+  runtimeRef: {kind: TrainingRuntime, name: train}
+  trainer:
+    numNodes: 3

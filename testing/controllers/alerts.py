@@ -1,0 +1,27 @@
+"""Lets promtool judge the operator's present metrics by the chart's alerts."""
+
+import json
+from pathlib import Path
+
+from sample_job import SampleJob
+
+_METRICS = "/api/v1/namespaces/fusebox-system/services/fusebox-operator:metrics/proxy/metrics"
+_MINUTES = 2
+
+
+def fires(promtool: Path, alert: str, job: SampleJob, folder: Path) -> bool:
+    """Whether the alert fires for the job's group, if its metrics stay as they are for two minutes."""
+    own = f'namespace="{job.namespace}"'
+    metrics = [line.rsplit(" ", 1) for line in job.kubectl("get", "--raw", _METRICS).splitlines() if own in line]
+    expectation = {
+        "expr": f'count(ALERTS{{alertname="{alert}", alertstate="firing", {own}}})',
+        "eval_time": f"{_MINUTES}m",
+        "exp_samples": [{"labels": "{}", "value": 1}],
+    }
+    series = [{"series": name, "values": f"{value}+0x{_MINUTES}"} for name, value in metrics]
+    case = {"interval": "1m", "input_series": series, "promql_expr_test": [expectation]}
+    file = folder / f"{job.namespace}-alert.json"
+    file.write_text(
+        json.dumps({"rule_files": [str(job.kube.root / "helm/fusebox/files/alerts.yaml")], "tests": [case]})
+    )
+    return bool(job.kube.run(promtool, "test", "rules", file).returncode == 0)

@@ -1,0 +1,85 @@
+"""A node is lost under each controller, and a node comes back after its pods were replaced."""
+
+import time
+
+import alerts
+import pytest
+from bench import OPERATOR_NODE
+from checked_jobset import CheckedJobSet
+from running_job import processes_where
+from samples import PODS
+
+pytestmark = pytest.mark.long
+
+RECOVERY_SECONDS = 120
+# Kubernetes evicts the pods of a lost node after about 350 s.
+COMPARISON_SECONDS = 400
+
+
+class TestLostNode:
+    def test_forced_deletion_brings_all_ranks_back_and_without_it_the_group_is_stalled(self, bench, jobs, promtool):
+        cautious = [bench.job(job.sample.controller) for job in jobs if job.fusebox]
+
+        def after_loss(job):
+            if job in cautious:
+                stalled = job.until("the condition Stalled", lambda: job.group_is("Stalled"))
+                bench.report(job, "a node is lost, no forceDelete: Stalled", time.time() - lost)
+                assert stalled["reason"] == "ReplacementsCannotStart"
+                assert "forceDelete" in stalled["message"]
+                job.until("the alert", lambda: alerts.fires(promtool, "FuseboxGroupStalled", job, bench.folder))
+                # The condition lasts for as long as the alert waits, and the advice in its message helps.
+                assert not job.wait(lambda: job.running_after(lost) or not job.group_is("Stalled"), 60)
+                advised = time.time()
+                job.allow_repairs(force_delete=True)
+                bench.report(job, "forceDelete is set then: all run again", job.until_running(advised))
+            elif job.fusebox:
+                seconds = job.until_running(lost)
+                bench.report(job, "a node is lost: all run again", seconds)
+                assert seconds <= RECOVERY_SECONDS
+                assert job.charged_restarts() == 0
+            else:
+                seconds = job.wait(lambda: job.running_after(lost), COMPARISON_SECONDS)
+                bench.report(job, "a node is lost: all run again", seconds or f"not within {COMPARISON_SECONDS} s")
+
+        bench.start(jobs)
+        bench.start(cautious)
+        for job in jobs + cautious:
+            assert len({line.node for line in job.ranks.values()}) == PODS, f"{job.namespace} is not on all nodes"
+            if job.fusebox:
+                job.allow_repairs(force_delete=job not in cautious)
+        lost = bench.fault("kill", "node/node3")
+        bench.each(jobs + cautious, after_loss)
+
+    # The first run on a machine installs PyTorch.
+    @pytest.mark.timeout(3600)
+    @pytest.mark.parametrize("fault", ["cut", "freeze"])
+    def test_node_that_comes_back_ends_its_old_commands_and_the_weights_stay_right(
+        self, fault, bench, torch_environment
+    ):
+        bench.need("jobset")
+        job = bench.job("jobset")
+        training = CheckedJobSet(job, bench.folder, torch_environment)
+        training.submit()
+        job.allow_repairs(force_delete=True)
+        epoch = training.until_training()
+        job.until("a checkpoint", (bench.folder / "checkpoint.pt").exists)
+        # Pods are listed by name, so this is rank 0, which writes the checkpoints, unless it is beside the operator.
+        pod = next(pod for pod in job.pods() if pod["spec"]["nodeName"] != OPERATOR_NODE)
+        name, uid = pod["metadata"]["name"], pod["metadata"]["uid"]
+
+        training.note_fault(name, epoch, f"{fault} node")
+        lost = bench.fault(fault, f"node/{pod['spec']['nodeName']}")
+        if fault == "freeze":
+            training.note(name, epoch, "frozen")
+        next_epoch = training.until_training(after_epoch=epoch)
+        bench.report(job, f"{fault} of the node of {name}: PyTorch trains again", time.time() - lost)
+        assert name not in training.pods
+
+        bench.heal()
+        back = time.monotonic()
+        training.note(name, epoch, "woken")
+        job.until("the old pod to end", lambda: not processes_where(lambda each: uid in (each / "cgroup").read_text()))
+        last = max(line.at for line in training.events(epoch) if line.pod == name and line.process != "test")
+        bench.report(job, "the node is back: last sign of its old command", last - back)
+        assert training.training_epoch() == next_epoch
+        bench.report(job, "the weights are right after", f"{training.finish()} steps")
