@@ -20,6 +20,8 @@ type command struct {
 	words       []string
 	environment []string
 	conventions ranks.Conventions
+	// replacements are the log lines about replaced variables that applied to the latest start.
+	replacements []string
 	// warm and checkWarm are nil without --warm.
 	warm      *warm.Folder
 	checkWarm func()
@@ -52,10 +54,22 @@ func (c *command) close() {
 }
 
 func (c *command) Start(world ranks.World) (<-chan int, error) {
+	c.logReplacements(world)
 	if c.warm != nil {
 		c.warm.BeginRun()
 	}
 	return c.Host.Start(c.file, c.words, world.Environment(c.environment, c.conventions))
+}
+
+// logReplacements logs the given ranks and ports that the command does not get, unless its last start had the same.
+func (c *command) logReplacements(world ranks.World) {
+	lines := world.Replacements(c.environment, c.conventions)
+	for _, line := range lines {
+		if !slices.Contains(c.replacements, line) {
+			log(line)
+		}
+	}
+	c.replacements = lines
 }
 
 // Terminate is called until the command has ended.

@@ -78,6 +78,9 @@ func runInPod(o options.Options, file string) int {
 	var noAgent rendezvous.NoAgentError
 	if errors.As(err, &noAgent) && o.AgentOptional {
 		log(err.Error() + ": the command runs alone")
+		for _, line := range ranks.Alone().Replacements(os.Environ(), o.Conventions) {
+			log(line)
+		}
 		return logFailure(process.Exec(file, o.Command, ranks.Alone().Environment(os.Environ(), o.Conventions)))
 	}
 	if err != nil {

@@ -6,7 +6,7 @@ import (
 )
 
 // The reasons with which a supervisor burns the fuse for a planned change. The other supervisors compare them, and so
-// does the operator for ReasonJoined.
+// does the operator.
 const (
 	ReasonJoined       = "a member joined"
 	ReasonDeparts      = "it was told to end, so all members save"
