@@ -11,7 +11,8 @@ groups:
       summary: "Group {{ $labels.namespace }}/{{ $labels.group }} has not been intact for two minutes. It has not formed, or not formed again after a failure."
       description: "Fusebox waits for its members. The condition Ready names them: kubectl describe fgrp {{ $labels.group }} -n {{ $labels.namespace }}"
   - alert: FuseboxGroupBurnsAgainAndAgain
-    expr: label_replace(changes(fusebox_failuregroup_epoch[1h]) > 3, "namespace", "$1", "exported_namespace", "(.+)")
+    # An epoch also begins, without an incident, each time that a job is started or admitted again.
+    expr: label_replace(changes(fusebox_failuregroup_epoch[1h]) > 3 and changes(fusebox_failuregroup_incident_epoch[1h]) > 2, "namespace", "$1", "exported_namespace", "(.+)")
     labels: {severity: warning}
     annotations:
       summary: "Group {{ $labels.namespace }}/{{ $labels.group }} keeps failing. It has begun {{ $value }} epochs in an hour."
@@ -29,7 +30,12 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "Group {{ $labels.namespace }}/{{ $labels.group }} needs manual action."
-      description: "The condition Stalled says what to do: kubectl describe fgrp {{ $labels.group }} -n {{ $labels.namespace }}"
+      # The message is looked up here. As a label of the alert, each change of it would begin a new alert.
+      description: >-
+        {{ with printf `fusebox_failuregroup_stalled{group=%[1]q,exported_namespace=%[2]q} or
+        fusebox_failuregroup_stalled{group=%[1]q,namespace=%[2]q,exported_namespace=""}` $labels.group $labels.namespace | query -}}
+        {{ first . | label "reason" }}: {{ first . | label "message" }} See
+        {{- else }}The condition Stalled says what to do{{ end }}: kubectl describe fgrp {{ $labels.group }} -n {{ $labels.namespace }}
   - alert: FuseboxMemberHangs
     expr: label_replace(fusebox_group_hang_seconds > 120, "namespace", "$1", "exported_namespace", "(.+)")
     labels: {severity: warning}

@@ -38,6 +38,38 @@ tests:
       exp_annotations:
         summary: "Group team/trainer needs manual action."
         description: "The condition Stalled says what to do: kubectl describe fgrp trainer -n team"
+- name: the alert of a stalled group has its own message, and goes on firing when the scheduler's words change
+  interval: 1m
+  input_series:
+  - {series: 'fusebox_failuregroup_condition{namespace="team",group="trainer",condition="Stalled"}', values: "1x6 0x3"}
+  - {series: 'fusebox_failuregroup_stalled{namespace="team",group="trainer",reason="MembersCannotStart",message="3 Insufficient cpu."}', values: "1x4 stale"}
+  - {series: 'fusebox_failuregroup_stalled{namespace="team",group="trainer",reason="MembersCannotStart",message="4 Insufficient cpu."}', values: "_x5 1 1 stale"}
+  - {series: 'fusebox_failuregroup_condition{namespace="team",exported_namespace="ml",group="trainer",condition="Stalled"}', values: "1x6 0x3"}
+  - {series: 'fusebox_failuregroup_stalled{namespace="team",exported_namespace="ml",group="trainer",reason="ReplacementsCannotStart",message="Set forceDelete."}', values: "1x6 stale"}
+  alert_rule_test:
+  - eval_time: 5m
+    alertname: FuseboxGroupStalled
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: team, group: trainer, condition: Stalled}
+      exp_annotations:
+        summary: "Group team/trainer needs manual action."
+        description: "MembersCannotStart: 4 Insufficient cpu. See: kubectl describe fgrp trainer -n team"
+    - exp_labels: {severity: warning, namespace: ml, exported_namespace: ml, group: trainer, condition: Stalled}
+      exp_annotations:
+        summary: "Group ml/trainer needs manual action."
+        description: "ReplacementsCannotStart: Set forceDelete. See: kubectl describe fgrp trainer -n ml"
+  - {eval_time: 8m, alertname: FuseboxGroupStalled, exp_alerts: []}
+- name: a job fails once, is preempted and admitted four times, and then stays suspended
+  interval: 1m
+  input_series:
+  - {series: 'fusebox_failuregroup_epoch{namespace="team",group="trainer"}', values: "1 2 2 3 3 4 4 5 5 6x40"}
+  - {series: 'fusebox_failuregroup_incident_epoch{namespace="team",group="trainer"}', values: "0 1x48"}
+  - {series: 'fusebox_failuregroup_condition{namespace="team",group="trainer",condition="Ready"}', values: "1 1 -1 1 -1 1 -1 1 -1 1 -1x39"}
+  - {series: 'fusebox_failuregroup_condition{namespace="team",group="trainer",condition="FuseIntact"}', values: "1 1 -1 1 -1 1 -1 1 -1 1 -1x39"}
+  alert_rule_test:
+  - {eval_time: 40m, alertname: FuseboxGroupBurnsAgainAndAgain, exp_alerts: []}
+  - {eval_time: 40m, alertname: FuseboxGroupBurnt, exp_alerts: []}
+  - {eval_time: 40m, alertname: FuseboxMembersMissing, exp_alerts: []}
 - name: a first checkpoint of a minute, then a hang
   interval: 1m
   input_series:
@@ -85,6 +117,7 @@ tests:
   - {series: 'fusebox_failuregroup_condition{namespace="team",group="trainer",condition="Ready"}', values: "0x120"}
   - {series: 'fusebox_failuregroup_condition{namespace="team",group="trainer",condition="Stalled"}', values: "1x120"}
   - {series: 'fusebox_failuregroup_epoch{namespace="team",group="trainer"}', values: "1+1x120"}
+  - {series: 'fusebox_failuregroup_incident_epoch{namespace="team",group="trainer"}', values: "0+1x120"}
   - {series: 'fusebox_operator_attached{pod="trainer-0"}', values: "0x120"}
   - {series: 'fusebox_leader{pod="operator-a"}', values: "0x120"}
   - {series: 'fusebox_certificate_expiry_seconds{pod="trainer-0"}', values: "20000x120"}

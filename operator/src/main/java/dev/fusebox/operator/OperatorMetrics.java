@@ -6,11 +6,13 @@ import dev.fusebox.identity.CertificateRejection;
 import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.HealthEvent;
+import dev.fusebox.operator.health.Incident;
 import dev.fusebox.operator.health.Suspicion;
 import dev.fusebox.operator.hub.Hub;
 import dev.fusebox.operator.ingest.DropReason;
 import dev.fusebox.operator.leader.Leadership;
 import dev.fusebox.operator.loop.HubLoop;
+import dev.fusebox.operator.rules.Reason;
 import dev.fusebox.operator.status.StatusComposer;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -163,6 +165,16 @@ final class OperatorMetrics implements AutoCloseable {
                 gauge -> hub.all().forEach(group -> StatusComposer.conditions(group)
                         .forEach((type, value) -> gauge.call(value, namespace(group), name(group), type))));
         gauge(
+                "fusebox_failuregroup_stalled",
+                "1, with the reason and message of the condition Stalled. Absent unless that is True.",
+                List.of("namespace", "group", "reason", "message"),
+                gauge -> hub.all().forEach(group -> stall(gauge, group)));
+        gauge(
+                "fusebox_failuregroup_incident_epoch",
+                "The epoch of the group's newest incident; 0 if it has none.",
+                List.of("namespace", "group"),
+                gauge -> hub.all().forEach(group -> incidentEpoch(gauge, group)));
+        gauge(
                 "fusebox_group_hang_seconds",
                 "Time since the group's last progress while a member hangs; otherwise 0.",
                 List.of("namespace", "group"),
@@ -215,6 +227,25 @@ final class OperatorMetrics implements AutoCloseable {
 
     private static String name(GroupState group) {
         return group.key().substring(group.key().indexOf('/') + 1);
+    }
+
+    private static void stall(GaugeWithCallback.Callback gauge, GroupState group) {
+        group.remediation()
+                .stall()
+                .ifPresent(stall -> gauge.call(
+                        1,
+                        namespace(group),
+                        name(group),
+                        Reason.camelCase(stall.kind().name()),
+                        stall.message()));
+    }
+
+    /** Has no sample for a withdrawn incident, because an alert counts the changes of this value. */
+    private static void incidentEpoch(GaugeWithCallback.Callback gauge, GroupState group) {
+        Optional<Incident> newest = group.incidents().stream().findFirst();
+        if (newest.filter(Incident::withdrawn).isEmpty()) {
+            gauge.call(newest.map(Incident::epoch).orElse(0L), namespace(group), name(group));
+        }
     }
 
     private static void members(GaugeWithCallback.Callback gauge, List<GroupState> groups) {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 final class EpochEvidence {
     private static final String APPLICATION_FAILED = "ApplicationFailed";
     private static final String JOINED = "(a member joined)";
+    private static final String DELETED = "its pod was deleted";
 
     private final Map<String, CauseRule.Member> members = new HashMap<>();
     private final Map<String, CommandReport> reports = new HashMap<>();
@@ -45,7 +46,7 @@ final class EpochEvidence {
                 return;
             }
             if (pod == null || pod.ending()) {
-                String how = pod != null && pod.evicted() ? "its pod was evicted" : "its pod was deleted";
+                String how = pod != null && pod.evicted() ? "its pod was evicted" : DELETED;
                 endedPods.put(uid, new PodLoss(uid, member.name(), "Left", how, false, nowNanos));
             } else if (!pod.failure().isEmpty()) {
                 String how = "its pod failed: " + pod.failure();
@@ -67,6 +68,14 @@ final class EpochEvidence {
                 changed = true;
             }
         }
+    }
+
+    /** Returns whether the pods of all members with work left were deleted, and none was evicted or has failed. */
+    boolean allWereDeleted() {
+        return !endedPods.isEmpty()
+                && verdicts.isEmpty()
+                && endedPods.size() + completed.size() == members.size()
+                && endedPods.values().stream().allMatch(loss -> loss.detail().equals(DELETED));
     }
 
     /** Returns the cause if a command has burnt the fuse, and there is new evidence since the last call. */

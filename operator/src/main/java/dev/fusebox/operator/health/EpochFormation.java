@@ -48,8 +48,8 @@ final class EpochFormation {
     private void gather(Evaluation now) {
         GroupPods pods = now.pods();
         long nowNanos = now.nowNanos();
-        if (pods.selected().isEmpty()) {
-            // No pods are left, as after a completed Job, so the group no longer counts as burnt.
+        if (pods.isIdle()) {
+            // The job has completed or is suspended, so the group no longer counts as burnt.
             epoch.giveUp();
         }
         int minMembers = epoch.spec().minMembers();

@@ -11,6 +11,9 @@ import java.util.Set;
 
 /** Records what agents report about failures: the burn, its incident, and the cases. Not thread-safe. */
 final class FailureRecorder {
+    /** A controller that suspends a job deletes its pods within this time of the burn that the first one causes. */
+    private static final long STOP_NANOS = 10_000_000_000L;
+
     private final CurrentEpoch epoch;
     private final GroupTrackers trackers;
 
@@ -57,6 +60,10 @@ final class FailureRecorder {
         Set<String> members = epoch.members().uids();
         trackers.incidents()
                 .weigh(epoch.number(), members, now.byUid(), () -> epoch.suspicions(now.candidates()), now.nowNanos());
+        // Under reform Manual the group waits for a person, who needs the incident.
+        if (epoch.spec().reformsAutomatically() && now.nowNanos() - epoch.burntNanos() <= STOP_NANOS) {
+            trackers.incidents().withdrawIfJobWasStopped(epoch.number());
+        }
     }
 
     /** Opens and closes cases, and returns the suspicions that they rest on. */

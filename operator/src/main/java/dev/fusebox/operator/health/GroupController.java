@@ -71,6 +71,7 @@ public final class GroupController {
     private void identifyEpoch(Evaluation now) {
         // Before any change of epoch or fuse, so that the wait for a write counts from that change.
         trackers.persisted().update(epoch.life(), now.nowNanos());
+        trackers.incidents().observeRun(now.pods(), epoch.fuse());
         takeover.update(now);
     }
 

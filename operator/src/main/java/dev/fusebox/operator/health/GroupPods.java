@@ -1,6 +1,7 @@
 package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.Collection;
 import java.util.Comparator;
@@ -36,6 +37,11 @@ record GroupPods(
     /** Returns whether the pod exists, is live and is selected by the spec. */
     static boolean stays(@Nullable PodFact pod, GroupSpec spec) {
         return pod != null && pod.live() && spec.selects(pod);
+    }
+
+    /** Returns whether no pod is meant to run: there is none, or all wait in a queue such as Kueue's. */
+    boolean isIdle() {
+        return selected.stream().allMatch(pod -> pod.diagnosis(Kind.GATED).isPresent());
     }
 
     /** Returns the UIDs of the candidates that have opted out, or that another controller restarts. */

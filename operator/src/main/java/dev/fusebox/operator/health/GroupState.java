@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param waitingFor why no epoch is intact, empty if one is
  * @param remediation what is decided and done about failures
  * @param failedToStart matching pods that have ended because their command needs the agent
+ * @param unreplaced terminating pods whose replacements the group lacks
  * @param progress whether the application makes progress; an empty report if that is unknown
  */
 public record GroupState(
@@ -47,6 +48,7 @@ public record GroupState(
         String waitingFor,
         RemediationView remediation,
         List<PodFact> failedToStart,
+        List<PodFact> unreplaced,
         TimeLost timeLost,
         ProgressReport progress) {
 
@@ -71,6 +73,7 @@ public record GroupState(
                 waitingFor,
                 remediation,
                 failedToStart,
+                unreplaced,
                 timeLost,
                 known);
     }

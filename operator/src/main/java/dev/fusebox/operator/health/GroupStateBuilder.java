@@ -6,12 +6,16 @@ import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /** Describes a group at the end of an evaluation, for its status and the repair rules. Not thread-safe. */
 final class GroupStateBuilder {
     private final CurrentEpoch epoch;
     private final GroupTrackers trackers;
+    private final UnreplacedPods unreplacedPods = new UnreplacedPods();
+    private final UnschedulablePods unschedulablePods = new UnschedulablePods();
 
     GroupStateBuilder(CurrentEpoch epoch, GroupTrackers trackers) {
         this.epoch = epoch;
@@ -27,6 +31,10 @@ final class GroupStateBuilder {
         WaitReason waiting = trackers.waiting();
         updateWait(now, missing);
         List<PodFact> selected = waiting.diagnosed(now.pods().selected(), epoch.fuse(), reports);
+        boolean interrupted = trackers.timeLost().isInterrupted();
+        List<PodFact> unreplaced = unreplacedPods.update(now.pods(), spec, epoch.fuse(), interrupted);
+        Optional<RemediationView.Stall> unschedulable =
+                unschedulablePods.update(selected, spec.minMembers(), interrupted, now.nowNanos());
         return new GroupState(
                 spec.key(),
                 spec.generation(),
@@ -46,9 +54,13 @@ final class GroupStateBuilder {
                 epoch.fuse() == Fuse.INTACT ? "" : waiting.what(),
                 remediation.under(
                         spec.remediation(),
-                        trackers.incidents().givenUp(epoch.number()).or(waiting::stall)),
+                        trackers.incidents()
+                                .givenUp(epoch.number())
+                                .or(() -> unschedulable)
+                                .or(waiting::stall)),
                 now.pods().failedToStart(spec),
-                updateTimeLost(now),
+                unreplaced,
+                updateTimeLost(now, unreplaced),
                 ProgressReport.getDefaultInstance());
     }
 
@@ -71,11 +83,13 @@ final class GroupStateBuilder {
         waiting.event(graceNanos, now.nowNanos()).ifPresent(now.events()::add);
     }
 
-    private TimeLost updateTimeLost(Evaluation now) {
+    private TimeLost updateTimeLost(Evaluation now, List<PodFact> unreplaced) {
         IncidentTracker incidents = trackers.incidents();
-        int size = epoch.size(now.pods().selected());
-        return trackers.timeLost()
-                .update(epoch.life(), size, burnt -> incidents.causedByCompletion(burnt, now.byUid()), now.wall());
+        // A controller that restarts the whole job creates no pod until the last one has gone.
+        int size = epoch.size(now.pods().isIdle() ? unreplaced : now.pods().selected());
+        LongPredicate noFailure =
+                burnt -> incidents.causedByCompletion(burnt, now.byUid()) || incidents.isWithdrawn(burnt);
+        return trackers.timeLost().update(epoch.life(), size, noFailure, now.wall());
     }
 
     private int countAttached(List<PodFact> pods) {

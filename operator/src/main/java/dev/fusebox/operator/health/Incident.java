@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param at wall-clock time at which the operator learnt of the burn
  * @param replacingPods whether its survivors are being replaced
  * @param firstError present if the failure of a command ended the epoch
+ * @param withdrawn whether the burn turned out to be part of a stop of the whole job, so that the status omits it
  */
 public record Incident(
         long epoch,
@@ -25,7 +26,8 @@ public record Incident(
         Optional<Integer> detectionMilliseconds,
         Instant at,
         boolean replacingPods,
-        Optional<FirstError> firstError) {
+        Optional<FirstError> firstError,
+        boolean withdrawn) {
     /** Creates an incident without a first error. */
     public Incident(
             long epoch,
@@ -35,15 +37,25 @@ public record Incident(
             Optional<Integer> detectionMilliseconds,
             Instant at,
             boolean replacingPods) {
-        this(epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, replacingPods, Optional.empty());
+        this(
+                epoch,
+                cause,
+                subjects,
+                notifiedMembers,
+                detectionMilliseconds,
+                at,
+                replacingPods,
+                Optional.empty(),
+                false);
     }
 
     Incident with(int notified, Optional<Integer> detection) {
-        return new Incident(epoch, cause, subjects, notified, detection, at, replacingPods, firstError);
+        return new Incident(epoch, cause, subjects, notified, detection, at, replacingPods, firstError, withdrawn);
     }
 
     Incident with(Optional<FirstError> first) {
-        return new Incident(epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, replacingPods, first);
+        return new Incident(
+                epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, replacingPods, first, withdrawn);
     }
 
     Incident with(String otherCause, List<String> otherSubjects) {
@@ -55,10 +67,17 @@ public record Incident(
                 detectionMilliseconds,
                 at,
                 replacingPods,
-                firstError);
+                firstError,
+                withdrawn);
     }
 
     Incident replacing(boolean now) {
-        return new Incident(epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, now, firstError);
+        return new Incident(
+                epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, now, firstError, withdrawn);
+    }
+
+    Incident withdraw() {
+        return new Incident(
+                epoch, cause, subjects, notifiedMembers, detectionMilliseconds, at, false, firstError, true);
     }
 }

@@ -17,8 +17,11 @@ import java.util.stream.Collectors;
 
 /** Tracks the newest incident of one group; earlier ones are kept only in its status. Not thread-safe. */
 final class IncidentTracker {
+    /** How the causes end with which fusebox-run burns the fuse under --save-within. */
+    private static final String ALL_SAVE = "so all members save)";
+
     private final long storedEpoch;
-    private final FirstErrorTracker errors;
+    private FirstErrorTracker errors;
     /** The evidence of the current epoch, and of the newest incident's. */
     private final Map<Long, EpochEvidence> evidence = new TreeMap<>();
 
@@ -26,6 +29,12 @@ final class IncidentTracker {
     private Optional<Incident> newest;
 
     private Optional<Finding> finding = Optional.empty();
+
+    /** The run of the newest incident; empty for a stored one, until the first evaluation. */
+    private Optional<IncidentRun> run = Optional.empty();
+
+    /** Whether another run has begun since the newest incident. Its commands are told nothing of that incident. */
+    private boolean runIsOver;
 
     /** Restores the newest incident from a stored status. */
     IncidentTracker(long storedEpoch, List<Incident> stored) {
@@ -57,22 +66,51 @@ final class IncidentTracker {
         }));
     }
 
+    /** Notices when the pods belong to another run than the newest incident. */
+    void observeRun(GroupPods pods, Fuse fuse) {
+        if (run.isEmpty()) {
+            // A group loses its fuse with its last pod, so the present pods may be those of any run.
+            run = Optional.of(IncidentRun.of(fuse == Fuse.NONE ? List.of() : pods.all()));
+        }
+        runIsOver = runIsOver || run.orElseThrow().isSucceededBy(pods.selected());
+    }
+
+    /** Withdraws the epoch's incident if the deletion of a pod caused it, and all other pods were deleted too. */
+    void withdrawIfJobWasStopped(long epoch) {
+        boolean byDeletion = all(false).stream()
+                .filter(burn -> burn.epoch() == epoch)
+                .anyMatch(
+                        burn -> burn.cause().startsWith("Left") || burn.cause().endsWith(ALL_SAVE));
+        if (byDeletion && evidenceOf(epoch).allWereDeleted()) {
+            newest = newest.map(Incident::withdraw);
+        }
+    }
+
+    boolean isWithdrawn(long epoch) {
+        return of(epoch).filter(Incident::withdrawn).isPresent();
+    }
+
+    private Optional<Incident> ofThisRun() {
+        return newest.filter(burn -> !runIsOver && !burn.withdrawn());
+    }
+
     private EpochEvidence evidenceOf(long epoch) {
         return evidence.computeIfAbsent(epoch, unused -> new EpochEvidence());
     }
 
     Optional<FirstError> firstError(long epoch) {
-        return of(epoch).flatMap(Incident::firstError);
+        return ofThisRun().filter(burn -> burn.epoch() == epoch).flatMap(Incident::firstError);
     }
 
     /** Returns what the supervisors need to know of the newest incident, if commands caused it. */
     Optional<Blame> blame() {
-        return newest.flatMap(burn -> finding.map(found -> found.blame(burn)));
+        return ofThisRun().flatMap(burn -> finding.map(found -> found.blame(burn)));
     }
 
-    /** Returns a stall if the job was given up, until the epoch after that has ended. */
+    /** Returns a stall if the job was given up, until the epoch after that has ended or another run begins. */
     Optional<RemediationView.Stall> givenUp(long epoch) {
-        return newest.flatMap(Incident::firstError)
+        return ofThisRun()
+                .flatMap(Incident::firstError)
                 .filter(first -> first.getGivenUp() && epoch <= first.getEpoch() + 1)
                 .map(first -> new RemediationView.Stall(
                         RemediationView.Stall.Kind.REPEATED_FAILURE,
@@ -129,6 +167,11 @@ final class IncidentTracker {
     void add(long epoch, List<GroupReport> burns, Collection<PodFact> pods, Instant wall) {
         Map<String, String> names = pods.stream().collect(Collectors.toMap(PodFact::uid, PodFact::name));
         newest = Optional.of(BurnReports.incident(epoch, burns, names, wall));
+        if (runIsOver) {
+            errors = new FirstErrorTracker(Optional.empty());
+        }
+        run = Optional.of(IncidentRun.of(pods));
+        runIsOver = false;
         finding = Optional.empty();
     }
 }

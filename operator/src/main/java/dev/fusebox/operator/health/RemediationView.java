@@ -63,7 +63,7 @@ public record RemediationView(
             PDB_BLOCKED,
             /** The fuse burnt, and spec.reform is Manual. */
             REFORM_MANUAL,
-            /** The pods that the group waits for are created only after the group has formed. */
+            /** The pods that the group waits for fit no node, or are created only after the group has formed. */
             MEMBERS_CANNOT_START,
             /** The pods that should take the place of failed ones do not come up. */
             REPLACEMENTS_CANNOT_START,

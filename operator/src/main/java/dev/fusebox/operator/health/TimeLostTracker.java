@@ -61,6 +61,10 @@ final class TimeLostTracker {
         }
     }
 
+    boolean isInterrupted() {
+        return lost.ongoing().isPresent();
+    }
+
     /** Begins an interruption, unless one is ongoing. */
     void burnt(long epoch, int members, long nowNanos, Instant wall) {
         if (lost.ongoing().isEmpty()) {
@@ -74,11 +78,11 @@ final class TimeLostTracker {
      * Ends the ongoing interruption if it is over, and returns the time lost so far.
      *
      * @param members the group's size; 0 if it has no pods
-     * @param completed whether an epoch burnt only because members completed their work
+     * @param noFailure whether an epoch burnt only because members completed their work, or the job was stopped
      */
-    TimeLost update(GroupState.EpochState life, int members, LongPredicate completed, Instant wall) {
+    TimeLost update(GroupState.EpochState life, int members, LongPredicate noFailure, Instant wall) {
         lost.ongoing().ifPresent(ongoing -> {
-            if (completed.test(ongoing.epoch())) {
+            if (noFailure.test(ongoing.epoch())) {
                 lost = lost.with(Optional.empty());
             } else if (members == 0 || hasResumed(ongoing, life)) {
                 lost = lost.plus(ongoing, members, wall);

@@ -21,7 +21,7 @@ final class WaitReason {
     /** A group normally forms within this time, so no members are named earlier. */
     private static final long QUIET_NANOS = 2_000_000_000L;
 
-    /** Time for the first pod of a StatefulSet to become Ready before the group counts as stalled. */
+    /** Time for the first pod of a workload to become Ready before the group counts as stalled. */
     private static final long HELD_UP_NANOS = 300_000_000_000L;
 
     private final PodAbsence absence;
@@ -95,18 +95,26 @@ final class WaitReason {
         }
         on(count(absent.size() + uncreated, selected.size() + uncreated), names);
         heldUp = selected.stream()
-                .filter(pod -> uncreated > 0 && pod.owner().kind().equals("StatefulSet"))
+                .filter(pod -> uncreated > 0 && pod.owner().present())
                 .filter(pod -> pod.running() && pod.ready() == ConditionStatus.FALSE)
                 .findFirst()
                 .map(WaitReason::oneByOne);
     }
 
     private static RemediationView.Stall oneByOne(PodFact first) {
+        String remedy =
+                switch (first.owner().kind()) {
+                    case "StatefulSet" -> "recreate the StatefulSet with podManagementPolicy Parallel";
+                    case "LeaderWorkerSet" -> "set startupPolicy to LeaderCreated instead of LeaderReady";
+                    case "JobSet" -> "remove dependsOn and the startupPolicy InOrder between the group's jobs";
+                    default -> "let it create all pods at once";
+                };
         return new RemediationView.Stall(
                 RemediationView.Stall.Kind.MEMBERS_CANNOT_START,
-                "StatefulSet " + first.owner().name() + " seems to start its pods one by one, and " + first.name()
-                        + " is not Ready. If that pod waits for the group, this is a deadlock:"
-                        + " recreate the StatefulSet with podManagementPolicy Parallel.");
+                first.owner().kind() + " " + first.owner().name() + " seems to start its pods one by one, and "
+                        + first.name()
+                        + " is not Ready. If that pod waits for the group, this is a deadlock: " + remedy
+                        + ". Otherwise check its events, and that it has as many pods as minMembers.");
     }
 
     /**

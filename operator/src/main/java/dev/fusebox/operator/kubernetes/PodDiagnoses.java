@@ -46,11 +46,6 @@ final class PodDiagnoses {
             Kind.NO_AGENT,
             "the agent's image cannot be pulled; check the chart's agentImage, and that its imagePullSecrets exist in"
                     + " this namespace");
-    private static final PodDiagnosis UNSCHEDULABLE = new PodDiagnosis(
-            Kind.UNSCHEDULABLE,
-            "no node fits. The agent's rule RestartAllContainers excludes nodes before Kubernetes 1.36, and keeps the"
-                    + " cluster autoscaler from growing an empty node pool; in either case, label the pod template"
-                    + " fusebox.dev/restart-in-place=false, or remove the rule from the snippet");
     private static final PodDiagnosis BURSTABLE = new PodDiagnosis(
             Kind.LOWER_QOS_CLASS,
             "the agent makes this Guaranteed pod Burstable; use sidecar-guaranteed.yaml from the chart's ConfigMap"
@@ -94,9 +89,7 @@ final class PodDiagnoses {
                 .flatMap(container -> strictLivenessProbe(container).stream())
                 .findFirst()
                 .ifPresent(found::add);
-        if (PodReader.restartsInPlace(agent) && isUnschedulable(status)) {
-            found.add(UNSCHEDULABLE);
-        }
+        SchedulingDiagnosis.of(pod, status, PodReader.restartsInPlace(agent)).ifPresent(found::add);
         if (PodReader.restartsInPlace(agent) && jobCountsRestarts(pod)) {
             found.add(COUNTED_RESTARTS);
         }
@@ -148,11 +141,6 @@ final class PodDiagnoses {
                 .flatMap(container -> Stream.ofNullable(container.getState()))
                 .flatMap(state -> Stream.ofNullable(state.getWaiting()))
                 .anyMatch(waiting -> PULL_ERRORS.contains(String.valueOf(waiting.getReason())));
-    }
-
-    private static boolean isUnschedulable(PodStatus status) {
-        return status.getConditions().stream()
-                .anyMatch(c -> c.getType().equals("PodScheduled") && "Unschedulable".equals(c.getReason()));
     }
 
     private static boolean jobCountsRestarts(Pod pod) {

@@ -92,7 +92,8 @@ final class StatusReader {
                         Optional.ofNullable(i.detectionMilliseconds),
                         instant(text(i.at)),
                         Boolean.TRUE.equals(i.replacingPods),
-                        Optional.ofNullable(i.firstError).map(first -> firstError(i.epoch, first))))
+                        Optional.ofNullable(i.firstError).map(first -> firstError(i.epoch, first)),
+                        false))
                 .toList();
     }
 

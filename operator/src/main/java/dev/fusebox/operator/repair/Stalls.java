@@ -6,22 +6,16 @@ import dev.fusebox.operator.health.RemediationView.Stall.Kind;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.Decision;
-import dev.fusebox.operator.rules.Lease;
 import dev.fusebox.operator.rules.Reason;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Finds the first reason why a group needs a person. Pure. */
 final class Stalls {
-    /** Owners that create no pod while the old one terminates; a Job only if it has a podFailurePolicy. */
-    private static final Set<String> WAIT_FOR_TERMINATION = Set.of("StatefulSet", "Job");
-
     private Stalls() {}
 
     static Optional<Stall> of(RepairPlanner.Group group, List<Decision> decisions, ClusterView cluster) {
         GroupSpec spec = group.spec();
-        RemediationPolicy policy = spec.remediation();
         if (group.state().fuse() == Fuse.BURNT && !spec.reformsAutomatically()) {
             return stall(
                     Kind.REFORM_MANUAL,
@@ -43,23 +37,22 @@ final class Stalls {
                                 + " unhealthyPodEvictionPolicy AlwaysAllow, and that no other one selects the pod.");
             }
         }
+        return StuckPods.stall(
+                        group.state().unreplaced(),
+                        cluster::lease,
+                        cluster.now().wall())
+                .or(() -> ofNodeActions(spec, cluster));
+    }
+
+    private static Optional<Stall> ofNodeActions(GroupSpec spec, ClusterView cluster) {
+        RemediationPolicy policy = spec.remediation();
         if (policy.mode() == RemediationPolicy.Mode.ENFORCE
                 && policy.nodeAction() != RemediationPolicy.NodeAction.NONE
                 && !cluster.figures().allowsNodeActions(spec.namespace())) {
             return stall(
                     Kind.RIGHTS_MISSING, "No node is repaired: " + Reason.NODE_ACTIONS_NOT_ALLOWED.message() + ".");
         }
-        return group.pods().get().stream()
-                .filter(pod -> pod.ending() && !pod.finished() && spec.selects(pod))
-                .filter(pod -> WAIT_FOR_TERMINATION.contains(pod.owner().kind()))
-                .filter(pod -> cluster.lease(pod.node()) == Lease.EXPIRED)
-                .findFirst()
-                .flatMap(pod -> stall(
-                        Kind.REPLACEMENTS_CANNOT_START,
-                        "Pod " + pod.name() + " is terminating on node " + pod.node() + ", which does not answer. "
-                                + pod.owner().kind() + " " + pod.owner().name()
-                                + " may not replace it until it is gone. Power the node off, then force-delete"
-                                + " the pod, or taint the node with node.kubernetes.io/out-of-service."));
+        return Optional.empty();
     }
 
     private static Optional<Stall> stall(Kind kind, String message) {

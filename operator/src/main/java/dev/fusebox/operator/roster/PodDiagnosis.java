@@ -1,7 +1,7 @@
 package dev.fusebox.operator.roster;
 
 /**
- * A problem with the set-up of a pod, which the group's conditions name. It decides nothing.
+ * A problem with the set-up of a pod, which the group's conditions name. No repair depends on it.
  *
  * @param text the cause and its remedy, without the pod's name
  */
@@ -16,8 +16,10 @@ public record PodDiagnosis(Kind kind, String text) {
         AGENT_NOT_RUNNING,
         /** The pod takes no part in its group's intact epoch. */
         NOT_PRESENT,
-        /** The pod is Pending, possibly because of the agent. */
+        /** The pod fits no node. */
         UNSCHEDULABLE,
+        /** A scheduling gate holds the pod back, as while it waits for Kueue. */
+        GATED,
         /** The clock of the pod's node is so far off that certificates are rejected. */
         WRONG_CLOCK,
         /** The pod would be Guaranteed without the agent. */

@@ -94,7 +94,13 @@ final class ConditionComposer {
 
     private static ConditionDraft ready(GroupState state) {
         if (state.selected().isEmpty()) {
-            return ConditionDraft.no(ConditionReason.READY, ConditionReason.NO_PODS_SELECTED, NO_PODS);
+            return withoutLivePods(state);
+        }
+        if (state.selected().stream().allMatch(pod -> pod.diagnosis(Kind.GATED).isPresent())) {
+            return ConditionDraft.no(
+                    ConditionReason.READY,
+                    ConditionReason.SCHEDULING_GATED,
+                    "All pods wait to be admitted" + obstacles(state) + ".");
         }
         return switch (state.fuse()) {
             case INTACT -> intact(state);
@@ -106,6 +112,20 @@ final class ConditionComposer {
                         "Epoch " + state.epoch() + " is burnt. " + waiting(state));
             case NONE -> ConditionDraft.no(ConditionReason.READY, ConditionReason.TOO_FEW_MEMBERS, waiting(state));
         };
+    }
+
+    /** Returns Ready for a group whose pods have all ended or terminate. Its job is over, unless one is stuck. */
+    private static ConditionDraft withoutLivePods(GroupState state) {
+        if (state.unreplaced().isEmpty() || state.remediation().stall().isEmpty()) {
+            return ConditionDraft.no(ConditionReason.READY, ConditionReason.NO_PODS_SELECTED, NO_PODS);
+        }
+        return ConditionDraft.no(
+                ConditionReason.READY,
+                ConditionReason.TOO_FEW_MEMBERS,
+                "Only terminating pods are left: "
+                        + NameList.of(
+                                state.unreplaced().stream().map(PodFact::name).toList())
+                        + ". The condition Stalled says what to do.");
     }
 
     /**
@@ -253,6 +273,6 @@ final class ConditionComposer {
     }
 
     private static String obstacles(GroupState state) {
-        return DiagnosisText.of(state.selected(), Kind.WRONG_CLOCK, Kind.UNSCHEDULABLE);
+        return DiagnosisText.of(state.selected(), Kind.WRONG_CLOCK, Kind.UNSCHEDULABLE, Kind.GATED);
     }
 }

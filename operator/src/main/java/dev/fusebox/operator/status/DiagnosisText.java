@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 
 /** Formats the diagnoses of pods for the end of a condition's message. */
 final class DiagnosisText {
+    /** The scheduler may have other words for each pod, and the API server limits the length of a message. */
+    private static final int MAX_TEXTS = 8;
+
     private DiagnosisText() {}
 
     /** Returns {@code ". POD, POD: text"} for each distinct diagnosis of those kinds; empty if there is none. */
@@ -23,6 +26,7 @@ final class DiagnosisText {
             }
         }
         return names.entrySet().stream()
+                .limit(MAX_TEXTS)
                 .map(entry -> ". " + NameList.of(entry.getValue()) + ": " + entry.getKey())
                 .collect(Collectors.joining());
     }

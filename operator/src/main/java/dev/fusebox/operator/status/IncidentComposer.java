@@ -33,6 +33,9 @@ final class IncidentComposer {
         }
         Incident burn = state.incidents().get(0);
         String id = burn.epoch() + "-1";
+        if (burn.withdrawn()) {
+            return known.stream().filter(i -> !i.id.equals(id)).toList();
+        }
         Optional<IncidentStatus> existing =
                 known.stream().filter(i -> i.id.equals(id)).findFirst();
         return Stream.concat(

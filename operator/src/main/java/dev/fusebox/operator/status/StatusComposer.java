@@ -19,6 +19,9 @@ public final class StatusComposer {
     /** These are not written back if they cannot be read: conditions are composed anew, the rest has other writers. */
     private static final Set<String> NOT_KEPT = Set.of("conditions", "repairs", "intent", "leaderEpoch");
 
+    /** The reasons with which Ready is False although nothing is wrong. They must fire no alert. */
+    private static final Set<String> IDLE = Set.of(ConditionReason.NO_PODS_SELECTED, ConditionReason.SCHEDULING_GATED);
+
     private StatusComposer() {}
 
     /**
@@ -75,12 +78,12 @@ public final class StatusComposer {
         }
     }
 
-    /** Returns the conditions by type: 1 for True, 0 for False, -1 for Unknown and for Ready without pods. */
+    /** Returns the conditions by type: 1 for True, 0 for False, -1 for Unknown and for Ready of an idle group. */
     public static Map<String, Integer> conditions(GroupState state) {
         return ConditionComposer.drafts(state).stream()
                 .collect(Collectors.toMap(ConditionDraft::type, draft -> switch (draft.status()) {
                     case "True" -> 1;
-                    case "False" -> draft.reason().equals(ConditionReason.NO_PODS_SELECTED) ? -1 : 0;
+                    case "False" -> IDLE.contains(draft.reason()) ? -1 : 0;
                     default -> -1;
                 }));
     }

@@ -117,6 +117,7 @@ class GroupStateTest {
                 "",
                 RemediationView.EMPTY,
                 List.of(),
+                List.of(),
                 TimeLost.NONE,
                 ProgressReport.getDefaultInstance());
     }

@@ -62,6 +62,7 @@ class ProbeAssignmentsTest {
                 "",
                 RemediationView.EMPTY,
                 List.of(),
+                List.of(),
                 TimeLost.NONE,
                 ProgressReport.getDefaultInstance());
     }

@@ -71,6 +71,7 @@ class StatusDebounceTest {
                 "",
                 remediation,
                 List.of(),
+                List.of(),
                 TimeLost.NONE,
                 ProgressReport.getDefaultInstance());
     }

@@ -76,12 +76,43 @@ class PodSetUpTest {
     }
 
     @Test
-    void podWithTheRestartRuleGetsADiagnosisOnlyWhileUnschedulable() {
-        String pending = "conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable}]";
-        assertThat(pod("", APP + RESTARTING_AGENT, pending).diagnosis(Kind.UNSCHEDULABLE))
-                .isPresent();
+    void unschedulablePodQuotesTheSchedulerWithOrWithoutTheRestartRule() {
+        String said = "0/3 nodes are available: 3 Insufficient cpu. preemption: 0/3 nodes are available.";
+        assertThat(unschedulable("", RESTARTING_AGENT, said))
+                .isEqualTo("no node fits; the scheduler says \"0/3 nodes are available: 3 Insufficient cpu\"")
+                .isEqualTo(unschedulable("", AGENT, said));
         assertThat(pod("", APP + RESTARTING_AGENT, "").diagnoses()).isEmpty();
-        assertThat(pod("", APP + AGENT, pending).diagnoses()).isEmpty();
+    }
+
+    @Test
+    void unschedulablePodGetsTheHintThatFitsTheSchedulersWords() {
+        assertThat(unschedulable("", RESTARTING_AGENT, "3 node(s) didn't match Pod's required features"))
+                .contains("RestartAllContainers");
+        assertThat(unschedulable("", RESTARTING_AGENT, "3 Insufficient nvidia.com/gpu"))
+                .contains("empty node pool");
+        assertThat(unschedulable(", annotations: {kueue.x-k8s.io/workload: w}", AGENT, "1 Insufficient memory"))
+                .contains("Kueue does not count");
+    }
+
+    @Test
+    void schedulersMessageIsCutToOnePrintableLine() {
+        assertThat(unschedulable("", AGENT, "a\\nb\\e" + "c".repeat(5_000)))
+                .contains("a b?c")
+                .hasSizeLessThan(500);
+        assertThat(unschedulable("", AGENT, "")).isEqualTo("no node fits");
+    }
+
+    @Test
+    void gatedPodNamesItsGate() {
+        assertThat(pod("", APP + AGENT + ", schedulingGates: [{name: kueue.x-k8s.io/admission}]", "")
+                        .diagnosis(Kind.GATED))
+                .contains("held back by the scheduling gate kueue.x-k8s.io/admission");
+    }
+
+    private static String unschedulable(String metadata, String agent, String message) {
+        String status = "conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: \""
+                + message + "\"}]";
+        return pod(metadata, APP + agent, status).diagnosis(Kind.UNSCHEDULABLE).orElseThrow();
     }
 
     @Test

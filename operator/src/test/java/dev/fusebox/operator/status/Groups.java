@@ -67,6 +67,7 @@ final class Groups {
                 "",
                 view,
                 List.of(),
+                List.of(),
                 TimeLost.NONE,
                 ProgressReport.getDefaultInstance());
     }
@@ -119,6 +120,7 @@ final class Groups {
                 state.replacements(),
                 state.waitingFor(),
                 state.remediation(),
+                List.of(),
                 List.of(),
                 TimeLost.NONE,
                 ProgressReport.getDefaultInstance());

@@ -1,0 +1,80 @@
+package dev.fusebox.operator.health;
+
+import dev.fusebox.operator.roster.GroupSpec;
+import dev.fusebox.operator.roster.PodFact;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the terminating pods whose replacements a group lacks. Whether a controller waits for such a pod depends on
+ * settings that the operator cannot read, so only the other pods decide. Not thread-safe.
+ */
+final class UnreplacedPods {
+    /** A larger minMembers declares that this many pods are enough. With this one, the group needs all its pods. */
+    private static final int DEFAULT_MIN_MEMBERS = 2;
+
+    /** The labels that give a pod its place in a workload. Its replacement has the same values. */
+    private static final List<String> PLACE_LABELS = List.of(
+            "statefulset.kubernetes.io/pod-name",
+            "batch.kubernetes.io/job-completion-index",
+            "jobset.sigs.k8s.io/job-global-index",
+            "training.kubeflow.org/replica-type",
+            "training.kubeflow.org/replica-index");
+
+    /** UIDs of the terminating pods without which the group has been intact and complete. */
+    private final Set<String> replaced = new HashSet<>();
+
+    /**
+     * Returns those pods, sorted by name. A job that has recovered may be suspended later, so a pod that was replaced
+     * counts again only after another failure.
+     *
+     * @param interrupted whether the job has not resumed since a burn
+     */
+    List<PodFact> update(GroupPods pods, GroupSpec spec, Fuse fuse, boolean interrupted) {
+        replaced.retainAll(pods.byUid().keySet());
+        List<PodFact> terminating = pods.all().stream()
+                .filter(pod -> pod.ending() && !pod.finished() && spec.selects(pod))
+                .sorted(Comparator.comparing(PodFact::name))
+                .toList();
+        if (terminating.isEmpty()) {
+            return terminating;
+        }
+        List<PodFact> lacking = withoutReplacement(terminating, pods, spec);
+        if (lacking.isEmpty() && fuse == Fuse.INTACT) {
+            terminating.forEach(pod -> replaced.add(pod.uid()));
+        }
+        boolean atRest = pods.isIdle() && !interrupted;
+        return lacking.stream()
+                .filter(pod -> !(atRest && replaced.contains(pod.uid())))
+                .toList();
+    }
+
+    private static List<PodFact> withoutReplacement(List<PodFact> terminating, GroupPods pods, GroupSpec spec) {
+        Set<String> runs = terminating.stream().map(IncidentRun::idOf).collect(Collectors.toSet());
+        List<PodFact> others = pods.all().stream()
+                .filter(spec::selects)
+                .filter(pod -> pod.live() || (hasSucceeded(pod) && runs.contains(IncidentRun.idOf(pod))))
+                .toList();
+        if (others.size() < spec.minMembers()) {
+            return terminating;
+        }
+        if (spec.minMembers() > DEFAULT_MIN_MEMBERS) {
+            return List.of();
+        }
+        Set<List<String>> taken = others.stream().map(UnreplacedPods::place).collect(Collectors.toSet());
+        return terminating.stream().filter(pod -> !taken.contains(place(pod))).toList();
+    }
+
+    private static boolean hasSucceeded(PodFact pod) {
+        return pod.finished() && !pod.ending() && pod.failure().isEmpty();
+    }
+
+    private static List<String> place(PodFact pod) {
+        return PLACE_LABELS.stream()
+                .map(label -> pod.labels().getOrDefault(label, ""))
+                .toList();
+    }
+}

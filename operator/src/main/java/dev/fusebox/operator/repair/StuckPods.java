@@ -1,0 +1,67 @@
+package dev.fusebox.operator.repair;
+
+import dev.fusebox.operator.health.RemediationView.Stall;
+import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Lease;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reports a group that waits for a pod which cannot finish terminating. Pure. */
+final class StuckPods {
+    /** Time for a controller to replace a terminating pod. A Job backs off for 10 s after a failure, 20 s after two. */
+    private static final long REPLACEMENT_SECONDS = 30;
+
+    /** Time past the deletion deadline after which a pod is stuck, whatever its node's Lease says. */
+    private static final long OVERDUE_SECONDS = 300;
+
+    private StuckPods() {}
+
+    /**
+     * Returns the stall for the first pod that is stuck.
+     *
+     * @param unreplaced terminating pods whose replacements the group lacks
+     * @param leases the Lease of each node, by name
+     */
+    static Optional<Stall> stall(List<PodFact> unreplaced, Function<String, Lease> leases, Instant now) {
+        return unreplaced.stream()
+                .filter(pod -> leases.apply(pod.node()) == Lease.EXPIRED && isReplacementLate(pod, now))
+                .map(pod -> onDeadNode(pod))
+                .findFirst()
+                .or(() -> unreplaced.stream()
+                        .filter(pod -> isOverdue(pod, now))
+                        .map(StuckPods::overdue)
+                        .findFirst())
+                .map(message -> new Stall(Stall.Kind.REPLACEMENTS_CANNOT_START, message));
+    }
+
+    private static boolean isReplacementLate(PodFact pod, Instant now) {
+        return pod.command().deletion().stream()
+                .map(deletion -> deletion.deadline().minusSeconds(deletion.graceSeconds()))
+                .noneMatch(requested -> now.isBefore(requested.plusSeconds(REPLACEMENT_SECONDS)));
+    }
+
+    private static boolean isOverdue(PodFact pod, Instant now) {
+        return pod.command().deletion().stream()
+                .anyMatch(deletion -> !now.isBefore(deletion.deadline().plusSeconds(OVERDUE_SECONDS)));
+    }
+
+    private static String onDeadNode(PodFact pod) {
+        return "Pod " + pod.name() + " is terminating on node " + pod.node() + ", which does not answer. "
+                + notReplaced(pod) + " Power the node off, then force-delete the pod, or taint the node with"
+                + " node.kubernetes.io/out-of-service. With spec.remediation.forceDelete, mode Enforce and podAction Evict,"
+                + " Fusebox deletes such a pod itself.";
+    }
+
+    private static String overdue(PodFact pod) {
+        return "Pod " + pod.name() + " is still terminating on node " + pod.node() + ", long after its grace period. "
+                + notReplaced(pod) + " Check the pod's events and finalizers, and the node's kubelet.";
+    }
+
+    private static String notReplaced(PodFact pod) {
+        return pod.owner().present()
+                ? pod.owner().kind() + " " + pod.owner().name() + " has not replaced it, and may wait until it is gone."
+                : "It has no controller that would replace it.";
+    }
+}
