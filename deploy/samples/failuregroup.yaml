@@ -36,6 +36,7 @@ spec:
   remediation:
     mode: Observe                            # Observe | DryRun | Enforce
     podAction: Restart                       # None | Restart | Evict | Delete
+    forceDelete: false                       # of pods on a dead node; docs/guides/repairs.md states the risk
     patienceSeconds: 30                      # for the kubelet to mend a pod first
     nodeAction: None                         # None | Cordon | Taint | RemediationTemplate
     # Goes with nodeAction RemediationTemplate, and with no other:

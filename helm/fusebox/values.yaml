@@ -27,7 +27,8 @@ nodeFacts:
 
 podActions:
   # Whether the operator may evict and delete pods, for FailureGroups in mode Enforce that ask for it: podAction Evict
-  # or Delete, fate RestartPods, and on Kubernetes before 1.36 podAction Restart. Restarts in place need no such right.
+  # or Delete, forceDelete, fate RestartPods, and on Kubernetes before 1.36 podAction Restart. Restarts in place need no
+  # such right.
   # The chart then also installs a ValidatingAdmissionPolicy that limits the operator's changes to a pod's status.
   enabled: false
 

@@ -355,6 +355,13 @@ spec:
                       \ pod, if three quarters of the observers, on at least two other\
                       \ nodes, confirm the failure for 30 s."
                     type: "boolean"
+                  forceDelete:
+                    description: "If true, a pod that terminates on a dead node is\
+                      \ deleted by force after the fence time, so that its controller\
+                      \ replaces it. For clusters without fencing: if the node is\
+                      \ only cut off, a program without fusebox-run can then run twice.\
+                      \ Has no effect with podAction None. Off if absent."
+                    type: "boolean"
                   healthyDelaySeconds:
                     default: 30
                     description: "How long a node must be healthy before the operator\
@@ -461,8 +468,9 @@ spec:
                     description: "The repair of a failed pod. Restart restarts its\
                       \ containers in place (see fate for side effects), and falls\
                       \ back to Evict if the agent does not answer, its container\
-                      \ has no restart rule, or the node has one of nodeConditions.\
-                      \ Evict respects PodDisruptionBudgets; Delete does not."
+                      \ has no restart rule, the node has one of nodeConditions, or\
+                      \ a device of the pod is unhealthy. Evict respects PodDisruptionBudgets;\
+                      \ Delete does not."
                     enum:
                     - "Delete"
                     - "Evict"
@@ -858,8 +866,8 @@ spec:
                 description: "The newest repair that was carried out or given up."
                 properties:
                   action:
-                    description: "Restart, Evict, Delete, Cordon, Taint, RemediationTemplate\
-                      \ or Uncordon."
+                    description: "Restart, Evict, Delete, ForceDelete, Cordon, Taint,\
+                      \ RemediationTemplate or Uncordon."
                     maxLength: 63
                     type: "string"
                   at:
@@ -922,8 +930,8 @@ spec:
                     items:
                       properties:
                         action:
-                          description: "A value of podAction or nodeAction; empty\
-                            \ for a repair by an earlier release."
+                          description: "A value of podAction or nodeAction, or ForceDelete;\
+                            \ empty for a repair by an earlier release."
                           maxLength: 63
                           type: "string"
                         at:

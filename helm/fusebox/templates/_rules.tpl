@@ -26,7 +26,8 @@
 - apiGroups: [""]
   resources: [pods]
   verbs: [delete]
-# Sets the condition DisruptionTarget before a deletion. An admission policy rejects any other change.
+# Sets the condition DisruptionTarget for a deletion, and the phase Failed after a forced one. An admission policy
+# rejects any other change.
 - apiGroups: [""]
   resources: [pods/status]
   verbs: [patch]

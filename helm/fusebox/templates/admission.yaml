@@ -55,7 +55,7 @@ spec:
 {{- if (.Values.podActions).enabled }}
 {{- /*
 The right to patch pods/status also covers a pod's addresses and labels. This policy limits the operator to the condition
-DisruptionTarget, so it must be rendered whenever _rules.tpl grants that right.
+DisruptionTarget, and to the phase Failed for a terminating pod. It must be rendered whenever _rules.tpl grants that right.
 */}}
 {{- $name := printf "%s-pod-actions" (include "fusebox.clusterwide" .) }}
 ---
@@ -85,12 +85,15 @@ spec:
     expression: dyn(object.status)
   - name: oldStatus
     expression: dyn(oldObject.status)
+  # A Job replaces a pod that was deleted by force only once it has failed.
+  - name: failsTerminatingPod
+    expression: has(oldObject.metadata.deletionTimestamp) && oldObject.status.phase == 'Running' && object.status.phase == 'Failed'
   validations:
-  - message: the operator may change conditions only
+  - message: the operator may change conditions only, and mark a terminating pod as Failed
     expression: >-
       variables.metadata.all(k, k == 'managedFields' || k in variables.oldMetadata && variables.oldMetadata[k] == variables.metadata[k]) &&
       variables.oldMetadata.all(k, k == 'managedFields' || k in variables.metadata) &&
-      variables.status.all(k, k == 'conditions' || k in variables.oldStatus && variables.oldStatus[k] == variables.status[k]) &&
+      variables.status.all(k, k == 'conditions' || k == 'phase' && variables.failsTerminatingPod || k in variables.oldStatus && variables.oldStatus[k] == variables.status[k]) &&
       variables.oldStatus.all(k, k == 'conditions' || k in variables.status)
   - message: the operator may change the condition DisruptionTarget only
     expression: >-

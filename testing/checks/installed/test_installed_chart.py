@@ -4,7 +4,7 @@ import json
 import re
 
 import pytest
-from cluster_client import TIMEOUT, failure_group, until
+from cluster_client import TIMEOUT, ClusterClient, failure_group, until
 
 pytestmark = pytest.mark.long
 
@@ -209,6 +209,19 @@ class TestRightsForRepairs:
         mark = {"type": "DisruptionTarget", "status": "True", "reason": "FuseboxRemediation"}
         done = try_as_operator(kube, *patch_status(targets["pod"], {"status": {"conditions": [mark]}}))
         assert done.returncode == 0, done.stderr
+
+    @pytest.mark.usefixtures("targets")
+    def test_operator_may_mark_a_terminating_pod_as_failed_but_not_as_succeeded(self, kube: ClusterClient) -> None:
+        # No kubelet ends a pod on a missing node, and the garbage collector leaves it for 40 s.
+        spec = kube.get(DEMO, "deployment/trainer")["spec"]["template"]["spec"] | {"nodeName": "missing"}
+        kube.apply("fusebox-demo", {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "stuck"}, "spec": spec})
+        kube.kubectl(DEMO, *patch_status("pod/stuck", {"status": {"phase": "Running"}}))
+        kube.kubectl(DEMO, "delete", "pod/stuck", "--wait=false")
+
+        failed = try_as_operator(kube, *patch_status("pod/stuck", {"status": {"phase": "Failed"}}))
+        succeeded = try_as_operator(kube, *patch_status("pod/stuck", {"status": {"phase": "Succeeded"}}))
+        assert failed.returncode == 0, failed.stderr
+        assert "denied request: the operator may change" in succeeded.stderr
 
     @pytest.mark.parametrize("change", OTHER_STATUS_CHANGES)
     def test_operator_may_not_change_anything_else_through_the_status_of_a_pod(self, kube, targets, change):

@@ -126,7 +126,7 @@ public final class FailureGroupStatus {
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public static final class LastAction {
         @Size(max = 63)
-        @JsonPropertyDescription("Restart, Evict, Delete, Cordon, Taint, RemediationTemplate or Uncordon.")
+        @JsonPropertyDescription("Restart, Evict, Delete, ForceDelete, Cordon, Taint, RemediationTemplate or Uncordon.")
         public String action;
 
         @Size(max = 63)

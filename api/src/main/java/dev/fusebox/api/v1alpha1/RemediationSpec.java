@@ -34,8 +34,13 @@ public final class RemediationSpec {
 
     @Default("\"Restart\"")
     @JsonPropertyDescription(
-            "The repair of a failed pod. Restart restarts its containers in place (see fate for side effects), and falls back to Evict if the agent does not answer, its container has no restart rule, or the node has one of nodeConditions. Evict respects PodDisruptionBudgets; Delete does not.")
+            "The repair of a failed pod. Restart restarts its containers in place (see fate for side effects), and falls back to Evict if the agent does not answer, its container has no restart rule, the node has one of nodeConditions, or a device of the pod is unhealthy. Evict respects PodDisruptionBudgets; Delete does not.")
     public PodAction podAction = PodAction.Restart;
+
+    // Has no default, because operators up to 0.2.0 exit when they read a field that they do not know.
+    @JsonPropertyDescription(
+            "If true, a pod that terminates on a dead node is deleted by force after the fence time, so that its controller replaces it. For clusters without fencing: if the node is only cut off, a program without fusebox-run can then run twice. Has no effect with podAction None. Off if absent.")
+    public Boolean forceDelete;
 
     @Default("\"None\"")
     @JsonPropertyDescription(

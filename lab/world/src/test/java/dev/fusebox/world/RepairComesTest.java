@@ -276,4 +276,13 @@ class RepairComesTest extends Scenario {
             return fault;
         };
     }
+
+    @Test
+    void podWithAnUnhealthyDeviceStaysUntilItFailsAndIsThenEvictedInsteadOfRestarted() {
+        SimGroup group = start(RESTART);
+        group.pod(0).unhealthyDevice = true;
+        expectAfter(120);
+        group.pod(0).setUnhealthy(true);
+        expectAfter(60, "evicted m0");
+    }
 }

@@ -15,6 +15,7 @@ abstract class Scenario {
     static final String RESTART = "'podAction':'Restart'";
     static final String CORDON = "'podAction':'None','nodeAction':'Cordon'";
     static final String FENCE = "'podAction':'None'," + World.FENCE;
+    static final String FORCE = EVICT + ",'forceDelete':true";
     static final String BOTH = EVICT + ",'nodeAction':'Cordon'";
 
     final World world = new World(1, 20);

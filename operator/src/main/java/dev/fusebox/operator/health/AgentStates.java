@@ -1,5 +1,7 @@
 package dev.fusebox.operator.health;
 
+import dev.fusebox.proto.v1.SupervisorReport;
+import java.util.stream.Stream;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
@@ -285,6 +287,11 @@ public final class AgentStates {
     ReportedSupervisors supervisors(String uid) {
         AgentState agent = agents.get(uid);
         return agent == null ? ReportedSupervisors.UNSUPPORTED : agent.supervisors;
+    }
+
+    /** Returns the latest reports about the pod's supervisors of that group, also after its agent has detached. */
+    public Stream<SupervisorReport> supervisorReports(String uid, String group) {
+        return supervisors(uid).of(group);
     }
 
     /** Removes the state of a deleted pod. */

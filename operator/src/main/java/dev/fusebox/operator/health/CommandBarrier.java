@@ -102,6 +102,10 @@ final class CommandBarrier {
         }
     }
 
+    void fenced(String uid) {
+        commands.fenced(uid);
+    }
+
     /** Records that an epoch begins with these members, and returns the longest grace among them in milliseconds. */
     int begins(Collection<PodFact> members) {
         takeoverNanos = Optional.empty();

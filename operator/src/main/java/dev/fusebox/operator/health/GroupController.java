@@ -158,6 +158,11 @@ public final class GroupController {
         trackers.timeLost().record(report, nowNanos);
     }
 
+    /** Records that the pod is about to be deleted by force, because its fence time has passed on a dead node. */
+    public void fenced(String uid) {
+        trackers.barrier().fenced(uid);
+    }
+
     /** Records that the agent has a new stream. */
     public void reattached(String uid) {
         notifier.reattached(uid);

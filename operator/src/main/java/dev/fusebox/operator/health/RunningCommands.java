@@ -44,6 +44,9 @@ final class RunningCommands {
 
         private boolean silent;
 
+        /** Whether the repair rules have found that the command's time is up on a dead node. */
+        private boolean fenced;
+
         Command(String podName, long epoch) {
             this.podName = podName;
             this.epoch = epoch;
@@ -68,6 +71,11 @@ final class RunningCommands {
 
     boolean contains(String uid) {
         return byUid.containsKey(uid);
+    }
+
+    /** Records that the pod's fence time has passed on a dead node, so that its deletion starts no further one. */
+    void fenced(String uid) {
+        Optional.ofNullable(byUid.get(uid)).ifPresent(command -> command.fenced = true);
     }
 
     /** Records that the pod's agent has been silent since that time, so that its lease is that much older. */
@@ -153,7 +161,7 @@ final class RunningCommands {
     private boolean isGoneForLong(Command command, Now now) {
         boolean wasSaving =
                 command.deletionDeadlineNanos.filter(at -> now.nanos() - at < 0).isPresent();
-        if (wasSaving || command.overNanos.isEmpty()) {
+        if ((wasSaving && !command.fenced) || command.overNanos.isEmpty()) {
             command.overNanos = Optional.of(now.nanos());
         }
         command.deletionDeadlineNanos = Optional.empty();

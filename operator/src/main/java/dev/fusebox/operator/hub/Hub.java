@@ -1,5 +1,6 @@
 package dev.fusebox.operator.hub;
 
+import dev.fusebox.operator.rules.Situation;
 import dev.fusebox.operator.health.AgentPush;
 import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.ClusterFacts;
@@ -352,7 +353,11 @@ public final class Hub {
         });
         heldNodes = (int)
                 facts.nodes().stream().filter(node -> !node.marker().isEmpty()).count();
-        if (job.filter(Job.Repair.class::isInstance).isPresent()) {
+        if (job.isPresent() && job.get() instanceof Job.Repair repair) {
+            Situation plan = repair.situation();
+            if (plan.isForced()) {
+                groups.get(plan.spec().key()).orElseThrow().controller().fenced(plan.pod().uid());
+            }
             // The status that allows the repair goes out first.
             evaluateDirty();
         }

@@ -54,7 +54,15 @@ final class ContainersReader {
                 comingBack,
                 restarts(application),
                 failure(),
-                workers.stream().anyMatch(c -> !comesBack(c, 0)));
+                workers.stream().anyMatch(c -> !comesBack(c, 0)), hasUnhealthyDevice());
+    }
+
+    /** The health Unknown is no fault: the kubelet also reports it while a device's driver restarts. */
+    private boolean hasUnhealthyDevice() {
+        return statuses()
+                .flatMap(container -> container.getAllocatedResourcesStatus().stream())
+                .flatMap(resource -> resource.getResources().stream())
+                .anyMatch(device -> "Unhealthy".equals(device.getHealth()));
     }
 
     private static int restarts(Optional<ContainerStatus> container) {
@@ -132,10 +140,12 @@ final class ContainersReader {
     }
 
     private Optional<ContainerStatus> status(String name) {
+        return statuses().filter(c -> c.getName().equals(name)).findFirst();
+    }
+
+    private Stream<ContainerStatus> statuses() {
         return status.stream()
-                .flatMap(s -> Stream.concat(s.getContainerStatuses().stream(), s.getInitContainerStatuses().stream()))
-                .filter(c -> c.getName().equals(name))
-                .findFirst();
+                .flatMap(s -> Stream.concat(s.getContainerStatuses().stream(), s.getInitContainerStatuses().stream()));
     }
 
     private Optional<ContainerStateTerminated> end(Container container) {

@@ -128,26 +128,45 @@ public final class KubernetesApi {
     /** Marks the pod as the target of a disruption and deletes it, if it still has that UID and version. */
     public Answer delete(String ns, String pod, String uid, String resourceVersion) {
         String path = "/api/v1/namespaces/" + ns + "/pods/" + pod;
-        Map<String, Object> condition = Map.of(
+Reply marked = patchStatus(path, preconditions(uid, resourceVersion), Map.of("conditions", List.of(disruptionTarget())));
+        if (!marked.good()) {
+            return marked.answer();
+        }
+        return requests.delete(path, Map.of("preconditions", preconditions(uid, version(marked.body()))))
+                .answer();
+    }
+
+    /**
+     * Deletes a terminating pod without waiting for its kubelet, if it still has that UID and version. A pod that a
+     * finalizer keeps is then marked as failed by a disruption, because a Job may replace it only in that phase. In this
+     * order, an interrupted attempt leaves a pod that still calls for the repair.
+     */
+    public Answer forceDelete(String ns, String pod, String uid, String resourceVersion) {
+        String path = "/api/v1/namespaces/" + ns + "/pods/" + pod;
+        Reply deleted = requests.delete(path, Map.of("gracePeriodSeconds", 0, "preconditions", preconditions(uid, resourceVersion)));
+        if (!deleted.good() || deleted.body().at("/metadata/finalizers").isEmpty()) {
+            return deleted.answer();
+        }
+        Map<String, Object> failed = Map.of("phase", "Failed", "conditions", List.of(disruptionTarget()));
+        Answer marked = patchStatus(path, preconditions(uid, version(deleted.body())), failed).answer();
+        return marked == Answer.ABSENT ? Answer.DONE : marked;
+    }
+
+    private Reply patchStatus(String podPath, Map<String, Object> preconditions, Map<String, Object> status) {
+        return requests.patch(
+                podPath + "/status?fieldManager=" + FIELD_MANAGER,
+                "application/strategic-merge-patch+json",
+                Map.of("metadata", preconditions, "status", status));
+    }
+
+    private Map<String, Object> disruptionTarget() {
+        return Map.of(
                 "type", "DisruptionTarget",
                 "status", "True",
                 "reason", "FuseboxRemediation",
                 "message", "Deleted by Fusebox as a repair. See the events of its FailureGroup.",
                 // Without a time, the disruption controller treats the condition as stale and resets it at once.
                 "lastTransitionTime", wall.get().truncatedTo(ChronoUnit.SECONDS).toString());
-        Reply marked = requests.patch(
-                path + "/status?fieldManager=" + FIELD_MANAGER,
-                "application/strategic-merge-patch+json",
-                Map.of(
-                        "metadata",
-                        Map.of("uid", uid, "resourceVersion", resourceVersion),
-                        "status",
-                        Map.of("conditions", List.of(condition))));
-        if (!marked.good()) {
-            return marked.answer();
-        }
-        return requests.delete(path, Map.of("preconditions", preconditions(uid, version(marked.body()))))
-                .answer();
     }
 
     /** Leaves the mark on the node and acts on it, if it still has that version. */

@@ -31,11 +31,13 @@ final class Candidate {
     /** Asks the rules. Returns an event if a reason against the action has lasted, and is new. */
     Optional<HealthEvent> update(Situation now, long nowNanos) {
         byRules = now.blockedBy();
-        if (byRules.isPresent()
-                || !now.policy().equals(situation.policy())
-                || !now.id().equals(situation.id())) {
+        if (byRules.isPresent() || !now.isSameRepairAs(situation)) {
             byWorker = Optional.empty();
             retry = new Retry();
+        }
+        if (now.isForced() && !situation.isForced()) {
+            // The obstacles to the eviction are over.
+            shown = Optional.empty();
         }
         situation = now;
         Decision decision = new Decision(
@@ -73,8 +75,7 @@ final class Candidate {
     }
 
     void ended(Job.Repair job, Result result, long nowNanos) {
-        boolean current = job.situation().policy().equals(situation.policy())
-                && job.situation().id().equals(situation.id());
+        boolean current = job.situation().isSameRepairAs(situation);
         byWorker = Optional.of(result).filter(known -> current);
         retry.attempted(nowNanos);
     }

@@ -27,7 +27,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Plans the repairs of one group. The rules get only two things from its memory: when a failure began, and a storm ended. */
+/**
+ * Plans the repairs of one group. The rules get little from its memory: when a failure began, how large the group was
+ * then, since when a pod has been silent, and when a storm ended.
+ */
 public final class GroupPlanner {
     private static final int MAX_DONE = 10;
 
@@ -37,6 +40,11 @@ public final class GroupPlanner {
     private final Map<String, Candidate> onPods = new TreeMap<>();
     private final Map<String, Failure> failures = new HashMap<>();
     private final Map<String, List<String>> probers = new TreeMap<>();
+    private final SilentPods silent = new SilentPods();
+
+    /** The most pods that the group has had during the current failures. */
+    private int largestSize;
+
     private Optional<Long> stormNanos = Optional.empty();
     private Optional<RepairHistory> history = Optional.empty();
     private Retry historyRetry = new Retry();
@@ -68,14 +76,15 @@ public final class GroupPlanner {
 
     /** Returns whether nothing fails, and no repair is blocked. */
     public boolean isIdle() {
-        return failures.isEmpty() && against.isEmpty();
+        return failures.isEmpty() && against.isEmpty() && silent.isEmpty();
     }
 
     void review(RepairPlanner.Group group, ClusterView cluster, Consumer<HealthEvent> events) {
         GroupSpec spec = group.spec();
         Moment now = cluster.now();
+List<PodFact> pods = group.pods().get();
         GroupEvidence found =
-                new GroupEvidence(spec, group.state(), group.pods().get(), cluster);
+                new GroupEvidence(spec, group.state(), pods, cluster);
         Map<PodFact, Evidence> suspects = new LinkedHashMap<>();
         probers.clear();
         for (PodFact pod : found.suspects) {
@@ -94,7 +103,12 @@ public final class GroupPlanner {
             }
         }
         failures.keySet().retainAll(found.suspects.stream().map(PodFact::uid).collect(Collectors.toSet()));
+        silent.update(spec, pods, suspects, history, cluster);
+        suspects.replaceAll((pod, evidence) -> evidence.with(silent.of(pod, spec, cluster)));
         Limits limits = limits(group, suspects, found, cluster);
+        if (failures.isEmpty() && silent.isEmpty()) {
+            largestSize = 0;
+        }
         against = limits.against(spec.remediation());
         for (boolean onNode : List.of(true, false)) {
             Map<String, Candidate> candidates = onNode ? onNodes : onPods;
@@ -110,7 +124,7 @@ public final class GroupPlanner {
                         pod,
                         cluster.facts().node(pod.node()),
                         now.wall());
-                if (onNode ? needsNodeAction(situation) : pod.live()) {
+                if (onNode ? needsNodeAction(situation) : (pod.live() || situation.isForced())) {
                     current.add(pod.uid());
                     candidates
                             .computeIfAbsent(pod.uid(), uid -> new Candidate(situation))
@@ -146,7 +160,14 @@ public final class GroupPlanner {
         // A node explains the failures on it only if another node has none.
         boolean everywhere = members.stream().allMatch(pod -> pod.node().isEmpty() || distinct.contains(pod.node()));
         int unhealthy = everywhere ? nodes.size() : distinct.size();
-        if (unhealthy > group.spec().remediation().maxUnhealthy().of(members.size())) {
+        int size = members.size();
+        if (group.spec().remediation().forceDelete()) {
+            // A storm does not end because its pods terminate, and none begins because the survivors are deleted.
+unhealthy += (int) nodesWithStuckPods(suspects).filter(node -> !distinct.contains(node)).count();
+            largestSize = Math.max(largestSize, size);
+            size = Math.max(largestSize, group.spec().minMembers());
+        }
+        if (unhealthy > group.spec().remediation().maxUnhealthy().of(size)) {
             stormNanos = Optional.of(cluster.now().nanos());
         }
         long calmSeconds = stormNanos.map(cluster.now()::secondsSince).orElse(Long.MAX_VALUE);
@@ -155,7 +176,16 @@ public final class GroupPlanner {
                 .filter(cluster.agents()::isAttached)
                 .count();
         return new Limits(
-                members.size(), unhealthy, calmSeconds, found.others.size(), (int) attached, cluster.figures());
+                size, unhealthy, calmSeconds, found.others.size(), (int) attached, cluster.figures());
+    }
+
+    private static Stream<String> nodesWithStuckPods(Map<PodFact, Evidence> suspects) {
+        return suspects.entrySet().stream()
+                .filter(suspect -> suspect.getValue().lease().isStale() && suspect.getValue().isUnhealthy())
+                .map(Map.Entry::getKey)
+                .filter(PodFact::ending)
+                .map(PodFact::node)
+                .distinct();
     }
 
     /** Returns at most one job. */

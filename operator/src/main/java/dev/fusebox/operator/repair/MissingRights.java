@@ -134,7 +134,7 @@ final class MissingRights {
         if (evicts) {
             needs.add(new Job.Ask("create", "pods/eviction", spec.namespace(), "podActions.enabled=true"));
         }
-        if (ofPod == PodAction.DELETE) {
+        if (ofPod == PodAction.DELETE || spec.remediation().forceDelete()) {
             needs.add(new Job.Ask("delete", "pods", spec.namespace(), "podActions.enabled=true"));
         }
         return needs.build();

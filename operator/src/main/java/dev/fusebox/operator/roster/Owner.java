@@ -16,7 +16,7 @@ public record Owner(String apiVersion, String kind, String name, String uid) {
     /** Stands for no owner; such a pod is never replaced. */
     public static final Owner NONE = new Owner("", "", "", "");
 
-    /** Returns whether the owner restarts its pods as a group by itself, so that Fusebox must not interfere. */
+    /** Returns whether the owner restarts its pods as a group by itself. It does not notice a dead node. */
     public boolean restartsItsOwnGroup() {
         return (kind.equals("LeaderWorkerSet") && apiVersion.startsWith("leaderworkerset.x-k8s.io/"))
                 || (kind.equals("JobSet") && apiVersion.startsWith("jobset.x-k8s.io/"));

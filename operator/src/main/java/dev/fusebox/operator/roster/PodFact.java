@@ -56,11 +56,17 @@ public record PodFact(
      * @param restarts the restart count of the application's container
      * @param failure why the pod failed, such as {@code Evicted}; empty if it has not failed
      * @param mayFinish whether a container can complete successfully without being restarted
+     * @param unhealthyDevice whether the kubelet reports a device of a container as unhealthy
      */
     public record Containers(
-            boolean terminated, OptionalInt comingBack, int restarts, String failure, boolean mayFinish) {
+            boolean terminated, OptionalInt comingBack, int restarts, String failure, boolean mayFinish, boolean unhealthyDevice) {
         /** Containers that are running, have never restarted, and are not meant to finish. */
         public static final Containers RUNNING = new Containers(false, OptionalInt.empty(), 0, "", false);
+
+        /** Creates the state of containers without an unhealthy device. */
+        public Containers(boolean terminated, OptionalInt comingBack, int restarts, String failure, boolean mayFinish) {
+            this(terminated, comingBack, restarts, failure, mayFinish, false);
+        }
     }
 
     /** The default port on which agents listen for peers. */

@@ -9,6 +9,7 @@ import java.util.Set;
  *
  * @param mode whether repairs are off, only reported, or carried out
  * @param podAction the action allowed on a pod
+ * @param forceDelete whether a pod that terminates on a dead node may be deleted by force; never with podAction NONE
  * @param patienceSeconds how long the kubelet gets to recover a pod first
  * @param nodeAction the action allowed on a node
  * @param template the {@code RemediationTemplate} to instantiate, {@code apiVersion/kind/name}; empty unless nodeAction
@@ -27,6 +28,7 @@ import java.util.Set;
 public record RemediationPolicy(
         Mode mode,
         PodAction podAction,
+        boolean forceDelete,
         int patienceSeconds,
         NodeAction nodeAction,
         String template,
@@ -44,6 +46,7 @@ public record RemediationPolicy(
     public static final RemediationPolicy DEFAULT = new RemediationPolicy(
             Mode.OBSERVE,
             PodAction.RESTART,
+            false,
             30,
             NodeAction.NONE,
             "",
@@ -59,6 +62,7 @@ public record RemediationPolicy(
             Set.of());
 
     public RemediationPolicy {
+        forceDelete = forceDelete && podAction != PodAction.NONE;
         pauseRequests = List.copyOf(pauseRequests);
     }
 

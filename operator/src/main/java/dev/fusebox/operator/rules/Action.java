@@ -8,12 +8,13 @@ package dev.fusebox.operator.rules;
  * @param node the pod's node, or the node itself
  */
 public record Action(Kind kind, String object, String uid, String node) {
-    /** The values of podAction and nodeAction. */
+    /** The values of podAction and nodeAction, and the action of forceDelete. */
     public enum Kind {
         NONE,
         RESTART,
         EVICT,
         DELETE,
+        FORCE_DELETE,
         CORDON,
         TAINT,
         REMEDIATION_TEMPLATE

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.rules;
 
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -15,7 +16,16 @@ public record Evidence(
         OptionalLong detachedSeconds,
         Lease lease,
         boolean liveNeighbour,
-        long failedSeconds) {
+        long failedSeconds, Silence silence) {
+    /** What earlier probes have shown. It stays known after the members that sent them are gone. */
+    public enum Silence {
+        UNCONFIRMED,
+        /** A quorum could not reach the member, and there has been no sign of life since. */
+        CONFIRMED,
+        /** That has lasted for so long that its supervisor must have killed its command. */
+        FENCED
+    }
+
     /** What the member's own agent reports. */
     public enum SelfReport {
         NOTHING,
@@ -31,7 +41,25 @@ public record Evidence(
      * @param steady how many of the failing ones have failed for 30 s
      * @param oneZoneOnly whether the group spans zones, and all failing probes come from one
      */
-    public record Probes(int asked, int failing, int steady, boolean oneZoneOnly, boolean reached) {}
+    public record Probes(int asked, int failing, int steady, boolean oneZoneOnly, boolean reached) {
+        /** Returns whether a quorum confirms the failure. */
+        public boolean confirmFailure() {
+            return !reached && againstQuorum().isEmpty();
+        }
+
+        List<Reason> againstQuorum() {
+            Obstacles found = new Obstacles();
+            found.add(Reason.NO_QUORUM, asked < 2);
+            found.add(Reason.NO_FRESH_PROBES, 3 * failing < 2 * asked);
+            found.add(Reason.ONE_ZONE_ONLY, oneZoneOnly);
+            return found.all();
+        }
+    }
+
+    /** Returns a copy with that silence. */
+    public Evidence with(Silence known) {
+        return new Evidence(selfReport, probes, detachedSeconds, lease, liveNeighbour, failedSeconds, known);
+    }
 
     /** Returns whether the member counts against maxUnhealthy. */
     public boolean isUnhealthy() {

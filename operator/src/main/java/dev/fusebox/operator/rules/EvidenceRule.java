@@ -22,16 +22,28 @@ public final class EvidenceRule {
         if (own == SelfReport.NOTHING) {
             Probes probes = now.evidence().probes();
             found.add(Reason.ANSWERED_SINCE, probes.reached());
-            found.add(Reason.NO_QUORUM, probes.asked() < 2);
-            found.add(Reason.NO_FRESH_PROBES, 3 * probes.failing() < 2 * probes.asked());
-            found.add(Reason.ONE_ZONE_ONLY, probes.oneZoneOnly());
+probes.againstQuorum().forEach(reason -> found.add(reason, !now.restsOnEarlierProbes()));
         }
         if (now.onNode()) {
             checkNode(now, found);
+        } else if (now.clearsDeadNode()) {
+            checkDeadNode(now, found);
         } else if (own == SelfReport.NOTHING && !isSeenByKubernetes(now)) {
             checkPeersOnly(now, found);
         }
         return found.all();
+    }
+
+    private static void checkDeadNode(Situation now, Obstacles found) {
+        found.add(Reason.LEASE_NOT_EXPIRED, now.evidence().lease() != Lease.EXPIRED);
+        // The scheduler uses a dead node until the node controller has noticed, which is after the Lease's expiry.
+        found.add(Reason.NODE_STILL_READY, now.nodeReady() == ConditionStatus.TRUE);
+        if (now.isForced()) {
+            Limits.Cluster cluster = now.limits().cluster();
+            found.add(Reason.NODE_HAS_LIVE_MEMBERS, now.evidence().liveNeighbour());
+            // The breaker counts live pods, so it closes during a long outage, once Kubernetes has evicted them all.
+            found.add(Reason.OTHER_NODES_NOT_FINE, cluster.staleWithPods() > cluster.tenth());
+        }
     }
 
     private static boolean isSeenByKubernetes(Situation now) {

@@ -21,6 +21,7 @@ public record Limits(int members, int unhealthy, long calmSeconds, int agents, i
      *
      * @param stale nodes whose Lease is stale
      * @param staleWithMembers those of them that have a live pod with an agent
+     * @param staleWithPods those of them that have a live or terminating pod with an agent
      * @param heldAlive nodes that carry Fusebox's mark and still renew their Lease
      * @param hasWorkers whether any node is no control plane
      * @param nodeActionNamespaces whose groups may act on nodes; empty for all
@@ -29,6 +30,7 @@ public record Limits(int members, int unhealthy, long calmSeconds, int agents, i
             int nodes,
             int stale,
             int staleWithMembers,
+int staleWithPods,
             int heldAlive,
             boolean hasWorkers,
             Set<String> nodeActionNamespaces,

@@ -21,8 +21,8 @@ final class PermissionRule {
                 kind == Action.Kind.NONE || !now.spec().selects(pod));
         found.add(Reason.NODE_ACTIONS_NOT_ALLOWED, now.onNode() && !cluster.allowsNodeActions(pod.namespace()));
         found.add(Reason.POD_EXCLUDED, pod.excluded());
-        found.add(Reason.POD_ENDING, !now.onNode() && !pod.live());
-        found.add(Reason.OWNER_RESTARTS_GROUP, pod.owner().restartsItsOwnGroup());
+        found.add(Reason.POD_ENDING, !now.onNode() && !pod.live() && !now.isForced());
+        found.add(Reason.OWNER_RESTARTS_GROUP, pod.owner().restartsItsOwnGroup() && !now.isNodeSilent());
         found.add(Reason.NOBODY_REPLACES_IT, removesPod && pod.owner().uid().isEmpty());
         found.add(Reason.NODE_UNKNOWN, now.node().isEmpty());
         now.node().ifPresent(node -> {

@@ -49,23 +49,42 @@ public record Situation(
                     node.map(NodeFact::uid).orElse(""),
                     pod.node());
         }
+        if (isForced()) {
+            return new Action(Action.Kind.FORCE_DELETE, pod.name(), pod.uid(), pod.node());
+        }
         Action.Kind kind = Action.Kind.valueOf(policy().podAction().name());
         // The agent only ends the containers. A silent kubelet would not start them again.
         boolean inPlace = pod.restartsInPlace()
                 && evidence.detachedSeconds().isEmpty()
                 && !evidence.lease().isStale()
-                && !hasNodeFault();
+                && !hasNodeFault() && !pod.containers().unhealthyDevice();
         boolean evicts = isFate() || (kind == Action.Kind.RESTART && !inPlace);
         return new Action(evicts ? Action.Kind.EVICT : kind, pod.name(), pod.uid(), pod.node());
     }
 
     /** Returns the action's id. Every attempt, by any leader, has the same; so have all evictions after one burn. */
     public String id() {
+        if (clearsDeadNode()) {
+            return deadNodeId(spec, pod.node());
+        }
         String subject = isFate()
                 ? "fate"
                 : action() + "/" + (onNode ? 0 : pod.containers().restarts());
-        return UUID.nameUUIDFromBytes((spec.uid() + "/" + epoch + "/" + subject).getBytes(StandardCharsets.UTF_8))
-                .toString();
+        return hash(spec.uid() + "/" + epoch + "/" + subject);
+    }
+
+    /** Returns the id that the removals of a group's pods from one dead node share, so that they are one repair. */
+    public static String deadNodeId(GroupSpec spec, String node) {
+        return hash(spec.uid() + "/dead/" + node);
+    }
+
+    private static String hash(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /** Returns whether both call for the same action, with the same id and under the same policy. */
+    public boolean isSameRepairAs(Situation other) {
+        return id().equals(other.id()) && action().equals(other.action()) && policy().equals(other.policy());
     }
 
     /** Returns the evidence for an allowed action, for users. */
@@ -74,18 +93,39 @@ public record Situation(
                 switch (evidence.selfReport()) {
                     case BURNT -> "the fuse burnt, and the fate is RestartPods";
                     case FAILED -> "the agent of " + pod.name() + " reports that its application has failed";
-                    case NOTHING, RECOVERED ->
+                    case NOTHING, RECOVERED -> restsOnEarlierProbes() ? pod.name() + " has been silent since other nodes confirmed its failure" :
                         evidence.probes().failing() + " of " + evidence.probes().asked() + " other nodes cannot reach "
                                 + pod.name();
                 };
         return failure
                 + (hasNodeFault() ? ", and its node has one of the nodeConditions" : "")
++ (pod.containers().unhealthyDevice() ? ", and one of its devices is unhealthy" : "")
                 + (evidence.lease().isStale() ? ", and its node does not renew its Lease" : "");
     }
 
     /** Returns {@code spec.remediation}. */
     public RemediationPolicy policy() {
         return spec.remediation();
+    }
+
+    /** Returns whether the action is a forced deletion. Only a terminating pod gets one, which respects disruption budgets. */
+    public boolean isForced() {
+        return clearsDeadNode() && policy().forceDelete() && pod.ending() && !pod.finished();
+    }
+
+    /** Returns whether the action on the pod has to meet the stricter rules for a dead node. */
+    boolean clearsDeadNode() {
+        return !onNode && isNodeSilent() && (policy().forceDelete() || pod.owner().restartsItsOwnGroup());
+    }
+
+    /** Returns whether the kubelet does not renew its Lease, and the pod's agent reports nothing about itself. */
+    boolean isNodeSilent() {
+        return evidence.lease().isStale() && evidence.selfReport() == SelfReport.NOTHING;
+    }
+
+    /** Returns whether earlier probes count. Once a pod terminates, its controller may delete all that could probe it. */
+    boolean restsOnEarlierProbes() {
+        return pod.ending() && evidence.silence() != Evidence.Silence.UNCONFIRMED;
     }
 
     boolean isFate() {
@@ -103,6 +143,6 @@ public record Situation(
 
     /** Returns whether Kubernetes or another tool says that the node cannot run the pod. */
     boolean isNodeBroken() {
-        return evidence.lease() == Lease.EXPIRED || nodeReady() == ConditionStatus.FALSE || hasNodeFault();
+        return evidence.lease() == Lease.EXPIRED || nodeReady() == ConditionStatus.FALSE || hasNodeFault() || pod.containers().unhealthyDevice();
     }
 }

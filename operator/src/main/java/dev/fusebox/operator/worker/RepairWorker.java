@@ -107,9 +107,8 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         }
         // Another UID, a restart or a recovery outdates the plan's evidence.
         require(
-                now.id().equals(plan.id())
+                now.isSameRepairAs(plan)
                         && now.pod().uid().equals(plan.pod().uid())
-                        && now.policy().equals(plan.policy())
                         && found(node).ready() == plan.node().orElseThrow().ready(),
                 Reason.READ_NOT_FRESH);
         if (isDryRun(now)) {
@@ -164,6 +163,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                 && switch (now.action().kind()) {
                     case EVICT, DELETE ->
                         found(api.pod(pod.namespace(), pod.name())).ending();
+case FORCE_DELETE -> hasEnded(pod);
                     case REMEDIATION_TEMPLATE ->
                         found(api.remediation(now.policy().template(), pod.node()))
                                 .equals(now.id());
@@ -173,11 +173,17 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
         return arrived ? Result.DONE : result(answer);
     }
 
+    private boolean hasEnded(PodFact pod) throws Blocked {
+        Read<PodFact> read = api.pod(pod.namespace(), pod.name());
+        return read instanceof Read.Absent<PodFact> || !found(read).uid().equals(pod.uid()) || found(read).finished();
+    }
+
     private static Answer request(KubernetesApi server, Situation now, String version) {
         PodFact pod = now.pod();
         return switch (now.action().kind()) {
             case EVICT -> server.evict(pod.namespace(), pod.name(), pod.uid(), version);
             case DELETE -> server.delete(pod.namespace(), pod.name(), pod.uid(), version);
+case FORCE_DELETE -> server.forceDelete(pod.namespace(), pod.name(), pod.uid(), version);
             default -> server.act(now.action(), version, mark(now));
         };
     }

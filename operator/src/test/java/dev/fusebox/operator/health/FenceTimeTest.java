@@ -131,6 +131,20 @@ class FenceTimeTest extends SupervisedGroupFixture {
     }
 
     @Test
+    void forcedDeletionByTheOperatorStartsNoSecondFenceTime() {
+        training(2);
+        losePod1();
+        delete(1, 600);
+        assertThat(epochAfter(10_000)).isEqualTo(1);
+
+        cluster.controller.fenced(uid(1));
+        cluster.pods.remove(uid(1));
+        cluster.agentStates.forget(uid(1));
+
+        assertThat(epochAfter(200)).isEqualTo(2);
+    }
+
+    @Test
     void newLeaderWaitsForTheFenceTimeBecauseItMayNotKnowADeletedPod() {
         cluster = new VirtualCluster(new GroupState.EpochState(1, Fuse.BURNT));
         attached(3);

@@ -117,6 +117,38 @@ abstract class ConformanceScript {
         assertThat(requests().get(MAPS + "/" + name).answer()).isEqualTo(Answer.ABSENT);
     }
 
+    @Test
+    void forcedDeletionRemovesOnlyThePodThatWasReadAndNoneOnADryRun() {
+        String name = name();
+        requests().post(PODS, pod(name, "node-of-" + name));
+        JsonNode pod = requests().delete(PODS + "/" + name, Map.of()).body();
+        assertThat(api().forceDelete("default", name, SOMEBODY, version(pod))).isEqualTo(Answer.CONFLICT);
+        assertThat(api().forceDelete("default", name, uid(pod), "1")).isEqualTo(Answer.CONFLICT);
+        assertThat(api().dryRun().forceDelete("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
+        assertThat(api().pod("default", name).version()).isEqualTo(version(pod));
+
+        assertThat(api().forceDelete("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
+        assertThat(requests().get(PODS + "/" + name).answer()).isEqualTo(Answer.ABSENT);
+    }
+
+    @Test
+    void forcedDeletionMarksAPodWithAFinalizerAsFailedByADisruption() {
+        String name = name();
+        String path = PODS + "/" + name;
+        requests().post(PODS, pod(name, "node-of-" + name));
+        requests().patch(path, ApiRequests.MERGE_PATCH, Map.of("metadata", Map.of("finalizers", List.of("example.com/test"))));
+        JsonNode pod = requests().delete(path, Map.of()).body();
+        assertThat(api().dryRun().forceDelete("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
+        assertThat(api().pod("default", name).version()).isEqualTo(version(pod));
+
+        assertThat(api().forceDelete("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
+        JsonNode kept = requests().get(path).body();
+        assertThat(kept.at("/metadata/deletionGracePeriodSeconds").asLong(-1)).isZero();
+        assertThat(kept.at("/status/phase").asText()).isEqualTo("Failed");
+        assertThat(kept.at("/status/conditions").findValuesAsText("type")).contains("DisruptionTarget");
+        requests().patch(path, ApiRequests.MERGE_PATCH, Map.of("metadata", Map.of("finalizers", List.of())));
+    }
+
     /** That is how the drain of a dead node shows. */
     @Test
     void apiServerMarksAnAlreadyTerminatingPodAsEvicted() {

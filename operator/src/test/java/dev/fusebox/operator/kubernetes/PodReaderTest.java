@@ -67,6 +67,15 @@ class PodReaderTest {
                 .isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"Unhealthy, true", "Healthy, false", "Unknown, false", "null, false"})
+    void deviceCountsAsUnhealthyOnlyWhenTheKubeletSaysSo(String health, boolean expected) {
+        String devices = "allocatedResourcesStatus: [{name: 'claim:none'}, {name: example.com/gpu, resources:"
+                + " [{resourceID: a, health: Healthy}, {resourceID: b, health: " + health + "}]}]";
+        assertThat(containers("{name: app, " + devices + "}", "").unhealthyDevice()).isEqualTo(expected);
+        assertThat(containers("", "{name: proxy, " + devices + "}").unhealthyDevice()).isEqualTo(expected);
+    }
+
     @Test
     void podsPeerPortComesFromTheAgentContainersNamedPort() {
         assertThat(of("").peerAddress()).isEqualTo("198.19.1.2:7946");

@@ -145,4 +145,12 @@ class MissingRightsTest {
         rights.watches(Map.of());
         assertThat(rights.stall("b", Stream.empty())).isEmpty();
     }
+
+    @Test
+    void forcedDeletionNeedsTheRightToDeletePods() {
+        given.add(EVICT);
+        TestingPolicy policy = new TestingPolicy(Mode.ENFORCE).pod(PodAction.EVICT).forceDelete(true);
+        assertThat(told(new TestingSpec().policy(policy.policy()).spec()).orElseThrow())
+                .contains("may not delete pods", "podActions.enabled=true");
+    }
 }

@@ -15,6 +15,7 @@ public final class TestingPolicy {
     private Set<String> nodeConditions = Set.of();
     private String template = "";
     private int restartDelayMilliseconds;
+    private boolean forceDelete;
     private boolean actOnPeersOnly;
     private int maxActions = RemediationPolicy.DEFAULT.maxActions();
     private int windowSeconds = RemediationPolicy.DEFAULT.windowSeconds();
@@ -26,6 +27,11 @@ public final class TestingPolicy {
 
     public TestingPolicy pod(PodAction action) {
         podAction = action;
+        return this;
+    }
+
+    public TestingPolicy forceDelete(boolean may) {
+        forceDelete = may;
         return this;
     }
 
@@ -84,6 +90,7 @@ public final class TestingPolicy {
         return new RemediationPolicy(
                 mode,
                 podAction,
+forceDelete,
                 patienceSeconds,
                 nodeAction,
                 template,

@@ -46,11 +46,10 @@ class RulesTest {
     }
 
     @Test
-    void repairIsBlockedForExcludedTerminatingOwnerlessAndJobSetPods() {
+    void repairIsBlockedForExcludedTerminatingAndOwnerlessPods() {
         blocked("PodExcluded", s -> s.pod.excluded(true));
         blocked("PodEnding", s -> s.pod.ending(true));
         allowed(s -> s.node().pod.ending(true));
-        blocked("OwnerRestartsGroup", s -> s.pod.owner(new Owner("jobset.x-k8s.io/v1alpha2", "JobSet", "j", "u")));
         blocked("NobodyReplacesIt", s -> s.pod.owner(Owner.NONE));
         blocked("NobodyReplacesIt", s -> {
             s.pod.owner(Owner.NONE);
@@ -190,6 +189,77 @@ class RulesTest {
         allowed(s -> s.backingOff(0));
         allowed(s -> s.burnt().backingOff(0).failedSeconds = 5);
         blocked("WithinPatience", s -> s.burnt().failedSeconds = 4);
+    }
+
+    @Test
+    void podOfAJobSetIsRepairedOnlyOnADeadNode() {
+        allowed(s -> s.inJobSet());
+        allowed(s -> s.inJobSet().fence());
+        allowed(s -> s.inJobSet().node().lease = Lease.HALF_EXPIRED);
+        blocked("LeaseNotExpired", s -> s.inJobSet().lease = Lease.HALF_EXPIRED);
+        blocked("NodeStillReady", s -> s.inJobSet().nodeReady = ConditionStatus.TRUE);
+        blocked("OwnerRestartsGroup", s -> s.inJobSet().lease = Lease.UNKNOWN);
+        blocked("OwnerRestartsGroup", s -> s.inJobSet().frozen());
+        blocked("OwnerRestartsGroup", s -> s.inJobSet().failed().faulty().node());
+        blocked("OwnerRestartsGroup", s -> s.inJobSet().failed().lease = Lease.EXPIRED);
+        blocked("OwnerRestartsGroup", s -> s.inJobSet().burnt().lease = Lease.EXPIRED);
+    }
+
+    @Test
+    void forcedDeletionNeedsThePermissionOfAllOwners() {
+        allowed(s -> s.stuck());
+        allowed(s -> s.stuck().inJobSet());
+        blocked("PodEnding", s -> s.stuck().inJobSet().policy.forceDelete(false));
+        blocked("PodEnding", s -> s.stuck().pod.finished(true));
+        blocked("NoActionConfigured", s -> s.stuck().policy.pod(PodAction.NONE));
+        blocked("ModeObserve", s -> s.stuck().policy.mode(Mode.OBSERVE));
+        blocked("Paused", s -> s.stuck().policy.paused("an upgrade"));
+        blocked("PodExcluded", s -> s.stuck().pod.excluded(true));
+        blocked("NodeExcluded", s -> s.stuck().nodeExcluded = true);
+    }
+
+    @Test
+    void forcedDeletionNeedsADeadNodeAQuorumAndTheFenceTime() {
+        blocked("PodEnding", s -> s.stuck().lease = Lease.FRESH);
+        blocked("PodEnding", s -> s.stuck().lease = Lease.UNKNOWN);
+        blocked("LeaseNotExpired", s -> s.stuck().lease = Lease.HALF_EXPIRED);
+        blocked("NodeStillReady", s -> s.stuck().nodeReady = ConditionStatus.TRUE);
+        blocked("NodeHasLiveMembers", s -> s.stuck().liveNeighbour = true);
+        blocked("AnsweredSince", s -> s.stuck().probes = new Probes(1, 0, 0, false, true));
+        blocked("NoQuorum", s -> s.stuck().silence = Evidence.Silence.UNCONFIRMED);
+        blocked("WithinFenceTime", s -> s.stuck().silence = Evidence.Silence.CONFIRMED);
+    }
+
+    @Test
+    void forcedDeletionIsBlockedInAStorm() {
+        blocked("BreakerOpen", s -> s.stuck().unhealthy = 3);
+        blocked("StormActive", s -> s.stuck().calmSeconds = 59);
+        allowed(s -> s.stuck().staleWithPods = 2);
+        blocked("OtherNodesNotFine", s -> s.stuck().staleWithPods = 3);
+    }
+
+    @Test
+    void forcedDeletionCompletesAnEvictionThatUsedUpTheBudget() {
+        String eviction = new Scene().inJobSet().situation().id();
+        allowed(s -> {
+            s.stuck().acted(eviction, 1).policy.maxActions(1);
+            s.epoch++;
+        });
+        blocked("BudgetExhausted", s -> s.stuck().acted("other", 60).policy.maxActions(1));
+    }
+
+    @Test
+    void earlierProbesCountOnlyForATerminatingPod() {
+        allowed(s -> s.stuck().fence());
+        blocked("NoQuorum", s -> s.stuck().pod.ending(false));
+    }
+
+    @Test
+    void unhealthyDeviceIsEvidenceAgainstAFailedPodButNotAgainstItsNode() {
+        allowed(s -> s.partitioned().unhealthyDevice());
+        allowed(s -> s.failed().unhealthyDevice());
+        blocked("AnsweredSince", s -> s.unhealthyDevice().probes = new Probes(5, 0, 0, false, true));
+        blocked("OnlyItsOwnPod", s -> s.failed().unhealthyDevice().node());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.rules;
 
+import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
@@ -37,12 +38,14 @@ final class Scene {
     Lease lease = Lease.EXPIRED;
     boolean liveNeighbour;
     long failedSeconds = 30;
+Evidence.Silence silence = Evidence.Silence.UNCONFIRMED;
     int unhealthy = 1;
     long calmSeconds = 60;
     int attached = 10;
     int nodes = 20;
     int stale = 1;
     int staleWithMembers = 1;
+int staleWithPods = 1;
     int heldAlive;
     boolean hasWorkers = true;
     Set<String> namespaces = Set.of();
@@ -68,6 +71,28 @@ final class Scene {
     /** Asks about a remediation of the node. */
     Scene fence() {
         node().policy.node(NodeAction.REMEDIATION_TEMPLATE).template("fence.example/v1/FenceTemplate/fence");
+        return this;
+    }
+
+    /** The pod belongs to a JobSet, and Kubernetes has noticed the dead node. */
+    Scene inJobSet() {
+        pod.owner(new Owner("jobset.x-k8s.io/v1alpha2", "JobSet", "j", "u"));
+        nodeReady = ConditionStatus.UNKNOWN;
+        return this;
+    }
+
+    /** The pod terminates, no member is left to probe it, and every rule just allows its forced deletion. */
+    Scene stuck() {
+        policy.forceDelete(true);
+        pod.ending(true);
+        nodeReady = ConditionStatus.UNKNOWN;
+        silence = Evidence.Silence.FENCED;
+        return probed(0, 0, 0);
+    }
+
+    /** A device of the pod is unhealthy, and the kubelet would restart a container. */
+    Scene unhealthyDevice() {
+        pod.containers(new PodFact.Containers(false, OptionalInt.of(0), 0, "", false, true));
         return this;
     }
 
@@ -160,9 +185,9 @@ final class Scene {
                 detachedSeconds < 0 ? OptionalLong.empty() : OptionalLong.of(detachedSeconds),
                 lease,
                 liveNeighbour,
-                failedSeconds);
+                failedSeconds, silence);
         Limits.Cluster cluster = new Limits.Cluster(
-                nodes, stale, staleWithMembers, heldAlive, hasWorkers, namespaces, leadingSeconds, loopLate);
+                nodes, stale, staleWithMembers, staleWithPods, heldAlive, hasWorkers, namespaces, leadingSeconds, loopLate);
         return new Situation(
                 onNode,
                 epoch,

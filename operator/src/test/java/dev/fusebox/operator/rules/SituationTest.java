@@ -24,6 +24,7 @@ class SituationTest {
                         new Scene(),
                         withoutRule,
                         silentKubelet,
+new Scene().failed().unhealthyDevice(),
                         new Scene().failed().faulty(),
                         new Scene().burnt()))
                 .map(SituationTest::restart)
@@ -64,6 +65,8 @@ class SituationTest {
                 .startsWith("the agent of cart-a")
                 .endsWith("nodeConditions");
         assertThat(new Scene().burnt().situation().why()).endsWith("RestartPods");
+assertThat(new Scene().failed().unhealthyDevice().situation().why()).endsWith("devices is unhealthy");
+assertThat(new Scene().stuck().situation().why()).startsWith("cart-a has been silent since");
     }
 
     @Test
@@ -81,5 +84,31 @@ class SituationTest {
         Scene scene = new Scene();
         scene.unhealthy = 3;
         assertThat(scene.situation().limits().against(scene.policy.policy())).contains(Reason.STORM_ACTIVE);
+    }
+
+    @Test
+    void forcedDeletionIsAnotherActionThanTheEvictionWithTheSameId() {
+        Scene scene = new Scene().stuck();
+        Situation forced = scene.situation();
+        assertThat(forced.isSameRepairAs(scene.situation())).isTrue();
+        scene.pod.ending(false);
+        Situation eviction = scene.situation();
+
+        assertThat(forced.action()).returns("ForceDelete", Action::name).returns(false, Action::isOnNode);
+        assertThat(eviction.action().name()).isEqualTo("Evict");
+        assertThat(forced.id()).isEqualTo(eviction.id());
+        assertThat(forced.isSameRepairAs(eviction)).isFalse();
+        scene.pod.on("n2");
+        assertThat(scene.situation().id()).isNotEqualTo(eviction.id());
+    }
+
+    @Test
+    void probesConfirmAFailureOnlyWithAQuorumAndWithoutAnAnswer() {
+        assertThat(List.of(
+                        new Evidence.Probes(3, 2, 0, false, false),
+                        new Evidence.Probes(3, 2, 0, false, true),
+                        new Evidence.Probes(1, 1, 0, false, false)))
+                .map(Evidence.Probes::confirmFailure)
+                .containsExactly(true, false, false);
     }
 }

@@ -7,15 +7,15 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Objects;
 
-/** Sets a field that the earlier release does not know, and rolls back as docs/operate/upgrade.md says. */
+/** Sets the fields that the earlier release does not know, and rolls back as docs/operate/upgrade.md says. */
 record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
     private static final Duration KUBECTL = Duration.ofMinutes(1);
 
     /** Returns whether the earlier release leads the group again, without a burn or a restart of its own. */
     boolean check() {
         EarlierRelease.Group group = earlier.holder();
-        setRefusedTimeout("0");
-        setRefusedTimeout("null");
+        setNewFields("0", "true");
+        setNewFields("null", "null");
         long epoch = group.newest().epoch();
         Object leader = earlier.holdersObject().get("status", "leaderEpoch");
         access.chart().rollBack();
@@ -30,8 +30,8 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
         return passed;
     }
 
-    private void setRefusedTimeout(String json) {
-        String patch = "{\"spec\":{\"detection\":{\"refusedTimeoutMilliseconds\":" + json + "}}}";
+    private void setNewFields(String refusedTimeout, String forceDelete) {
+        String patch = "{\"spec\":{\"detection\":{\"refusedTimeoutMilliseconds\":" + refusedTimeout + "},\"remediation\":{\"forceDelete\":" + forceDelete + "}}}";
         String namespace = earlier.holder().workload().namespace();
         access.kubectl(
                         "--namespace",

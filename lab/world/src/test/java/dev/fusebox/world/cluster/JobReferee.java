@@ -113,6 +113,10 @@ public final class JobReferee {
         });
     }
 
+    boolean isFrozenOrWaking(SimPod pod) {
+        return world.now() - wokeAt(pod) <= WAKING_ALONE_SECONDS;
+    }
+
     private double wokeAt(SimPod pod) {
         return frozenUntil.getOrDefault(pod, -ALWAYS);
     }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 public final class Referee {
     final ConditionReferee condition = new ConditionReferee();
     public final PlannedReferee planned;
+public final ForcedDeletionReferee forced;
 
     private final World world;
     private final RepairDeadlines deadlines;
@@ -49,9 +50,11 @@ public final class Referee {
     Referee(World world) {
         this.world = world;
         this.planned = new PlannedReferee(this::violation);
+this.forced = new ForcedDeletionReferee(world);
         this.deadlines = new RepairDeadlines(world, this::violation);
         world.everySecond(() -> {
             sample();
+forced.sample();
             deadlines.check();
         });
     }
@@ -72,7 +75,7 @@ public final class Referee {
         History history = new History(lost.all(), taken.all(), forbidden.all());
         return Stream.concat(
                         new ActionChecker().check(actions, history, "").stream().map(fault -> fault.text()),
-                        condition.violations().stream())
+                        Stream.concat(condition.violations().stream(), forced.violations.stream()))
                 .map(text -> "wrong action: " + text)
                 .toList();
     }
@@ -100,7 +103,9 @@ public final class Referee {
     ApiRequests.Reply byOperator(String path, Supplier<ApiRequests.Reply> request) {
         List<SimPod> live = world.pods.stream().filter(SimPod::isLive).toList();
         List<SimNode> held = world.nodes.stream().filter(SimNode::isHeld).toList();
+List<SimPod> present = world.pods.stream().filter(pod -> !pod.isReplaceable()).toList();
         ApiRequests.Reply reply = request.get();
+present.stream().filter(SimPod::isReplaceable).forEach(pod -> forced.onDeletion(pod, live.contains(pod)));
         live.stream()
                 .filter(pod -> !pod.isLive())
                 .forEach(pod -> onPodAction(

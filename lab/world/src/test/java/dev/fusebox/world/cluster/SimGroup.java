@@ -1,5 +1,6 @@
 package dev.fusebox.world.cluster;
 
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
@@ -10,13 +11,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** A FailureGroup in a namespace of its name, with the ReplicaSet and the scheduler that provide its pods. */
+/** A FailureGroup in a namespace of its name, with the controller and the scheduler that provide its pods. */
 public final class SimGroup {
     public final String name;
     public final String path;
 
-    /** The number of pods that the ReplicaSet creates. Lowering it deletes none. */
+    /** The number of pods that the controller creates. Lowering it deletes none. */
     public int replicas;
+
+    public SimOwner owner = SimOwner.REPLICA_SET;
 
     /** Whether new pods have the rule by which the agent restarts their containers. */
     public boolean restartsInPlace;
@@ -163,7 +166,19 @@ public final class SimGroup {
     }
 
     private void replacePods() {
-        for (int missing = replicas - pods().size(); missing > 0 && world.api.isUp(); missing--) {
+        if (!world.api.isUp()) {
+            return;
+        }
+        List<SimPod> awaited = world.pods.stream()
+                .filter(pod -> pod.group == this && owner != SimOwner.REPLICA_SET)
+                .filter(pod -> !pod.isLive() && world.api.has(pod.path))
+                .toList();
+        awaited.stream().filter(SimPod::isReplaceable).forEach(pod -> world.api.remove(pod.path));
+        if (owner.recreatesAllPods() && !awaited.isEmpty()) {
+            pods().forEach(pod -> world.api.delete(pod.path, Map.of()));
+            return;
+        }
+        for (int missing = replicas - pods().size() - awaited.size(); missing > 0; missing--) {
             List<SimNode> used = world.pods.stream()
                     .filter(pod -> pod.group == this && !pod.isGone())
                     .map(pod -> pod.node)

@@ -22,6 +22,9 @@ public final class SimPod {
     /** Whether the agent's connections to the operator are blocked. */
     public boolean operatorBlocked;
 
+    /** Whether the kubelet reports the application's device as unhealthy. */
+    public boolean unhealthyDevice;
+
     final int host;
     PersistedState state = PersistedState.NONE;
 
@@ -56,18 +59,27 @@ public final class SimPod {
                 .orElse("'containers':[{'name':'app'}]");
         String rules = group.restartsInPlace ? "{'action':'RestartAllContainers'}" : "";
         world.api.store(path, """
-                {'metadata':{'name':'%1$s','uid':'%1$s','namespace':'%2$s','labels':{'app':'%2$s'},'ownerReferences':
-                  [{'apiVersion':'apps/v1','kind':'ReplicaSet','name':'%2$s','uid':'owner-%2$s','controller':true}]},
+                {'metadata':{'name':'%1$s','uid':'%1$s','namespace':'%2$s','labels':{'app':'%2$s'%6$s},
+                  'finalizers':[%8$s],'ownerReferences':
+                  [{'apiVersion':'apps/v1','kind':'%7$s','name':'%2$s','uid':'owner-%2$s','controller':true}]},
                  'spec':{'nodeName':'%3$s',%5$s,
                   'initContainers':[{'name':'fusebox-agent','restartPolicy':'Always','restartPolicyRules':[%4$s]}]},
                  'status':{'phase':'Pending'}}
-                """.formatted(name, group.name, node.name, rules, containers));
+                """.formatted(name, group.name, node.name, rules, containers, group.owner.labels, group.owner.kind, group.owner.finalizers()));
     }
 
     /** Returns whether the pod exists and its deletion has not begun. */
     public boolean isLive() {
         JsonNode metadata = world.api.model.stored(path).path("metadata");
         return !metadata.isMissingNode() && !metadata.has("deletionTimestamp");
+    }
+
+    /** Returns whether the Pod is gone, or has failed and waits only for its finalizer. */
+    boolean isReplaceable() {
+        JsonNode pod = world.api.model.stored(path);
+        return pod.isMissingNode()
+                || (pod.at("/metadata/deletionGracePeriodSeconds").asLong(1) == 0
+                        && pod.at("/status/phase").asText().equals("Failed"));
     }
 
     boolean isGone() {
@@ -234,6 +246,7 @@ public final class SimPod {
         String status = "{'phase':'" + (hasStarted() ? "Running" : "Pending") + "','podIP':'" + name
                 + "','conditions':[{'type':'Ready','status':'" + (application.runs() ? "True" : "False")
                 + "'}],'containerStatuses':[{'name':'app','restartCount':" + Math.max(0, application.starts() - 1)
++ (unhealthyDevice ? ",'allocatedResourcesStatus':[{'resources':[{'health':'Unhealthy'}]}]" : "")
                 + ",'state':" + (application.runs() ? "{'running':{}}" : ended) + "}]}";
         if (!status.equals(reportedStatus)) {
             reportedStatus = status;

@@ -1,0 +1,31 @@
+package dev.fusebox.world.cluster;
+
+/** The controller of a group's pods, as far as a repair can tell. */
+public enum SimOwner {
+    /** Replaces a pod as soon as it terminates. */
+    REPLICA_SET("ReplicaSet", ""),
+    /** Replaces a pod once it is gone. */
+    PYTORCH_JOB("PyTorchJob", ""),
+    /** Has a podFailurePolicy, so a finalizer keeps a pod until it has failed. A TrainJob is such a JobSet. */
+    JOB_SET("Job", ",'jobset.sigs.k8s.io/jobset-name':'set'"),
+    /** Has {@code backoffLimit: 0}: deletes all pods when one terminates, and creates new ones once all are gone. */
+    RESTARTING_JOB_SET("Job", ",'jobset.sigs.k8s.io/jobset-name':'set'"),
+    /** Does the same. */
+    LEADER_WORKER_SET("StatefulSet", ",'leaderworkerset.sigs.k8s.io/name':'set'");
+
+    final String kind;
+    final String labels;
+
+    SimOwner(String kind, String labels) {
+        this.kind = kind;
+        this.labels = labels;
+    }
+
+    boolean recreatesAllPods() {
+        return this == RESTARTING_JOB_SET || this == LEADER_WORKER_SET;
+    }
+
+    String finalizers() {
+        return this == JOB_SET ? "'batch.kubernetes.io/job-tracking'" : "";
+    }
+}
