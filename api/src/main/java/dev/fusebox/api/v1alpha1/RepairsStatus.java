@@ -29,7 +29,8 @@ public final class RepairsStatus {
         public String id = "";
 
         @Size(max = 63)
-        @JsonPropertyDescription("A value of podAction or nodeAction, or ForceDelete; empty for a repair by an earlier release.")
+        @JsonPropertyDescription(
+                "A value of podAction or nodeAction, or ForceDelete; empty for a repair by an earlier release.")
         public String action = "";
 
         @Size(max = 63)

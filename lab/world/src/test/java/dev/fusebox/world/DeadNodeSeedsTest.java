@@ -23,7 +23,8 @@ class DeadNodeSeedsTest {
     @Test
     void forcedDeletionBreaksNoInvariantWhateverElseFails() {
         int seeds = Integer.getInteger("fusebox.world.deadNodes", 40);
-        int forced = IntStream.range(0, seeds).parallel().map(DeadNodeSeedsTest::run).sum();
+        int forced =
+                IntStream.range(0, seeds).parallel().map(DeadNodeSeedsTest::run).sum();
         System.out.println(seeds + " seeds had " + forced + " forced deletions");
         assertThat(forced).isGreaterThan(seeds / 4);
     }
@@ -45,12 +46,15 @@ class DeadNodeSeedsTest {
             group.pod(0).node.powerOff();
             world.run(60);
             world.operators.requests.clear();
-            world.operators.requestFaults = () -> world.operators.requests.size() == request ? fault : RequestFault.NONE;
+            world.operators.requestFaults =
+                    () -> world.operators.requests.size() == request ? fault : RequestFault.NONE;
             group.editRemediation(Scenario.FORCE);
             world.runUntil(() -> !world.referee.forced.pods().isEmpty(), 360);
             assertThat(world.referee.forced.pods()).as(world::timeline).containsExactly("m0");
             assertThat(world.referee.wrongActions()).as(world::timeline).isEmpty();
-            assertThat(group.status().at("/repairs/actions")).as(world::timeline).hasSize(1);
+            assertThat(group.status().at("/repairs/actions"))
+                    .as(world::timeline)
+                    .hasSize(1);
             return world.operators.requests.size();
         }
     }
@@ -61,8 +65,12 @@ class DeadNodeSeedsTest {
             SimGroup group = world.addGroup("job", 4, Scenario.FORCE);
             group.owner = world.pick(List.of(SimOwner.values()));
             JobSettings settings = new JobSettings(
-                    world.pick(List.of(3, 4)), world.pick(List.of(5, 70)), world.pick(List.of(30, 90)),
-                    world.random.nextBoolean(), world.random.nextBoolean(), false);
+                    world.pick(List.of(3, 4)),
+                    world.pick(List.of(5, 70)),
+                    world.pick(List.of(30, 90)),
+                    world.random.nextBoolean(),
+                    world.random.nextBoolean(),
+                    false);
             SimJob job = new SimJob(world, group, settings);
             world.log("seed " + seed + ": " + group.owner + ", " + settings);
             world.warmUp();
@@ -70,7 +78,12 @@ class DeadNodeSeedsTest {
             Fault other = world.pick(world.pick(List.of(Fault.all(), Fault.ofJobs(), Fault.ofControlPlane())));
             world.run(Math.max(
                     schedule(world, loss, group.pod(0), 15, world.random.nextDouble(45, 240)),
-                    schedule(world, other, group.pod(world.random.nextInt(2)), world.random.nextDouble(90), world.random.nextDouble(1, 60))));
+                    schedule(
+                            world,
+                            other,
+                            group.pod(world.random.nextInt(2)),
+                            world.random.nextDouble(90),
+                            world.random.nextDouble(1, 60))));
             assertThat(world.runUntil(job::goesOn, 240)).as(world::timeline).isTrue();
             assertThat(world.referee.wrongActions()).as(world::timeline).isEmpty();
             assertThat(job.referee.violations()).as(world::timeline).isEmpty();

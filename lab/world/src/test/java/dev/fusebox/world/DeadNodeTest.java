@@ -211,13 +211,17 @@ class DeadNodeTest extends Scenario {
     @AfterEach
     void noInvariantIsBroken() {
         assertThat(world.referee.wrongActions()).as(world::timeline).isEmpty();
-        assertThat(jobs).flatMap(job -> job.referee.violations()).as(world::timeline).isEmpty();
+        assertThat(jobs)
+                .flatMap(job -> job.referee.violations())
+                .as(world::timeline)
+                .isEmpty();
     }
 
     private SimGroup add(SimOwner owner, String remediation) {
         SimGroup group = world.addGroup(jobs.isEmpty() ? "job" : "other" + jobs.size(), size, remediation);
         group.owner = owner;
-        jobs.add(new SimJob(world, group, new JobSettings(size, graceSeconds, terminationGraceSeconds, false, false, false)));
+        jobs.add(new SimJob(
+                world, group, new JobSettings(size, graceSeconds, terminationGraceSeconds, false, false, false)));
         group.edit("""
                 'detection':{'suspicionTimeoutMilliseconds':10000,'unresponsiveTimeoutMilliseconds':60000,
                  'refusedTimeoutMilliseconds':0}
@@ -240,7 +244,8 @@ class DeadNodeTest extends Scenario {
     }
 
     private void expectRecoveryWithin(int seconds) {
-        assertThat(world.runUntil(() -> jobs.stream().allMatch(job -> job.referee.latestEpoch() > 1 && job.goesOn()), seconds))
+        assertThat(world.runUntil(
+                        () -> jobs.stream().allMatch(job -> job.referee.latestEpoch() > 1 && job.goesOn()), seconds))
                 .as(world::timeline)
                 .isTrue();
     }

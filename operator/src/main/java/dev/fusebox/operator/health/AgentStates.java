@@ -1,7 +1,5 @@
 package dev.fusebox.operator.health;
 
-import dev.fusebox.proto.v1.SupervisorReport;
-import java.util.stream.Stream;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.proto.v1.AgentHello;
 import dev.fusebox.proto.v1.ApplicationState;
@@ -11,6 +9,7 @@ import dev.fusebox.proto.v1.FuseState;
 import dev.fusebox.proto.v1.GroupEpoch;
 import dev.fusebox.proto.v1.GroupReport;
 import dev.fusebox.proto.v1.MemberReport;
+import dev.fusebox.proto.v1.SupervisorReport;
 import dev.fusebox.proto.v1.SupervisorReports;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The latest state that each agent reported, by pod UID. Newer reports replace older ones. The state outlives the

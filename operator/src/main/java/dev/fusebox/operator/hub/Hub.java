@@ -1,6 +1,5 @@
 package dev.fusebox.operator.hub;
 
-import dev.fusebox.operator.rules.Situation;
 import dev.fusebox.operator.health.AgentPush;
 import dev.fusebox.operator.health.AgentStates;
 import dev.fusebox.operator.health.ClusterFacts;
@@ -15,6 +14,7 @@ import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.NodeFact;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Situation;
 import dev.fusebox.proto.v1.AgentHello;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -356,7 +356,10 @@ public final class Hub {
         if (job.isPresent() && job.get() instanceof Job.Repair repair) {
             Situation plan = repair.situation();
             if (plan.isForced()) {
-                groups.get(plan.spec().key()).orElseThrow().controller().fenced(plan.pod().uid());
+                groups.get(plan.spec().key())
+                        .orElseThrow()
+                        .controller()
+                        .fenced(plan.pod().uid());
             }
             // The status that allows the repair goes out first.
             evaluateDirty();

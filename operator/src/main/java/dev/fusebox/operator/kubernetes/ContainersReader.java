@@ -54,7 +54,8 @@ final class ContainersReader {
                 comingBack,
                 restarts(application),
                 failure(),
-                workers.stream().anyMatch(c -> !comesBack(c, 0)), hasUnhealthyDevice());
+                workers.stream().anyMatch(c -> !comesBack(c, 0)),
+                hasUnhealthyDevice());
     }
 
     /** The health Unknown is no fault: the kubelet also reports it while a device's driver restarts. */

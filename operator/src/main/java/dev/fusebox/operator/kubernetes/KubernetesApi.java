@@ -128,7 +128,8 @@ public final class KubernetesApi {
     /** Marks the pod as the target of a disruption and deletes it, if it still has that UID and version. */
     public Answer delete(String ns, String pod, String uid, String resourceVersion) {
         String path = "/api/v1/namespaces/" + ns + "/pods/" + pod;
-Reply marked = patchStatus(path, preconditions(uid, resourceVersion), Map.of("conditions", List.of(disruptionTarget())));
+        Reply marked = patchStatus(
+                path, preconditions(uid, resourceVersion), Map.of("conditions", List.of(disruptionTarget())));
         if (!marked.good()) {
             return marked.answer();
         }
@@ -143,12 +144,14 @@ Reply marked = patchStatus(path, preconditions(uid, resourceVersion), Map.of("co
      */
     public Answer forceDelete(String ns, String pod, String uid, String resourceVersion) {
         String path = "/api/v1/namespaces/" + ns + "/pods/" + pod;
-        Reply deleted = requests.delete(path, Map.of("gracePeriodSeconds", 0, "preconditions", preconditions(uid, resourceVersion)));
+        Reply deleted = requests.delete(
+                path, Map.of("gracePeriodSeconds", 0, "preconditions", preconditions(uid, resourceVersion)));
         if (!deleted.good() || deleted.body().at("/metadata/finalizers").isEmpty()) {
             return deleted.answer();
         }
         Map<String, Object> failed = Map.of("phase", "Failed", "conditions", List.of(disruptionTarget()));
-        Answer marked = patchStatus(path, preconditions(uid, version(deleted.body())), failed).answer();
+        Answer marked = patchStatus(path, preconditions(uid, version(deleted.body())), failed)
+                .answer();
         return marked == Answer.ABSENT ? Answer.DONE : marked;
     }
 

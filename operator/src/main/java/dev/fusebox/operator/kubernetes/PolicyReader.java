@@ -31,7 +31,7 @@ final class PolicyReader {
         return new RemediationPolicy(
                 named(spec.mode, standard.mode()),
                 named(spec.podAction, standard.podAction()),
-given(spec.forceDelete, standard.forceDelete()),
+                given(spec.forceDelete, standard.forceDelete()),
                 given(spec.patienceSeconds, standard.patienceSeconds()),
                 named(spec.nodeAction, standard.nodeAction()),
                 template(spec.remediationTemplate),

@@ -35,14 +35,14 @@ record ClusterView(
         Set<String> stale = new HashSet<>();
         Set<String> answering = new HashSet<>();
         int staleWithMembers = 0;
-int staleWithPods = 0;
+        int staleWithPods = 0;
         int heldAlive = 0;
         for (NodeFact node : facts.nodes()) {
             if (facts.leases().freshness(node.name(), now.nanos()).isStale()) {
                 stale.add(node.name());
                 List<PodFact> pods = facts.podsOn(node.name());
                 staleWithMembers += pods.stream().anyMatch(pod -> pod.injected() && pod.live()) ? 1 : 0;
-staleWithPods += pods.stream().anyMatch(pod -> pod.injected() && !pod.finished()) ? 1 : 0;
+                staleWithPods += pods.stream().anyMatch(pod -> pod.injected() && !pod.finished()) ? 1 : 0;
                 pods.stream().filter(pod -> agents.isAttached(pod.uid())).forEach(pod -> answering.add(pod.node()));
             } else if (!node.marker().isEmpty()) {
                 heldAlive++;
@@ -65,7 +65,8 @@ staleWithPods += pods.stream().anyMatch(pod -> pod.injected() && !pod.finished()
                 new Limits.Cluster(
                         facts.nodes().size(),
                         stale.size(),
-                        staleWithMembers, staleWithPods,
+                        staleWithMembers,
+                        staleWithPods,
                         heldAlive,
                         hasWorkers,
                         nodeActionNamespaces,

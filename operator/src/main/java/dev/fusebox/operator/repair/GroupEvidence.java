@@ -164,7 +164,8 @@ final class GroupEvidence {
                 attached ? OptionalLong.empty() : OptionalLong.of(now.secondsSince(changedNanos)),
                 cluster.lease(pod.node()),
                 cluster.answering().contains(pod.node()),
-                now.secondsSince(failedNanos), Evidence.Silence.UNCONFIRMED);
+                now.secondsSince(failedNanos),
+                Evidence.Silence.UNCONFIRMED);
     }
 
     private Evidence.Probes probes(PodFact suspect, long failedNanos) {

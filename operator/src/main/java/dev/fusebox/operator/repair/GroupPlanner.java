@@ -82,9 +82,8 @@ public final class GroupPlanner {
     void review(RepairPlanner.Group group, ClusterView cluster, Consumer<HealthEvent> events) {
         GroupSpec spec = group.spec();
         Moment now = cluster.now();
-List<PodFact> pods = group.pods().get();
-        GroupEvidence found =
-                new GroupEvidence(spec, group.state(), pods, cluster);
+        List<PodFact> pods = group.pods().get();
+        GroupEvidence found = new GroupEvidence(spec, group.state(), pods, cluster);
         Map<PodFact, Evidence> suspects = new LinkedHashMap<>();
         probers.clear();
         for (PodFact pod : found.suspects) {
@@ -163,7 +162,9 @@ List<PodFact> pods = group.pods().get();
         int size = members.size();
         if (group.spec().remediation().forceDelete()) {
             // A storm does not end because its pods terminate, and none begins because the survivors are deleted.
-unhealthy += (int) nodesWithStuckPods(suspects).filter(node -> !distinct.contains(node)).count();
+            unhealthy += (int) nodesWithStuckPods(suspects)
+                    .filter(node -> !distinct.contains(node))
+                    .count();
             largestSize = Math.max(largestSize, size);
             size = Math.max(largestSize, group.spec().minMembers());
         }
@@ -175,13 +176,13 @@ unhealthy += (int) nodesWithStuckPods(suspects).filter(node -> !distinct.contain
                 .map(PodFact::uid)
                 .filter(cluster.agents()::isAttached)
                 .count();
-        return new Limits(
-                size, unhealthy, calmSeconds, found.others.size(), (int) attached, cluster.figures());
+        return new Limits(size, unhealthy, calmSeconds, found.others.size(), (int) attached, cluster.figures());
     }
 
     private static Stream<String> nodesWithStuckPods(Map<PodFact, Evidence> suspects) {
         return suspects.entrySet().stream()
-                .filter(suspect -> suspect.getValue().lease().isStale() && suspect.getValue().isUnhealthy())
+                .filter(suspect -> suspect.getValue().lease().isStale()
+                        && suspect.getValue().isUnhealthy())
                 .map(Map.Entry::getKey)
                 .filter(PodFact::ending)
                 .map(PodFact::node)

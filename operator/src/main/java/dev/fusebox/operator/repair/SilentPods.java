@@ -52,7 +52,8 @@ final class SilentPods {
             boolean confirmed = evidence.probes().confirmFailure()
                     || (!evidence.probes().reached() && isConfirmedByPredecessor(spec, pod, history, cluster));
             if (needed && confirmed) {
-                byUid.putIfAbsent(pod.uid(), new Entry(nowNanos, pod.ending() ? Optional.of(nowNanos) : Optional.empty()));
+                byUid.putIfAbsent(
+                        pod.uid(), new Entry(nowNanos, pod.ending() ? Optional.of(nowNanos) : Optional.empty()));
             }
         });
     }
@@ -68,7 +69,9 @@ final class SilentPods {
         }
         Moment now = cluster.now();
         // A command whose pod knows of its deletion needs no lease, and may save until the kubelet kills it.
-        boolean maySave = entry.toldNanos().filter(told -> now.secondsSince(told) < graceSeconds(pod)).isPresent();
+        boolean maySave = entry.toldNanos()
+                .filter(told -> now.secondsSince(told) < graceSeconds(pod))
+                .isPresent();
         boolean mayRun = now.secondsSince(entry.confirmedNanos()) < fenceSeconds(pod, spec, cluster);
         return maySave || mayRun ? Silence.CONFIRMED : Silence.FENCED;
     }
@@ -87,7 +90,9 @@ final class SilentPods {
             GroupSpec spec, PodFact pod, Optional<RepairHistory> history, ClusterView cluster) {
         return pod.ending()
                 && cluster.agents().connection(pod.uid()).isEmpty()
-                && history.filter(stored -> stored.contains(Situation.deadNodeId(spec, pod.node()), cluster.now().wall()))
+                && history.filter(stored -> stored.contains(
+                                Situation.deadNodeId(spec, pod.node()),
+                                cluster.now().wall()))
                         .isPresent();
     }
 
@@ -100,7 +105,8 @@ final class SilentPods {
         return cluster.agents()
                 .supervisorReports(pod.uid(), spec.key())
                 // A report from before the epoch began has no timeout in its fence time.
-                .mapToLong(report -> Math.max(report.getFenceMilliseconds(), timeoutMilliseconds + report.getGraceMilliseconds()))
+                .mapToLong(report ->
+                        Math.max(report.getFenceMilliseconds(), timeoutMilliseconds + report.getGraceMilliseconds()))
                 .map(SilentPods::seconds)
                 .max()
                 .orElse(seconds(timeoutMilliseconds) + graceSeconds(pod));
@@ -111,6 +117,8 @@ final class SilentPods {
     }
 
     private static long graceSeconds(PodFact pod) {
-        return Math.min(Integer.MAX_VALUE, pod.command().deletion().map(CommandFact.Deletion::graceSeconds).orElse(0L));
+        return Math.min(
+                Integer.MAX_VALUE,
+                pod.command().deletion().map(CommandFact.Deletion::graceSeconds).orElse(0L));
     }
 }

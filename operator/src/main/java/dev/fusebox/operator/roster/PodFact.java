@@ -59,7 +59,12 @@ public record PodFact(
      * @param unhealthyDevice whether the kubelet reports a device of a container as unhealthy
      */
     public record Containers(
-            boolean terminated, OptionalInt comingBack, int restarts, String failure, boolean mayFinish, boolean unhealthyDevice) {
+            boolean terminated,
+            OptionalInt comingBack,
+            int restarts,
+            String failure,
+            boolean mayFinish,
+            boolean unhealthyDevice) {
         /** Containers that are running, have never restarted, and are not meant to finish. */
         public static final Containers RUNNING = new Containers(false, OptionalInt.empty(), 0, "", false);
 

@@ -16,7 +16,8 @@ public record Evidence(
         OptionalLong detachedSeconds,
         Lease lease,
         boolean liveNeighbour,
-        long failedSeconds, Silence silence) {
+        long failedSeconds,
+        Silence silence) {
     /** What earlier probes have shown. It stays known after the members that sent them are gone. */
     public enum Silence {
         UNCONFIRMED,

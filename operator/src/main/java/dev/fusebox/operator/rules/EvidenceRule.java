@@ -22,7 +22,7 @@ public final class EvidenceRule {
         if (own == SelfReport.NOTHING) {
             Probes probes = now.evidence().probes();
             found.add(Reason.ANSWERED_SINCE, probes.reached());
-probes.againstQuorum().forEach(reason -> found.add(reason, !now.restsOnEarlierProbes()));
+            probes.againstQuorum().forEach(reason -> found.add(reason, !now.restsOnEarlierProbes()));
         }
         if (now.onNode()) {
             checkNode(now, found);

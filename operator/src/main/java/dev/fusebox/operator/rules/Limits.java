@@ -30,7 +30,7 @@ public record Limits(int members, int unhealthy, long calmSeconds, int agents, i
             int nodes,
             int stale,
             int staleWithMembers,
-int staleWithPods,
+            int staleWithPods,
             int heldAlive,
             boolean hasWorkers,
             Set<String> nodeActionNamespaces,

@@ -57,7 +57,8 @@ public record Situation(
         boolean inPlace = pod.restartsInPlace()
                 && evidence.detachedSeconds().isEmpty()
                 && !evidence.lease().isStale()
-                && !hasNodeFault() && !pod.containers().unhealthyDevice();
+                && !hasNodeFault()
+                && !pod.containers().unhealthyDevice();
         boolean evicts = isFate() || (kind == Action.Kind.RESTART && !inPlace);
         return new Action(evicts ? Action.Kind.EVICT : kind, pod.name(), pod.uid(), pod.node());
     }
@@ -93,13 +94,15 @@ public record Situation(
                 switch (evidence.selfReport()) {
                     case BURNT -> "the fuse burnt, and the fate is RestartPods";
                     case FAILED -> "the agent of " + pod.name() + " reports that its application has failed";
-                    case NOTHING, RECOVERED -> restsOnEarlierProbes() ? pod.name() + " has been silent since other nodes confirmed its failure" :
-                        evidence.probes().failing() + " of " + evidence.probes().asked() + " other nodes cannot reach "
-                                + pod.name();
+                    case NOTHING, RECOVERED ->
+                        restsOnEarlierProbes()
+                                ? pod.name() + " has been silent since other nodes confirmed its failure"
+                                : evidence.probes().failing() + " of "
+                                        + evidence.probes().asked() + " other nodes cannot reach " + pod.name();
                 };
         return failure
                 + (hasNodeFault() ? ", and its node has one of the nodeConditions" : "")
-+ (pod.containers().unhealthyDevice() ? ", and one of its devices is unhealthy" : "")
+                + (pod.containers().unhealthyDevice() ? ", and one of its devices is unhealthy" : "")
                 + (evidence.lease().isStale() ? ", and its node does not renew its Lease" : "");
     }
 
@@ -115,7 +118,9 @@ public record Situation(
 
     /** Returns whether the action on the pod has to meet the stricter rules for a dead node. */
     boolean clearsDeadNode() {
-        return !onNode && isNodeSilent() && (policy().forceDelete() || pod.owner().restartsItsOwnGroup());
+        return !onNode
+                && isNodeSilent()
+                && (policy().forceDelete() || pod.owner().restartsItsOwnGroup());
     }
 
     /** Returns whether the kubelet does not renew its Lease, and the pod's agent reports nothing about itself. */
@@ -143,6 +148,9 @@ public record Situation(
 
     /** Returns whether Kubernetes or another tool says that the node cannot run the pod. */
     boolean isNodeBroken() {
-        return evidence.lease() == Lease.EXPIRED || nodeReady() == ConditionStatus.FALSE || hasNodeFault() || pod.containers().unhealthyDevice();
+        return evidence.lease() == Lease.EXPIRED
+                || nodeReady() == ConditionStatus.FALSE
+                || hasNodeFault()
+                || pod.containers().unhealthyDevice();
     }
 }

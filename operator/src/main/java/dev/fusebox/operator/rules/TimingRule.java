@@ -37,7 +37,7 @@ public final class TimingRule {
             int patienceSeconds = now.isFate() ? FATE_SECONDS : policy.patienceSeconds();
             found.add(Reason.KUBELET_RESTARTS, restarts && !now.isFate() && !now.isNodeBroken());
             found.add(Reason.WITHIN_PATIENCE, now.evidence().failedSeconds() < patienceSeconds);
-found.add(Reason.WITHIN_FENCE_TIME, now.isForced() && now.evidence().silence() != Evidence.Silence.FENCED);
+            found.add(Reason.WITHIN_FENCE_TIME, now.isForced() && now.evidence().silence() != Evidence.Silence.FENCED);
         }
         return found.all();
     }

@@ -163,7 +163,7 @@ public record RepairWorker(KubernetesApi api, Orders orders, LongSupplier term, 
                 && switch (now.action().kind()) {
                     case EVICT, DELETE ->
                         found(api.pod(pod.namespace(), pod.name())).ending();
-case FORCE_DELETE -> hasEnded(pod);
+                    case FORCE_DELETE -> hasEnded(pod);
                     case REMEDIATION_TEMPLATE ->
                         found(api.remediation(now.policy().template(), pod.node()))
                                 .equals(now.id());
@@ -175,7 +175,9 @@ case FORCE_DELETE -> hasEnded(pod);
 
     private boolean hasEnded(PodFact pod) throws Blocked {
         Read<PodFact> read = api.pod(pod.namespace(), pod.name());
-        return read instanceof Read.Absent<PodFact> || !found(read).uid().equals(pod.uid()) || found(read).finished();
+        return read instanceof Read.Absent<PodFact>
+                || !found(read).uid().equals(pod.uid())
+                || found(read).finished();
     }
 
     private static Answer request(KubernetesApi server, Situation now, String version) {
@@ -183,7 +185,7 @@ case FORCE_DELETE -> hasEnded(pod);
         return switch (now.action().kind()) {
             case EVICT -> server.evict(pod.namespace(), pod.name(), pod.uid(), version);
             case DELETE -> server.delete(pod.namespace(), pod.name(), pod.uid(), version);
-case FORCE_DELETE -> server.forceDelete(pod.namespace(), pod.name(), pod.uid(), version);
+            case FORCE_DELETE -> server.forceDelete(pod.namespace(), pod.name(), pod.uid(), version);
             default -> server.act(now.action(), version, mark(now));
         };
     }

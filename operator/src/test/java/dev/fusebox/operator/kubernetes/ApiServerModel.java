@@ -233,15 +233,16 @@ public final class ApiServerModel implements ApiRequests {
         if (!met(options.path("preconditions"), old)) {
             return error(409);
         }
-        boolean graceful = path.contains("/pods/") && options.path("gracePeriodSeconds").asLong(1) > 0;
+        boolean graceful =
+                path.contains("/pods/") && options.path("gracePeriodSeconds").asLong(1) > 0;
         boolean waits = graceful || !old.at("/metadata/finalizers").isEmpty();
         if (!waits) {
             end(path);
-        } else if (!old.at("/metadata").has("deletionTimestamp") || (!graceful && old.at("/metadata/deletionGracePeriodSeconds").asLong() > 0)) {
+        } else if (!old.at("/metadata").has("deletionTimestamp")
+                || (!graceful && old.at("/metadata/deletionGracePeriodSeconds").asLong() > 0)) {
             ObjectNode object = old.deepCopy();
-            long graceSeconds = graceful
-                    ? old.at("/spec/terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS)
-                    : 0;
+            long graceSeconds =
+                    graceful ? old.at("/spec/terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS) : 0;
             Instant deadline = clock.instant().plusSeconds(graceSeconds).truncatedTo(ChronoUnit.SECONDS);
             ((ObjectNode) object.path("metadata"))
                     .put("deletionTimestamp", deadline.toString())

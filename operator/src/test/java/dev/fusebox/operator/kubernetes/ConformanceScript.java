@@ -124,7 +124,8 @@ abstract class ConformanceScript {
         JsonNode pod = requests().delete(PODS + "/" + name, Map.of()).body();
         assertThat(api().forceDelete("default", name, SOMEBODY, version(pod))).isEqualTo(Answer.CONFLICT);
         assertThat(api().forceDelete("default", name, uid(pod), "1")).isEqualTo(Answer.CONFLICT);
-        assertThat(api().dryRun().forceDelete("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
+        assertThat(api().dryRun().forceDelete("default", name, uid(pod), version(pod)))
+                .isEqualTo(Answer.DONE);
         assertThat(api().pod("default", name).version()).isEqualTo(version(pod));
 
         assertThat(api().forceDelete("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
@@ -136,9 +137,14 @@ abstract class ConformanceScript {
         String name = name();
         String path = PODS + "/" + name;
         requests().post(PODS, pod(name, "node-of-" + name));
-        requests().patch(path, ApiRequests.MERGE_PATCH, Map.of("metadata", Map.of("finalizers", List.of("example.com/test"))));
+        requests()
+                .patch(
+                        path,
+                        ApiRequests.MERGE_PATCH,
+                        Map.of("metadata", Map.of("finalizers", List.of("example.com/test"))));
         JsonNode pod = requests().delete(path, Map.of()).body();
-        assertThat(api().dryRun().forceDelete("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);
+        assertThat(api().dryRun().forceDelete("default", name, uid(pod), version(pod)))
+                .isEqualTo(Answer.DONE);
         assertThat(api().pod("default", name).version()).isEqualTo(version(pod));
 
         assertThat(api().forceDelete("default", name, uid(pod), version(pod))).isEqualTo(Answer.DONE);

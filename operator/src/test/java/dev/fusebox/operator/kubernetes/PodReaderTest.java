@@ -72,8 +72,10 @@ class PodReaderTest {
     void deviceCountsAsUnhealthyOnlyWhenTheKubeletSaysSo(String health, boolean expected) {
         String devices = "allocatedResourcesStatus: [{name: 'claim:none'}, {name: example.com/gpu, resources:"
                 + " [{resourceID: a, health: Healthy}, {resourceID: b, health: " + health + "}]}]";
-        assertThat(containers("{name: app, " + devices + "}", "").unhealthyDevice()).isEqualTo(expected);
-        assertThat(containers("", "{name: proxy, " + devices + "}").unhealthyDevice()).isEqualTo(expected);
+        assertThat(containers("{name: app, " + devices + "}", "").unhealthyDevice())
+                .isEqualTo(expected);
+        assertThat(containers("", "{name: proxy, " + devices + "}").unhealthyDevice())
+                .isEqualTo(expected);
     }
 
     @Test

@@ -149,7 +149,8 @@ class MissingRightsTest {
     @Test
     void forcedDeletionNeedsTheRightToDeletePods() {
         given.add(EVICT);
-        TestingPolicy policy = new TestingPolicy(Mode.ENFORCE).pod(PodAction.EVICT).forceDelete(true);
+        TestingPolicy policy =
+                new TestingPolicy(Mode.ENFORCE).pod(PodAction.EVICT).forceDelete(true);
         assertThat(told(new TestingSpec().policy(policy.policy()).spec()).orElseThrow())
                 .contains("may not delete pods", "podActions.enabled=true");
     }

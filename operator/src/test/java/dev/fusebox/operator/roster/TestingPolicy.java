@@ -90,7 +90,7 @@ public final class TestingPolicy {
         return new RemediationPolicy(
                 mode,
                 podAction,
-forceDelete,
+                forceDelete,
                 patienceSeconds,
                 nodeAction,
                 template,

@@ -1,8 +1,8 @@
 package dev.fusebox.operator.rules;
 
-import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.NodeFact;
+import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.RemediationPolicy.Mode;
 import dev.fusebox.operator.roster.RemediationPolicy.NodeAction;
@@ -38,14 +38,14 @@ final class Scene {
     Lease lease = Lease.EXPIRED;
     boolean liveNeighbour;
     long failedSeconds = 30;
-Evidence.Silence silence = Evidence.Silence.UNCONFIRMED;
+    Evidence.Silence silence = Evidence.Silence.UNCONFIRMED;
     int unhealthy = 1;
     long calmSeconds = 60;
     int attached = 10;
     int nodes = 20;
     int stale = 1;
     int staleWithMembers = 1;
-int staleWithPods = 1;
+    int staleWithPods = 1;
     int heldAlive;
     boolean hasWorkers = true;
     Set<String> namespaces = Set.of();
@@ -185,9 +185,18 @@ int staleWithPods = 1;
                 detachedSeconds < 0 ? OptionalLong.empty() : OptionalLong.of(detachedSeconds),
                 lease,
                 liveNeighbour,
-                failedSeconds, silence);
+                failedSeconds,
+                silence);
         Limits.Cluster cluster = new Limits.Cluster(
-                nodes, stale, staleWithMembers, staleWithPods, heldAlive, hasWorkers, namespaces, leadingSeconds, loopLate);
+                nodes,
+                stale,
+                staleWithMembers,
+                staleWithPods,
+                heldAlive,
+                hasWorkers,
+                namespaces,
+                leadingSeconds,
+                loopLate);
         return new Situation(
                 onNode,
                 epoch,

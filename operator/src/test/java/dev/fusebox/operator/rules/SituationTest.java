@@ -24,7 +24,7 @@ class SituationTest {
                         new Scene(),
                         withoutRule,
                         silentKubelet,
-new Scene().failed().unhealthyDevice(),
+                        new Scene().failed().unhealthyDevice(),
                         new Scene().failed().faulty(),
                         new Scene().burnt()))
                 .map(SituationTest::restart)
@@ -65,8 +65,8 @@ new Scene().failed().unhealthyDevice(),
                 .startsWith("the agent of cart-a")
                 .endsWith("nodeConditions");
         assertThat(new Scene().burnt().situation().why()).endsWith("RestartPods");
-assertThat(new Scene().failed().unhealthyDevice().situation().why()).endsWith("devices is unhealthy");
-assertThat(new Scene().stuck().situation().why()).startsWith("cart-a has been silent since");
+        assertThat(new Scene().failed().unhealthyDevice().situation().why()).endsWith("devices is unhealthy");
+        assertThat(new Scene().stuck().situation().why()).startsWith("cart-a has been silent since");
     }
 
     @Test

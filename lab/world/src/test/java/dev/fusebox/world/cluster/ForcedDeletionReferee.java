@@ -46,7 +46,8 @@ public final class ForcedDeletionReferee {
         sample();
         world.log("the operator deletes " + pod + " by force");
         pods.add(pod.name);
-        boolean commandRuns = pod.group.job.stream().flatMap(job -> job.commands.stream()).anyMatch(command -> command.pod == pod);
+        boolean commandRuns =
+                pod.group.job.stream().flatMap(job -> job.commands.stream()).anyMatch(command -> command.pod == pod);
         forbid(wasLive, pod, "it was not terminating");
         forbid(!isRecent(allowedAt, pod.group), pod, "its group does not allow that");
         forbid(!isRecent(deadAt, pod.node), pod, "its node is not dead");

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public final class Referee {
     final ConditionReferee condition = new ConditionReferee();
     public final PlannedReferee planned;
-public final ForcedDeletionReferee forced;
+    public final ForcedDeletionReferee forced;
 
     private final World world;
     private final RepairDeadlines deadlines;
@@ -50,11 +50,11 @@ public final ForcedDeletionReferee forced;
     Referee(World world) {
         this.world = world;
         this.planned = new PlannedReferee(this::violation);
-this.forced = new ForcedDeletionReferee(world);
+        this.forced = new ForcedDeletionReferee(world);
         this.deadlines = new RepairDeadlines(world, this::violation);
         world.everySecond(() -> {
             sample();
-forced.sample();
+            forced.sample();
             deadlines.check();
         });
     }
@@ -103,9 +103,10 @@ forced.sample();
     ApiRequests.Reply byOperator(String path, Supplier<ApiRequests.Reply> request) {
         List<SimPod> live = world.pods.stream().filter(SimPod::isLive).toList();
         List<SimNode> held = world.nodes.stream().filter(SimNode::isHeld).toList();
-List<SimPod> present = world.pods.stream().filter(pod -> !pod.isReplaceable()).toList();
+        List<SimPod> present =
+                world.pods.stream().filter(pod -> !pod.isReplaceable()).toList();
         ApiRequests.Reply reply = request.get();
-present.stream().filter(SimPod::isReplaceable).forEach(pod -> forced.onDeletion(pod, live.contains(pod)));
+        present.stream().filter(SimPod::isReplaceable).forEach(pod -> forced.onDeletion(pod, live.contains(pod)));
         live.stream()
                 .filter(pod -> !pod.isLive())
                 .forEach(pod -> onPodAction(

@@ -1,6 +1,5 @@
 package dev.fusebox.world.cluster;
 
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
@@ -9,6 +8,7 @@ import dev.fusebox.operator.roster.RemediationPolicy;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A FailureGroup in a namespace of its name, with the controller and the scheduler that provide its pods. */

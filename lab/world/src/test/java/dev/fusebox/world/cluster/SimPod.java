@@ -65,7 +65,15 @@ public final class SimPod {
                  'spec':{'nodeName':'%3$s',%5$s,
                   'initContainers':[{'name':'fusebox-agent','restartPolicy':'Always','restartPolicyRules':[%4$s]}]},
                  'status':{'phase':'Pending'}}
-                """.formatted(name, group.name, node.name, rules, containers, group.owner.labels, group.owner.kind, group.owner.finalizers()));
+                """.formatted(
+                        name,
+                        group.name,
+                        node.name,
+                        rules,
+                        containers,
+                        group.owner.labels,
+                        group.owner.kind,
+                        group.owner.finalizers()));
     }
 
     /** Returns whether the pod exists and its deletion has not begun. */
@@ -246,7 +254,7 @@ public final class SimPod {
         String status = "{'phase':'" + (hasStarted() ? "Running" : "Pending") + "','podIP':'" + name
                 + "','conditions':[{'type':'Ready','status':'" + (application.runs() ? "True" : "False")
                 + "'}],'containerStatuses':[{'name':'app','restartCount':" + Math.max(0, application.starts() - 1)
-+ (unhealthyDevice ? ",'allocatedResourcesStatus':[{'resources':[{'health':'Unhealthy'}]}]" : "")
+                + (unhealthyDevice ? ",'allocatedResourcesStatus':[{'resources':[{'health':'Unhealthy'}]}]" : "")
                 + ",'state':" + (application.runs() ? "{'running':{}}" : ended) + "}]}";
         if (!status.equals(reportedStatus)) {
             reportedStatus = status;
