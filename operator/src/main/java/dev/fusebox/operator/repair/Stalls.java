@@ -37,8 +37,10 @@ final class Stalls {
                                 + " unhealthyPodEvictionPolicy AlwaysAllow, and that no other one selects the pod.");
             }
         }
+        boolean enforces = spec.remediation().mode() == RemediationPolicy.Mode.ENFORCE;
         return StuckPods.stall(
                         group.state().unreplaced(),
+                        enforces ? decisions : List.of(),
                         cluster::lease,
                         cluster.now().wall())
                 .or(() -> ofNodeActions(spec, cluster));

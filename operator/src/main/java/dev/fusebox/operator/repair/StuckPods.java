@@ -2,10 +2,14 @@ package dev.fusebox.operator.repair;
 
 import dev.fusebox.operator.health.RemediationView.Stall;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Lease;
+import dev.fusebox.operator.rules.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Reports a group that waits for a pod which cannot finish terminating. Pure. */
@@ -16,24 +20,45 @@ final class StuckPods {
     /** Time past the deletion deadline after which a pod is stuck, whatever its node's Lease says. */
     private static final long OVERDUE_SECONDS = 300;
 
+    /** These delay a forced deletion, and end without a person. */
+    private static final Set<Reason> DELAYS =
+            Set.of(Reason.WITHIN_FENCE_TIME, Reason.WITHIN_PATIENCE, Reason.TOO_SOON, Reason.WARMING_UP);
+
     private StuckPods() {}
 
     /**
      * Returns the stall for the first pod that is stuck.
      *
      * @param unreplaced terminating pods whose replacements the group lacks
+     * @param decisions the planned repairs; empty unless the mode is Enforce
      * @param leases the Lease of each node, by name
      */
-    static Optional<Stall> stall(List<PodFact> unreplaced, Function<String, Lease> leases, Instant now) {
+    static Optional<Stall> stall(
+            List<PodFact> unreplaced, List<Decision> decisions, Function<String, Lease> leases, Instant now) {
         return unreplaced.stream()
                 .filter(pod -> leases.apply(pod.node()) == Lease.EXPIRED && isReplacementLate(pod, now))
-                .map(pod -> onDeadNode(pod))
+                .filter(pod -> isOverdue(pod, now)
+                        || forcedDeletion(pod, decisions)
+                                .filter(StuckPods::isComing)
+                                .isEmpty())
+                .map(pod -> onDeadNode(pod, forcedDeletion(pod, decisions)))
                 .findFirst()
                 .or(() -> unreplaced.stream()
                         .filter(pod -> isOverdue(pod, now))
                         .map(StuckPods::overdue)
                         .findFirst())
                 .map(message -> new Stall(Stall.Kind.REPLACEMENTS_CANNOT_START, message));
+    }
+
+    private static Optional<Decision> forcedDeletion(PodFact pod, List<Decision> decisions) {
+        return decisions.stream()
+                .filter(decision ->
+                        decision.podUid().equals(pod.uid()) && decision.action().kind() == Action.Kind.FORCE_DELETE)
+                .findFirst();
+    }
+
+    private static boolean isComing(Decision decision) {
+        return decision.blockedBy().map(DELAYS::contains).orElse(true);
     }
 
     private static boolean isReplacementLate(PodFact pod, Instant now) {
@@ -47,11 +72,18 @@ final class StuckPods {
                 .anyMatch(deletion -> !now.isBefore(deletion.deadline().plusSeconds(OVERDUE_SECONDS)));
     }
 
-    private static String onDeadNode(PodFact pod) {
+    private static String onDeadNode(PodFact pod, Optional<Decision> forced) {
+        String byFusebox = forced.map(StuckPods::obstacle)
+                .orElse(
+                        "With spec.remediation.forceDelete, mode Enforce and podAction Evict, Fusebox removes such a pod itself");
         return "Pod " + pod.name() + " is terminating on node " + pod.node() + ", which does not answer. "
-                + notReplaced(pod) + " Power the node off, then force-delete the pod, or taint the node with"
-                + " node.kubernetes.io/out-of-service. With spec.remediation.forceDelete, mode Enforce and podAction Evict,"
-                + " Fusebox deletes such a pod itself.";
+                + notReplaced(pod) + " Power the node off, then delete the Node, or taint it with"
+                + " node.kubernetes.io/out-of-service. " + byFusebox + ".";
+    }
+
+    private static String obstacle(Decision forced) {
+        return "The setting forceDelete has not removed the pod: "
+                + forced.blockedBy().map(Reason::message).orElse("check its finalizers");
     }
 
     private static String overdue(PodFact pod) {

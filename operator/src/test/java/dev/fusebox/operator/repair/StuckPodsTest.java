@@ -7,16 +7,20 @@ import dev.fusebox.operator.roster.CommandFact;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
 import dev.fusebox.operator.roster.TestingPod;
+import dev.fusebox.operator.rules.Action;
+import dev.fusebox.operator.rules.Decision;
 import dev.fusebox.operator.rules.Lease;
+import dev.fusebox.operator.rules.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pod with a grace period of 60 s was deleted, and has no replacement. */
 class StuckPodsTest {
-    private static Optional<Stall> stall(String ownerKind, Lease lease, int afterSeconds) {
+    private static Optional<Stall> stall(String ownerKind, Lease lease, int afterSeconds, Decision... decisions) {
         CommandFact.Deletion deletion = new CommandFact.Deletion(Instant.EPOCH.plusSeconds(60), 60);
         PodFact pod = new TestingPod("u")
                 .named("train-1")
@@ -25,7 +29,32 @@ class StuckPodsTest {
                 .owner(new Owner("v1", ownerKind, "train", "o"))
                 .command(new CommandFact(true, true, false, Optional.of(deletion)))
                 .fact();
-        return StuckPods.stall(List.of(pod), node -> lease, Instant.EPOCH.plusSeconds(afterSeconds));
+        return StuckPods.stall(
+                List.of(pod), List.of(decisions), node -> lease, Instant.EPOCH.plusSeconds(afterSeconds));
+    }
+
+    private static Decision forced(String uid, Optional<Reason> blockedBy) {
+        return new Decision(uid, "train-1", new Action(Action.Kind.FORCE_DELETE, "train-1", uid, "gpu7"), blockedBy);
+    }
+
+    @Test
+    void podWhoseForcedDeletionIsComingStallsTheGroupOnlyOnceItIsOverdue() {
+        assertThat(stall("JobSet", Lease.EXPIRED, 359, forced("u", Optional.of(Reason.WITHIN_FENCE_TIME))))
+                .isEmpty();
+        assertThat(stall("JobSet", Lease.EXPIRED, 359, forced("u", Optional.empty())))
+                .isEmpty();
+        assertThat(stall("JobSet", Lease.EXPIRED, 360, forced("u", Optional.empty())))
+                .isPresent();
+        assertThat(stall("JobSet", Lease.EXPIRED, 30, forced("other", Optional.empty())))
+                .isPresent();
+    }
+
+    @Test
+    void stallNamesTheRuleThatBlocksAForcedDeletion() {
+        assertThat(stall("JobSet", Lease.EXPIRED, 30, forced("u", Optional.of(Reason.NO_QUORUM)))
+                        .orElseThrow()
+                        .message())
+                .contains("forceDelete", Reason.NO_QUORUM.message());
     }
 
     @ParameterizedTest
