@@ -16,23 +16,20 @@ RECOVERY_SECONDS = 120
 COMPARISON_SECONDS = 400
 
 
-class TestLostNode:
-    def test_forced_deletion_brings_all_ranks_back_and_without_it_the_group_is_stalled(self, bench, jobs, promtool):
-        cautious = [bench.job(job.sample.controller) for job in jobs if job.fusebox]
+def start_and_lose_node(bench, jobs, force_delete):
+    """Returns the time of the loss."""
+    bench.start(jobs)
+    for job in jobs:
+        assert len({line.node for line in job.ranks.values()}) == PODS, f"{job.namespace} is not on all nodes"
+        if job.fusebox:
+            job.allow_repairs(force_delete)
+    return bench.fault("kill", "node/node3")
 
+
+class TestLostNode:
+    def test_forced_deletion_brings_all_ranks_back_in_time(self, bench, jobs):
         def after_loss(job):
-            if job in cautious:
-                stalled = job.until("the condition Stalled", lambda: job.group_is("Stalled"))
-                bench.report(job, "a node is lost, no forceDelete: Stalled", time.time() - lost)
-                assert stalled["reason"] == "ReplacementsCannotStart"
-                assert "forceDelete" in stalled["message"]
-                job.until("the alert", lambda: alerts.fires(promtool, "FuseboxGroupStalled", job, bench.folder))
-                # The condition lasts for as long as the alert waits, and the advice in its message helps.
-                assert not job.wait(lambda: job.running_after(lost) or not job.group_is("Stalled"), 60)
-                advised = time.time()
-                job.allow_repairs(force_delete=True)
-                bench.report(job, "forceDelete is set then: all run again", job.until_running(advised))
-            elif job.fusebox:
+            if job.fusebox:
                 seconds = job.until_running(lost)
                 bench.report(job, "a node is lost: all run again", seconds)
                 assert seconds <= RECOVERY_SECONDS
@@ -41,14 +38,25 @@ class TestLostNode:
                 seconds = job.wait(lambda: job.running_after(lost), COMPARISON_SECONDS)
                 bench.report(job, "a node is lost: all run again", seconds or f"not within {COMPARISON_SECONDS} s")
 
-        bench.start(jobs)
-        bench.start(cautious)
-        for job in jobs + cautious:
-            assert len({line.node for line in job.ranks.values()}) == PODS, f"{job.namespace} is not on all nodes"
-            if job.fusebox:
-                job.allow_repairs(force_delete=job not in cautious)
-        lost = bench.fault("kill", "node/node3")
-        bench.each(jobs + cautious, after_loss)
+        lost = start_and_lose_node(bench, jobs, force_delete=True)
+        bench.each(jobs, after_loss)
+
+    def test_eviction_alone_leaves_the_group_stalled_with_advice_and_an_alert(self, bench, jobs, promtool):
+        def after_loss(job):
+            stalled = job.until("the condition Stalled", lambda: job.group_is("Stalled"))
+            bench.report(job, "a node is lost, no forceDelete: Stalled", time.time() - lost)
+            assert stalled["reason"] == "ReplacementsCannotStart"
+            assert "forceDelete" in stalled["message"]
+            job.until("the alert", lambda: alerts.fires(promtool, "FuseboxGroupStalled", job, bench.folder))
+            # The condition lasts for as long as the alert waits, and the advice in its message helps.
+            assert not job.wait(lambda: job.running_after(lost) or not job.group_is("Stalled"), 60)
+            advised = time.time()
+            job.allow_repairs(force_delete=True)
+            bench.report(job, "forceDelete is set then: all run again", job.until_running(advised))
+
+        watched = [job for job in jobs if job.fusebox]
+        lost = start_and_lose_node(bench, watched, force_delete=False)
+        bench.each(watched, after_loss)
 
     # The first run on a machine installs PyTorch.
     @pytest.mark.timeout(3600)
