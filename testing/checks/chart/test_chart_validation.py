@@ -33,7 +33,7 @@ def test_generated_files_are_current(root):
 def test_sample_leader_worker_set_restarts_its_own_group(root):
     objects = parse((root / "deploy/samples/leaderworkerset.yaml").read_text(encoding="utf-8"))
     (sample,) = (each for each in objects if each["kind"] == "LeaderWorkerSet")
-    # The operator repairs no pod of a LeaderWorkerSet.
+    # The operator repairs a pod of a LeaderWorkerSet only when its node is dead.
     assert sample["spec"]["leaderWorkerTemplate"]["restartPolicy"] == "RecreateGroupOnPodRestart"
 
 
