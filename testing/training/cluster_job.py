@@ -33,9 +33,9 @@ def container_and_volumes(pod, folder, torch_environment):
     """What a pod needs to run the job with this machine's PyTorch, except for the command."""
     mounts, volumes = cluster.mounts(MOUNTED_SOURCES.lstrip("/"), SOURCES)
     path = f"{torch_environment}/bin:/usr/bin:/bin"
-    for volume, folder in cluster.python_folders(torch_environment / "bin").items():
-        mounts.append({"name": volume, "mountPath": folder, "readOnly": True})
-        volumes.append({"name": volume, "hostPath": {"path": folder}})
+    for volume, prefix in cluster.python_folders(torch_environment / "bin").items():
+        mounts.append({"name": volume, "mountPath": prefix, "readOnly": True})
+        volumes.append({"name": volume, "hostPath": {"path": prefix}})
     mounts += [{"name": "shared", "mountPath": "/shared"}, {"name": "tmp", "mountPath": "/scratch"}]
     volumes += [{"name": "shared", "hostPath": {"path": str(folder)}}, {"name": "tmp", "emptyDir": {}}]
     # The image has neither users nor /tmp.
