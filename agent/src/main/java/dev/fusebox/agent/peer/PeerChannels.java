@@ -14,6 +14,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Opens connections to peers: each channel is one new TCP connection, on the loop's thread alone, and is never shared.
@@ -57,15 +58,28 @@ record PeerChannels(EventLoopGroup eventLoops, TlsCredentials credentials) {
 
     /** Connects and closes at once, without sending. The result shows whether the peer's host accepts connections. */
     ChannelFuture connectProbe(InetSocketAddress address, int connectTimeoutMilliseconds) {
-        return connect(address, connectTimeoutMilliseconds).addListener(ChannelFutureListener.CLOSE);
+        ChannelFuture attempt = connect(address);
+        afterTimeout(connectTimeoutMilliseconds, () -> attempt.channel().close());
+        return attempt.addListener(ChannelFutureListener.CLOSE);
     }
 
-    /** Opens a TCP connection that carries no data. */
-    ChannelFuture connect(InetSocketAddress address, int connectTimeoutMilliseconds) {
+    /**
+     * Runs the action after that time. The time begins when a pending connect has been sent, and a loop that was starved
+     * of CPU polls its sockets once more at the end. Netty's own timeout would discard a connection that is established.
+     */
+    void afterTimeout(int milliseconds, Runnable action) {
+        eventLoops.execute(() -> after(milliseconds, () -> after(1, action)));
+    }
+
+    private void after(long milliseconds, Runnable action) {
+        eventLoops.schedule(action, milliseconds, TimeUnit.MILLISECONDS);
+    }
+
+    /** Opens a TCP connection that carries no data. The caller ends the attempt with {@link #afterTimeout}. */
+    ChannelFuture connect(InetSocketAddress address) {
         return new Bootstrap()
                 .group(eventLoops)
                 .channel(NioSocketChannel.class)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectTimeoutMilliseconds)
                 // Close with a reset: with a stalled peer, an orderly close would leave this socket waiting.
                 .option(ChannelOption.SO_LINGER, 0)
                 .handler(new CloseOnReset())

@@ -4,7 +4,6 @@ import dev.fusebox.agent.wire.SupervisorPort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import java.net.InetSocketAddress;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Tells a lost agent from a lost pod, by one connection to the {@link SupervisorPort} of a member whose peer port has
@@ -34,9 +33,8 @@ final class SupervisorProbe {
      * @param timeoutMilliseconds after this long a silent port counts as closed, because a firewall may hide it
      */
     ChannelFuture send(InetSocketAddress port, int timeoutMilliseconds) {
-        ChannelFuture attempt = channels.connect(port, PeerChannels.CONNECT_TIMEOUT_MILLISECONDS);
-        // In two steps, so that a loop that was starved of CPU polls its sockets before it gives up.
-        after(timeoutMilliseconds, () -> after(1, () -> end(attempt)));
+        ChannelFuture attempt = channels.connect(port);
+        channels.afterTimeout(timeoutMilliseconds, () -> end(attempt));
         return attempt.addListener(connected -> {
             if (connected.isSuccess()) {
                 onConnected(attempt.channel());
@@ -60,9 +58,5 @@ final class SupervisorProbe {
         if (stayedOpen || !attempt.isDone()) {
             attempt.channel().close();
         }
-    }
-
-    private void after(long milliseconds, Runnable action) {
-        channels.eventLoops().schedule(action, milliseconds, TimeUnit.MILLISECONDS);
     }
 }

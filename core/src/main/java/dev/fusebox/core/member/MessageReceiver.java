@@ -146,7 +146,10 @@ final class MessageReceiver {
     private void heartbeat(Peer peer, Heartbeat heartbeat, long nowNanos) {
         out.count(MetricCounter.HEARTBEATS_RECEIVED);
         peers.onIncarnation(peer, heartbeat.incarnation());
-        forEachMonitor(peer.id(), w -> w.heartbeat(heartbeat.sequence(), nowNanos));
+        forEachMonitor(peer.id(), monitor -> {
+            monitor.heartbeat(heartbeat.sequence(), nowNanos);
+            monitor.lagReported(heartbeat.localHealth());
+        });
         boolean same = heartbeat.epochsDigest() == fuseTable.digestFor(peer.id());
         if (!same && nowNanos - peer.listSentNanos() >= groups.intervalNanos(peer.id())) {
             groups.advertise(peer.id(), true, 0, nowNanos);

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.message.Evidence;
+import dev.fusebox.core.message.Message.Heartbeat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member that gets little CPU time, or whose subject does. */
 class BusyNodeTest {
@@ -43,6 +46,39 @@ class BusyNodeTest {
     }
 
     @Test
+    void stallWhileTheFinalProbeIsSentLeavesTimeForItsAnswers() {
+        LoneMember lone = LoneMember.formed(4);
+        lone.talking.forEach(lone::beat);
+        lone.talking.clear();
+        lone.run(1_100);
+
+        lone.stall(300);
+        lone.run(30);
+
+        assertThat(lone.view().fuse()).isEqualTo(FuseState.INTACT);
+        lone.run(20);
+        assertThat(lone.view().fuse()).isEqualTo(FuseState.BURNT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, 2000", "3, 0, 5000", "0, 1, 3000", "8, 1, 10000"})
+    void eachStallOfSubjectOrObserverAddsASecondToTheUnresponsiveTimeoutUpToTen(int reported, int own, long timeout) {
+        LoneMember lone = afterLastHeartbeat(reported);
+        lone.stall(own * 400L);
+        runWhileHostsAccept(lone, timeout - 250);
+        assertThat(hasVoted(lone)).isFalse();
+        runWhileHostsAccept(lone, 350);
+        assertThat(hasVoted(lone)).isTrue();
+    }
+
+    @Test
+    void starvedSubjectIsAskedForAReplyBeforeItsExtraTimeBegins() {
+        LoneMember lone = afterLastHeartbeat(8);
+        runWhileHostsAccept(lone, 2_000);
+        assertThat(lone.effects(Effect.SendFreshProbe.class)).isNotEmpty();
+    }
+
+    @Test
     void subjectWithoutAFirstStreamGetsTenSecondsWhileItsHostAcceptsConnections() {
         LoneMember lone = withoutStreamToTheLastPeer();
         runWhileHostsAccept(lone, 9_900);
@@ -75,6 +111,13 @@ class BusyNodeTest {
             lone.greet(peer(i));
             lone.talking.add(peer(i));
         }
+        return lone;
+    }
+
+    private static LoneMember afterLastHeartbeat(int lagScore) {
+        LoneMember lone = LoneMember.formed(4);
+        lone.talking.remove(peer(3));
+        lone.receive(peer(3), new Heartbeat(lone.sequences.get(peer(3)) + 1, 0, lagScore, false, lone.digest));
         return lone;
     }
 

@@ -24,6 +24,8 @@ final class SelfIsolationDetector {
     /** A member that hears too few peers for this long has an outage itself. */
     private static final long OUTAGE_NANOS = Nanos.ofMillis(1_500);
 
+    private static final int PROBE_PARTS = 4;
+
     private final MemberId self;
     private final Map<MemberId, SubjectMonitor> monitors;
     private final VerdictEvaluator verdicts;
@@ -100,7 +102,8 @@ final class SelfIsolationDetector {
             flapDamping.onSuspicionCleared(self, nowNanos);
             finalProbe.accept(nowNanos);
         }
-        next.at(probedNanos + probeNanos);
+        // Loop time stops at a deadline, so a stall before the probe is on its way uses up only one part of its time.
+        next.at(Math.min(probedNanos + probeNanos, nowNanos + probeNanos / PROBE_PARTS));
         return nowNanos >= probedNanos + probeNanos
                 ? Optional.of(new Verdict(self, VerdictKind.ISOLATED, true, "too few other members answer it"))
                 : Optional.empty();

@@ -26,13 +26,11 @@ public final class SubjectMonitor {
     /** Leaves time for further rounds before the isolation timeout, if one helper is this member's only contact. */
     private static final long ONE_HELPER_PERIOD_NANOS = Nanos.ofMillis(400);
 
-    /** On a busy node, an agent that has just started needs seconds for its first TLS handshakes. */
-    private static final long FIRST_STREAM_NANOS = Nanos.ofMillis(10_000);
-
     private final Prober prober;
     private final MemberId subject;
     private final Detector detector;
     private final Settings settings;
+    private final UnresponsiveTimeout unresponsive;
     private Optional<ProbeRound> round = Optional.empty();
     /** The last round, if it ended in silence. A helper's late answer to it still proves the subject alive. */
     private Optional<ProbeRound> unanswered = Optional.empty();
@@ -51,7 +49,6 @@ public final class SubjectMonitor {
     private boolean streamBroken;
     private boolean probeRequested;
     private long backlogEndsNanos = Long.MIN_VALUE;
-    private long firstStreamDueNanos = Long.MIN_VALUE;
 
     /** How well the observer reaches the subject. */
     public enum Reachability {
@@ -110,13 +107,14 @@ public final class SubjectMonitor {
         this.subject = subject;
         this.detector = detector;
         this.settings = settings;
+        this.unresponsive = new UnresponsiveTimeout(settings.unresponsiveNanos);
         this.nextRoundNanos = nowNanos;
         recordAlive(nowNanos + settings.intervalNanos);
     }
 
     /** Allows a subject whose host accepts connections more time, until its first heartbeat arrives. */
     public void awaitFirstStream(long nowNanos) {
-        firstStreamDueNanos = nowNanos + FIRST_STREAM_NANOS;
+        unresponsive.awaitFirstStream(nowNanos);
     }
 
     // ---- input from the subject ----
@@ -127,11 +125,15 @@ public final class SubjectMonitor {
                 ? detector.heartbeat(sequence, nowNanos)
                 : sequence > highestHeartbeat && !suspicious(nowNanos);
         highestHeartbeat = Math.max(highestHeartbeat, sequence);
-        firstStreamDueNanos = Long.MIN_VALUE;
         if (isNew) {
             streamBroken = false;
             onAlive(nowNanos);
         }
+    }
+
+    /** Records the lag score that came with a heartbeat. */
+    public void lagReported(int lagScore) {
+        unresponsive.onHeartbeat(lagScore);
     }
 
     /**
@@ -183,6 +185,7 @@ public final class SubjectMonitor {
         lastHostContactNanos -= stallNanos;
         if (stallNanos >= LATE_NANOS) {
             backlogEndsNanos = nowNanos + BACKLOG_NANOS;
+            unresponsive.onOwnStall();
         }
     }
 
@@ -296,13 +299,9 @@ public final class SubjectMonitor {
      * requested, the subject is silent, or this is the last round before the timeout.
      */
     private boolean needsReply(ProbeRound open) {
-        long timeoutAtNanos = unresponsiveAtNanos();
+        long timeoutAtNanos = unresponsive.replyDueNanos(lastAliveNanos);
         boolean lastRound = open.startNanos() + settings.intervalNanos >= timeoutAtNanos;
         return streamBroken || probeRequested || reachability == Reachability.SILENT || lastRound;
-    }
-
-    private long unresponsiveAtNanos() {
-        return Math.max(lastAliveNanos + settings.unresponsiveNanos, firstStreamDueNanos);
     }
 
     private void conclude(ProbeRound ended, Outcome outcome, long nowNanos) {
@@ -325,7 +324,7 @@ public final class SubjectMonitor {
                 }
             }
             case ACCEPTED, CANNOT_TELL -> {
-                long timeoutAtNanos = unresponsiveAtNanos();
+                long timeoutAtNanos = unresponsive.expiresNanos(lastAliveNanos);
                 // If the host was silent before, the network fails intermittently. Only a message from the process ends
                 // that state, or several accepted rounds in a row.
                 boolean networkFails = reachability == Reachability.SILENT && !(slow && outcome == Outcome.ACCEPTED);
@@ -341,7 +340,9 @@ public final class SubjectMonitor {
                         nextRoundNanos =
                                 Math.max(nextRoundNanos, ended.startNanos() + silentNanos - SLOW_ROUND_PERIOD_NANOS);
                     }
-                    nextRoundNanos = Math.min(nextRoundNanos, Math.max(nowNanos, timeoutAtNanos - ended.lengthNanos()));
+                    long replyDueNanos = unresponsive.replyDueNanos(lastAliveNanos);
+                    long dueNanos = nowNanos < replyDueNanos ? replyDueNanos : timeoutAtNanos;
+                    nextRoundNanos = Math.min(nextRoundNanos, Math.max(nowNanos, dueNanos - ended.lengthNanos()));
                 }
             }
             case SILENT, REFUSED -> {
