@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class DialledStream extends ClientCall.Listener<Optional<PeerMessage>> implements PeerStream.Call {
     /** A safety net: the member itself drops an unsuccessful dial sooner. */
-    private static final long OPEN_TIMEOUT_SECONDS = 5;
+    private static final long OPEN_TIMEOUT_SECONDS = 15;
 
     private final MemberId peer;
     private final PeerStreams peerStreams;

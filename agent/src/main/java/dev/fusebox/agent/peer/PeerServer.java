@@ -29,7 +29,15 @@ final class PeerServer {
     /** Maximum number of streams that are waiting for a Hello. */
     static final int MAX_UNIDENTIFIED = 64;
 
+    /**
+     * An agent on a busy node needs seconds for a handshake. This also outlasts the deadline of a probe, whose caller
+     * would take the closed connection for a dead process.
+     */
+    private static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
+
+    /** For a caller without a certificate. One that has a certificate gets the time of a handshake. */
     private static final long HELLO_TIMEOUT_SECONDS = 2;
+
     private static final int MAX_CALLS_PER_CONNECTION = 8;
     private static final int MAX_RESETS = 100;
     private static final int RESETS_WINDOW_SECONDS = 10;
@@ -71,7 +79,7 @@ final class PeerServer {
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                 .maxRstFramesPerWindow(MAX_RESETS, RESETS_WINDOW_SECONDS)
                 .maxConnectionIdle(10, TimeUnit.SECONDS)
-                .handshakeTimeout(2, TimeUnit.SECONDS)
+                .handshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .addStreamTracerFactory(new OversizedTracer(counts))
                 .addService(ServerServiceDefinition.builder(PeerGrpc.SERVICE_NAME)
                         .addMethod(PeerGrpcMethods.EXCHANGE, (call, headers) -> accept(call))
@@ -114,8 +122,9 @@ final class PeerServer {
         unidentified++;
         AcceptedStream stream = new AcceptedStream(call, peerStreams, () -> unidentified--);
         call.request(1);
-        stream.cancelWhenSettled(
-                eventLoop.schedule(() -> onHelloTimeout(stream), HELLO_TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        boolean certified = PeerGrpcMethods.peerIdentity(call.getAttributes()).isPresent();
+        long seconds = certified ? HANDSHAKE_TIMEOUT_SECONDS : HELLO_TIMEOUT_SECONDS;
+        stream.cancelWhenSettled(eventLoop.schedule(() -> onHelloTimeout(stream), seconds, TimeUnit.SECONDS));
         return stream;
     }
 

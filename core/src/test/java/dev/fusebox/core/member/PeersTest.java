@@ -76,10 +76,10 @@ class PeersTest {
     }
 
     @Test
-    void unansweredDialIsAbandonedAfterTwoSecondsAndRetried() {
+    void unansweredDialIsAbandonedAfterTenSecondsAndRetried() {
         LoneMember lone = new LoneMember(MemberAuthenticator.insecure(SELF), PersistedState.NONE);
         lone.give(new Input.RosterReceived(LoneMember.roster(2)));
-        lone.run(1_990);
+        lone.run(9_990);
         assertThat(lone.effects(Effect.Drop.class)).isEmpty();
         lone.run(20);
         assertThat(lone.effects(Effect.Drop.class)).containsExactly(new Effect.Drop(peer(1)));

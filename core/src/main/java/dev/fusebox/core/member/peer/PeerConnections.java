@@ -34,6 +34,12 @@ public final class PeerConnections {
     /** A stream is reopened if it is silent for this long while traffic is expected. */
     private static final long SILENT_STREAM_NANOS = Nanos.ofMillis(2_000);
 
+    /**
+     * The limit for a handshake. An agent that is starved of CPU needs seconds for it, and each new attempt would add to
+     * its load. The transport reports a host that does not accept the connection sooner.
+     */
+    private static final long HANDSHAKE_NANOS = Nanos.ofMillis(10_000);
+
     /** The shorter limit that applies if the peer answers on another connection while the stream stays silent. */
     private static final long STUCK_STREAM_NANOS = Nanos.ofMillis(1_000);
 
@@ -306,6 +312,9 @@ public final class PeerConnections {
      * expected.
      */
     private static long silentUntilNanos(Peer peer) {
+        if (peer.stream == Peer.Stream.DIALING || peer.session.isEmpty()) {
+            return peer.streamSinceNanos + HANDSHAKE_NANOS;
+        }
         if (peer.greeted() && peer.answeredNanos - peer.receivedNanos >= STUCK_STREAM_NANOS) {
             return Math.max(peer.answeredNanos, peer.streamSinceNanos) + STUCK_STREAM_GRACE_NANOS;
         }
