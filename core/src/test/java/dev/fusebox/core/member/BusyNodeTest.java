@@ -117,7 +117,7 @@ class BusyNodeTest {
     private static LoneMember afterLastHeartbeat(int lagScore) {
         LoneMember lone = LoneMember.formed(4);
         lone.talking.remove(peer(3));
-        lone.receive(peer(3), new Heartbeat(lone.sequences.get(peer(3)) + 1, 0, lagScore, false, lone.digest));
+        lone.receive(peer(3), new Heartbeat(1_000, 0, lagScore, false, lone.digest));
         return lone;
     }
 
