@@ -31,7 +31,8 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
     }
 
     private void setNewFields(String refusedTimeout, String forceDelete) {
-        String patch = "{\"spec\":{\"detection\":{\"refusedTimeoutMilliseconds\":" + refusedTimeout + "},\"remediation\":{\"forceDelete\":" + forceDelete + "}}}";
+        String patch = "{\"spec\":{\"detection\":{\"refusedTimeoutMilliseconds\":" + refusedTimeout
+                + "},\"remediation\":{\"forceDelete\":" + forceDelete + "}}}";
         String namespace = earlier.holder().workload().namespace();
         access.kubectl(
                         "--namespace",
