@@ -4,9 +4,16 @@ import static dev.fusebox.core.member.LoneMember.SELF;
 import static dev.fusebox.core.member.LoneMember.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.core.fuse.AdvertisedEpoch;
 import dev.fusebox.core.fuse.FuseState;
 import dev.fusebox.core.message.Evidence;
+import dev.fusebox.core.message.Message.EpochList;
 import dev.fusebox.core.message.Message.Heartbeat;
+import dev.fusebox.core.roster.DetectionSettings;
+import dev.fusebox.core.roster.Fate;
+import dev.fusebox.core.roster.Roster;
+import dev.fusebox.core.roster.RosterMember;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,7 +95,7 @@ class BusyNodeTest {
     }
 
     @Test
-    void subjectGetsOnlyTheUnresponsiveTimeoutAfterItsFirstHeartbeat() {
+    void founderGetsOnlyTheUnresponsiveTimeoutAfterItsFirstHeartbeat() {
         LoneMember lone = withoutStreamToTheLastPeer();
         lone.greet(peer(3));
         lone.beat(peer(3));
@@ -100,6 +107,27 @@ class BusyNodeTest {
     void subjectWithoutAFirstStreamGetsNoExtraTimeWhenItsHostIsSilent() {
         LoneMember lone = withoutStreamToTheLastPeer();
         lone.run(1_500);
+        assertThat(hasVoted(lone)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 10000", "9000, 10000", "11000, 2000"})
+    void memberThatJoinedARunningEpochGetsTenSecondsIfItFallsSilentSoon(long talksFor, long timeout) {
+        LoneMember lone = LoneMember.formed(3);
+        List<RosterMember> members = new ArrayList<>(LoneMember.roster(3).members());
+        members.add(new RosterMember(peer(3), "m3", "m3:1", "n3", "", 2));
+        lone.give(new Input.RosterReceived(
+                new Roster(LoneMember.EPOCH, 2, members, DetectionSettings.DEFAULTS, Fate.NOTIFY, false)));
+        lone.greet(peer(3));
+        AdvertisedEpoch joined = new AdvertisedEpoch(LoneMember.EPOCH, 2, false, List.of(-1L));
+        lone.receive(peer(3), new EpochList(List.of(joined), false, false, 0, 0));
+        lone.talking.add(peer(3));
+        lone.run(talksFor);
+
+        lone.talking.remove(peer(3));
+        runWhileHostsAccept(lone, timeout - 250);
+        assertThat(hasVoted(lone)).isFalse();
+        runWhileHostsAccept(lone, 350);
         assertThat(hasVoted(lone)).isTrue();
     }
 

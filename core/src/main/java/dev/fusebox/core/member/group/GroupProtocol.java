@@ -322,7 +322,11 @@ public final class GroupProtocol {
                 verdict.uncorroborated());
         List<FuseEffect> effects = fuseTable.burn(groupEpoch(), cause, nowNanos);
         host.carryOut(effects, nowNanos);
-        if (effects.isEmpty() && verdict.kind() == VerdictKind.UNREACHABLE) {
+        // The verdicts of an isolated member may rest on delayed votes.
+        boolean isolated = verdicts.verdict(self.id())
+                .filter(own -> own.kind() == VerdictKind.ISOLATED)
+                .isPresent();
+        if (effects.isEmpty() && verdict.kind() == VerdictKind.UNREACHABLE && !isolated) {
             broadcast.spread(new Burn(groupEpoch(), cause), self.id(), nowNanos);
         }
     }
@@ -475,6 +479,9 @@ public final class GroupProtocol {
                 new SubjectMonitor(prober, subject, DetectorFactory.of(detection, nowNanos), settings, nowNanos);
         if (peers.find(subject).flatMap(Peer::session).isEmpty()) {
             monitor.awaitFirstStream(nowNanos);
+        }
+        if (fuse.roster().member(subject).filter(RosterMember::isFounder).isEmpty()) {
+            monitor.allowWarmUp(nowNanos);
         }
         return monitor;
     }

@@ -117,6 +117,11 @@ public final class SubjectMonitor {
         unresponsive.awaitFirstStream(nowNanos);
     }
 
+    /** Allows more time to a subject that joined a running epoch, if its process falls silent in the first seconds. */
+    public void allowWarmUp(long nowNanos) {
+        unresponsive.allowWarmUp(nowNanos);
+    }
+
     // ---- input from the subject ----
 
     /** Records a heartbeat. The sender is alive; if it cannot receive, it detects that itself as isolation. */

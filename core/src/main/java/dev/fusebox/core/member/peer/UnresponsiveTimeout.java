@@ -14,6 +14,7 @@ final class UnresponsiveTimeout {
 
     private final long configuredNanos;
     private long firstStreamDueNanos = Long.MIN_VALUE;
+    private long warmUpEndsNanos = Long.MIN_VALUE;
 
     /** The recent stalls that the subject's last heartbeat reported, plus the observer's own since then. */
     private long stalls;
@@ -25,6 +26,11 @@ final class UnresponsiveTimeout {
     /** Assumes a busy node until the first heartbeat. A new agent needs seconds for its TLS handshakes there. */
     void awaitFirstStream(long nowNanos) {
         firstStreamDueNanos = nowNanos + BUSY_NODE_NANOS;
+    }
+
+    /** Assumes a busy node at first. A new agent's handshakes can delay heartbeats without raising its lag score. */
+    void allowWarmUp(long nowNanos) {
+        warmUpEndsNanos = nowNanos + BUSY_NODE_NANOS;
     }
 
     void onHeartbeat(int lagScore) {
@@ -42,7 +48,9 @@ final class UnresponsiveTimeout {
     }
 
     long expiresNanos(long lastAliveNanos) {
-        long lengthenedNanos = Math.min(BUSY_NODE_NANOS, configuredNanos + stalls * NANOS_PER_STALL);
+        long lengthenedNanos = lastAliveNanos < warmUpEndsNanos
+                ? BUSY_NODE_NANOS
+                : Math.min(BUSY_NODE_NANOS, configuredNanos + stalls * NANOS_PER_STALL);
         return Math.max(replyDueNanos(lastAliveNanos), lastAliveNanos + lengthenedNanos);
     }
 }

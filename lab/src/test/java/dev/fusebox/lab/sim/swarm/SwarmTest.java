@@ -41,7 +41,7 @@ class SwarmTest {
      * subject, and packets to its helper.
      */
     @ParameterizedTest
-    @ValueSource(longs = {954, 1103, 3274, 2279, 8258})
+    @ValueSource(longs = {954, 1103, 3274, 2279, 8258, 9662})
     void noInvariantIsViolatedForSeedsKnownToProduceRareScenarios(long seed) {
         assertThat(ScenarioRun.of(RandomScenario.of(seed), seed).invariantsViolated())
                 .isEmpty();
