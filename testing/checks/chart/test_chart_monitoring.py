@@ -1,6 +1,7 @@
 """Metrics, scrapes, the dashboard and the alerts."""
 
 import json
+import re
 import subprocess
 from pathlib import Path
 
@@ -43,4 +44,30 @@ def test_prometheus_rule_contains_the_alerts(render):
 def test_each_alert_fires_on_its_fault_and_none_in_normal_operation(promtool):
     cases = Path(__file__).with_name("alerts-test.yaml")
     done = subprocess.run([promtool, "test", "rules", cases], capture_output=True, text=True, timeout=300)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+# Two replicas lead one after the other. The scrape of the second has put its own namespace and node on each series.
+HISTORY = {
+    '{pod="first", LABEL="bad"}': "0 0 2 2 2 2",
+    '{pod="second", LABEL="own", exported_LABEL="bad"}': "0 0 0 0 1 1",
+    '{pod="first", LABEL="good"}': "0 0 0 0 0 0",
+}
+
+
+@pytest.mark.helm
+def test_history_panels_add_up_the_leaders_and_leave_out_what_never_failed(root, promtool, tmp_path):
+    cases = []
+    for panel in json.loads((root / "helm/fusebox/files/dashboard.json").read_text(encoding="utf-8"))["panels"]:
+        query = panel["targets"][0]["expr"]
+        if "$__range" in query:
+            metric, label = re.search(r"fusebox_\w+", query)[0], re.search(r"sum by \((\w+)", query)[1]
+            series = [{"series": metric + key.replace("LABEL", label), "values": each} for key, each in HISTORY.items()]
+            expected = {"labels": f'{{{label}="bad"}}', "value": 3 / 3600 if "seconds" in metric else 3}
+            check = {"expr": query.replace("$__range", "1h"), "eval_time": "5m", "exp_samples": [expected]}
+            cases.append({"interval": "1m", "input_series": series, "promql_expr_test": [check]})
+    assert cases
+    file = tmp_path / "panels.json"
+    file.write_text(json.dumps({"tests": cases}))
+    done = subprocess.run([promtool, "test", "rules", file], capture_output=True, text=True, timeout=300)
     assert done.returncode == 0, done.stdout + done.stderr

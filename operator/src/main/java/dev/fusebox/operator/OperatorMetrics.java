@@ -115,6 +115,7 @@ final class OperatorMetrics implements AutoCloseable {
 
     void watch(HubLoop loop, LongSupplier statusWrites, Leadership leadership) {
         Hub hub = loop.hub();
+        HistoryMetrics.register(registry, hub.history());
         gauge(
                 "fusebox_leader",
                 "1 while this replica leads, otherwise 0.",

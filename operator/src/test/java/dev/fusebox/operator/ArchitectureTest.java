@@ -79,6 +79,7 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "dev.fusebox.operator.hub..",
                     "dev.fusebox.operator.health..",
+                    "dev.fusebox.operator.history..",
                     "dev.fusebox.operator.repair..",
                     "dev.fusebox.operator.rules..")
             .should()

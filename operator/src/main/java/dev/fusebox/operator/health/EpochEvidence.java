@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
  */
 final class EpochEvidence {
     private static final String APPLICATION_FAILED = "ApplicationFailed";
-    private static final String JOINED = "(a member joined)";
     private static final String DELETED = "its pod was deleted";
 
     private final Map<String, CauseRule.Member> members = new HashMap<>();
@@ -81,7 +80,7 @@ final class EpochEvidence {
     /** Returns the cause if a command has burnt the fuse, and there is new evidence since the last call. */
     Optional<Finding> findingIfChanged(Incident burn) {
         // The replacement of a deleted pod may burn the fuse before a victim of the deletion has ended.
-        boolean byJoin = burn.cause().endsWith(JOINED) && !reports.isEmpty();
+        boolean byJoin = burn.isByJoin() && !reports.isEmpty();
         if (!changed || !(byJoin || isBurntByCommand(burn))) {
             return Optional.empty();
         }

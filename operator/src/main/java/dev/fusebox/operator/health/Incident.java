@@ -28,6 +28,11 @@ public record Incident(
         boolean replacingPods,
         Optional<FirstError> firstError,
         boolean withdrawn) {
+    /** How the causes end with which fusebox-run burns the fuse under --save-within. */
+    private static final String ALL_SAVE = "so all members save)";
+
+    private static final String JOINED = "(a member joined)";
+
     /** Creates an incident without a first error. */
     public Incident(
             long epoch,
@@ -47,6 +52,20 @@ public record Incident(
                 replacingPods,
                 Optional.empty(),
                 false);
+    }
+
+    /** Returns whether the deletion or eviction of a pod caused the burn. */
+    public boolean isByDeletion() {
+        return cause.startsWith("Left") || cause.endsWith(ALL_SAVE);
+    }
+
+    boolean isByJoin() {
+        return cause.endsWith(JOINED);
+    }
+
+    /** Returns the UIDs of the pods that failed; none after a planned change, or if the cause is unclear. */
+    public List<String> blamedPods() {
+        return isByDeletion() || isByJoin() || cause.startsWith("Unclear") ? List.of() : subjects;
     }
 
     Incident with(int notified, Optional<Integer> detection) {

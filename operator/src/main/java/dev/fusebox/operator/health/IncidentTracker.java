@@ -17,9 +17,6 @@ import java.util.stream.Collectors;
 
 /** Tracks the newest incident of one group; earlier ones are kept only in its status. Not thread-safe. */
 final class IncidentTracker {
-    /** How the causes end with which fusebox-run burns the fuse under --save-within. */
-    private static final String ALL_SAVE = "so all members save)";
-
     private final long storedEpoch;
     private FirstErrorTracker errors;
     /** The evidence of the current epoch, and of the newest incident's. */
@@ -79,8 +76,7 @@ final class IncidentTracker {
     void withdrawIfJobWasStopped(long epoch) {
         boolean byDeletion = all(false).stream()
                 .filter(burn -> burn.epoch() == epoch)
-                .anyMatch(
-                        burn -> burn.cause().startsWith("Left") || burn.cause().endsWith(ALL_SAVE));
+                .anyMatch(Incident::isByDeletion);
         if (byDeletion && evidenceOf(epoch).allWereDeleted()) {
             newest = newest.map(Incident::withdraw);
         }

@@ -29,7 +29,7 @@ public record TimeLost(
     }
 
     /** Adds an interruption that has ended. A killed pod may have left before the burn, so the larger size counts. */
-    TimeLost plus(Interruption ended, int membersNow, Instant wall) {
+    public TimeLost plus(Interruption ended, int membersNow, Instant wall) {
         double duration = Math.max(0, Duration.between(ended.since(), wall).toMillis()) / 1e3;
         return new TimeLost(
                 interruptions + 1,

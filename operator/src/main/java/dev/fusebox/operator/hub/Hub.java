@@ -8,6 +8,7 @@ import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.HealthEvent;
 import dev.fusebox.operator.health.Moment;
 import dev.fusebox.operator.health.ProbeAssignments;
+import dev.fusebox.operator.history.FailureHistory;
 import dev.fusebox.operator.repair.Job;
 import dev.fusebox.operator.repair.RepairPlanner;
 import dev.fusebox.operator.repair.Result;
@@ -59,6 +60,7 @@ public final class Hub {
     private final AgentReports reports;
     private final RepairPlanner planner;
     private final SizeLimits sizeLimits = new SizeLimits();
+    private final FailureHistory history = new FailureHistory();
     private Moment now;
     private long termBeganNanos;
     private long epochStoredNanos;
@@ -104,6 +106,7 @@ public final class Hub {
                 groups.all()
                         .forEach(group -> probeAssignments.remove(group.spec().key()));
                 groups.clear();
+                history.roleChanged();
             }
             case HubInput.JobEnded(Job job, Result result) -> {
                 jobEnded = true;
@@ -192,6 +195,11 @@ public final class Hub {
         return planner.isBreakerOpen();
     }
 
+    /** Returns the sums of incidents and time lost, for metrics. */
+    public FailureHistory history() {
+        return history;
+    }
+
     /** Returns whether any state of that agent is kept. On the hub's thread. */
     boolean remembers(String uid) {
         return agentStates.connection(uid).isPresent();
@@ -204,6 +212,7 @@ public final class Hub {
                     send(groups.put(read.spec(), read.stored(), now.nanos()));
                     groups.get(read.spec().key()).orElseThrow().planner().historyRead(read.history());
                     read.history().ifPresent(planner::onHistory);
+                    history.groupRead(read.spec(), read.stored(), now);
                 }
             }
             case HubInput.GroupInvalid(String key) ->
@@ -215,6 +224,7 @@ public final class Hub {
                 groups.get(key, uid).ifPresent(group -> {
                     send(groups.remove(key));
                     probeAssignments.remove(key);
+                    history.groupDeleted(key, now);
                 });
             case HubInput.EpochStored stored ->
                 groups.get(stored.key(), stored.uid()).ifPresent(group -> {
@@ -317,7 +327,8 @@ public final class Hub {
     private void evaluate(ManagedGroup group) {
         GroupController controller = group.controller();
         controller.apiServerStored(epochStoredNanos);
-        send(controller.evaluate(group.pods(facts), facts.nodesGone(), now.nanos(), now.wall()));
+        List<PodFact> pods = group.pods(facts);
+        send(controller.evaluate(pods, facts.nodesGone(), now.nanos(), now.wall()));
         controller.drainEvents().forEach(event -> emit(group.spec(), event));
         GroupState state = controller.state().orElseThrow();
         assignProbes(group, state);
@@ -329,6 +340,7 @@ public final class Hub {
         } else if (group.publishIfDue(state, now.nanos())) {
             effects.accept(new HubEffect.WriteStatus(state.key()));
         }
+        history.evaluated(state, pods, controller.isConfirmed(), now);
     }
 
     /** Judges all cases, and begins the next job. */
