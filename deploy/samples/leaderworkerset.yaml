@@ -1,27 +1,16 @@
 # A LeaderWorkerSet (leaderworkerset.x-k8s.io): one leader and two workers that live and die together.
-# docs/guides/controllers.md explains the settings, and how to allow the repair of a lost node.
-# Each further replica needs a FailureGroup of its own, with group-index 1, 2 and so on.
-#   kubectl create namespace jobs && kubectl label namespace jobs fusebox.dev/inject=true
+# Fusebox needs only the two labels on the pod template. docs/guides/controllers.md explains the other settings, and
+# how to allow the repair of a lost node.
+#   kubectl create namespace jobs
 #   kubectl -n jobs apply -f deploy/samples/leaderworkerset.yaml
 #   kubectl -n jobs logs -l leaderworkerset.sigs.k8s.io/name=serve -f --prefix
-apiVersion: fusebox.dev/v1alpha1
-kind: FailureGroup
-metadata:
-  name: serve-0
-spec:
-  selector:
-    matchLabels:
-      leaderworkerset.sigs.k8s.io/name: serve
-      leaderworkerset.sigs.k8s.io/group-index: "0"
-  minMembers: 3
----
 apiVersion: leaderworkerset.x-k8s.io/v1
 kind: LeaderWorkerSet
 metadata:
   name: serve
 spec:
   replicas: 1
-  # Keep this default. With LeaderReady, the leader would wait for workers that are never created.
+  # Keep this default. With LeaderReady, Fusebox cannot take a broken replica out of its Service.
   startupPolicy: LeaderCreated
   leaderWorkerTemplate:
     size: 3
@@ -29,18 +18,23 @@ spec:
     # command again inside its container, which does not make the controller recreate the group.
     restartPolicy: RecreateGroupOnPodRestart
     workerTemplate:
+      metadata:
+        labels:
+          fusebox.dev/group: serving
+          fusebox.dev/run: torchrun
       spec:
+        # The program's time to end, also when it is restarted after a failure.
+        terminationGracePeriodSeconds: 10
         containers:
         - name: serve
           image: python:3.13-slim
-          # Put fusebox-run in front of your command.
-          command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --restarts=3, --, python, /program/serve.py]
-          # Without this probe, a replica counts as ready while its commands wait for their group.
+          command: [python, /program/serve.py]
+          # Fusebox knows whether the group is whole. Only this probe knows whether the server has loaded its model.
           readinessProbe:
-            httpGet: {port: 8080}
+            httpGet: {port: 8080, path: /health}
             periodSeconds: 2
           # Give this container no liveness probe: the kubelet does not see a restart by fusebox-run, and would kill the
-          # server while it loads again. Check the server with spec.detection.application of the FailureGroup instead.
+          # server while it loads again. Check the server with spec.detection.application of a profile instead.
           resources:
             requests: {cpu: 20m, memory: 32Mi}
           volumeMounts:
@@ -57,12 +51,23 @@ spec:
             matchLabels: {leaderworkerset.sigs.k8s.io/name: serve}
 ---
 apiVersion: v1
+kind: Service
+metadata:
+  name: serve-leaders
+spec:
+  selector:
+    leaderworkerset.sigs.k8s.io/name: serve
+    leaderworkerset.sigs.k8s.io/worker-index: "0"
+  ports:
+  - port: 8080
+---
+apiVersion: v1
 kind: ConfigMap
 metadata:
   name: serve
 data:
   serve.py: |
-    # Stands for a model server: the ranks meet at rank 0, stay in touch, and answer on port 8080.
+    # Stands for a model server: a request on port 8080 needs a step of all ranks, but /health does not.
     import os, signal, socket, sys, threading, time
 
     RANK, SIZE = int(os.environ["RANK"]), int(os.environ["WORLD_SIZE"])
@@ -85,19 +90,24 @@ data:
         if not all(peer.recv(1) for peer in peers):
             raise ConnectionError("Connection closed by peer")
 
-    def answer(server):
-        while True:
-            with server.accept()[0] as client:
-                try:
-                    client.recv(4096)
-                    client.sendall(b"HTTP/1.0 200 OK\r\n\r\nready\n")
-                except OSError:
-                    pass
+    def answer(client):
+        with client:
+            if b"/health" not in client.recv(4096):
+                with step:
+                    step.wait()
+            client.sendall(b"HTTP/1.0 200 OK\r\n\r\ndone\n")
 
+    def accept(server):
+        while True:
+            threading.Thread(target=answer, args=[server.accept()[0]], daemon=True).start()
+
+    step = threading.Condition()
     peers = connect()
     exchange(peers)
     print(f"rank {RANK} of {SIZE} runs", flush=True)
-    threading.Thread(target=answer, args=[socket.create_server(("", 8080))], daemon=True).start()
+    threading.Thread(target=accept, args=[socket.create_server(("", 8080))], daemon=True).start()
     while True:
-        time.sleep(1)
+        time.sleep(0.2)
         exchange(peers)
+        with step:
+            step.notify_all()

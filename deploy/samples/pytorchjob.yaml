@@ -1,23 +1,9 @@
 # A PyTorchJob of Kubeflow's training operator (kubeflow.org) whose three pods live and die together.
-# docs/guides/controllers.md explains the settings, and how to allow the repair of a lost node.
-#   kubectl create namespace jobs && kubectl label namespace jobs fusebox.dev/inject=true
+# Fusebox needs only the two labels on the pod template. docs/guides/controllers.md explains the other settings, and
+# how to allow the repair of a lost node.
+#   kubectl create namespace jobs
 #   kubectl -n jobs apply -f deploy/samples/pytorchjob.yaml
 #   kubectl -n jobs logs -l training.kubeflow.org/job-name=train -f --prefix
-apiVersion: fusebox.dev/v1alpha1
-kind: FailureGroup
-metadata:
-  name: train
-spec:
-  selector:
-    matchLabels:
-      training.kubeflow.org/job-name: train
-  minMembers: 3
-  # Patient settings: a hiccup costs the job nothing, and a killed pod is known at once. See docs/guides/tuning.md.
-  detection:
-    suspicionTimeoutMilliseconds: 10000      # a pod without network
-    unresponsiveTimeoutMilliseconds: 60000   # a frozen pod, or an agent that stalls or restarts
-    refusedTimeoutMilliseconds: 0            # a killed pod
----
 apiVersion: kubeflow.org/v1
 kind: PyTorchJob
 metadata:
@@ -33,13 +19,17 @@ spec:
       replicas: 1
       restartPolicy: OnFailure
       template: &pod
+        metadata:
+          labels:
+            fusebox.dev/group: training
+            fusebox.dev/run: torchrun
         spec:
+          # The program's time to end, also when it is restarted after a failure. Allow for its last save.
+          terminationGracePeriodSeconds: 10
           containers:
           - name: pytorch
             image: python:3.13-slim
-            # Put fusebox-run in front of your command. With --wait, a long wait for a free node costs no restart.
-            command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --wait-for-all, --restarts=3, --wait=24h, --,
-                      python, /program/train.py]
+            command: [python, /program/train.py]
             resources:
               requests: {cpu: 20m, memory: 32Mi}
             volumeMounts:

@@ -1,24 +1,9 @@
 # A TrainJob of Kubeflow Trainer (trainer.kubeflow.org) whose three pods live and die together.
-# docs/guides/controllers.md explains the settings, and how to allow the repair of a lost node.
-#   kubectl create namespace jobs && kubectl label namespace jobs fusebox.dev/inject=true
+# Fusebox needs only the two labels on the pod template. docs/guides/controllers.md explains the other settings, and
+# how to allow the repair of a lost node.
+#   kubectl create namespace jobs
 #   kubectl -n jobs apply -f deploy/samples/trainjob.yaml
 #   kubectl -n jobs logs -l jobset.sigs.k8s.io/jobset-name=train -f --prefix
-apiVersion: fusebox.dev/v1alpha1
-kind: FailureGroup
-metadata:
-  name: train
-spec:
-  selector:
-    matchLabels:
-      # A TrainJob runs as a JobSet of the same name. Its own labels do not reach its pods.
-      jobset.sigs.k8s.io/jobset-name: train
-  minMembers: 3
-  # Patient settings: a hiccup costs the job nothing, and a killed pod is known at once. See docs/guides/tuning.md.
-  detection:
-    suspicionTimeoutMilliseconds: 10000      # a pod without network
-    unresponsiveTimeoutMilliseconds: 60000   # a frozen pod, or an agent that stalls or restarts
-    refusedTimeoutMilliseconds: 0            # a killed pod
----
 apiVersion: trainer.kubeflow.org/v1alpha1
 kind: TrainingRuntime
 metadata:
@@ -45,14 +30,19 @@ spec:
               - action: Ignore
                 onPodConditions: [{type: DisruptionTarget, status: "True"}]
             template:
+              metadata:
+                # A TrainJob's own labels do not reach its pods, so these belong in the runtime.
+                labels:
+                  fusebox.dev/group: training
+                  fusebox.dev/run: torchrun
               spec:
+                # The program's time to end, also when it is restarted after a failure. Allow for its last save.
+                terminationGracePeriodSeconds: 10
                 restartPolicy: Never
                 containers:
                 - name: node
                   image: python:3.13-slim
-                  # Put fusebox-run in front of your command. With --wait, a long wait for a free node costs no restart.
-                  command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --wait-for-all, --restarts=3, --wait=24h, --,
-                            python, /program/train.py]
+                  command: [python, /program/train.py]
                   resources:
                     requests: {cpu: 20m, memory: 32Mi}
                   volumeMounts:

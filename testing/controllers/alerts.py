@@ -5,14 +5,13 @@ from pathlib import Path
 
 from sample_job import SampleJob
 
-_METRICS = "/api/v1/namespaces/fusebox-system/services/fusebox-operator:metrics/proxy/metrics"
 _MINUTES = 2
 
 
 def fires(promtool: Path, alert: str, job: SampleJob, folder: Path) -> bool:
     """Whether the alert fires for the job's group, if its metrics stay as they are for two minutes."""
     own = f'namespace="{job.namespace}"'
-    metrics = [line.rsplit(" ", 1) for line in job.kubectl("get", "--raw", _METRICS).splitlines() if own in line]
+    metrics = [(name, value) for name, value in job.operator_metrics().items() if own in name]
     expectation = {
         "expr": f'count(ALERTS{{alertname="{alert}", alertstate="firing", {own}}})',
         "eval_time": f"{_MINUTES}m",

@@ -5,10 +5,12 @@ import time
 import uuid
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing
 from pathlib import Path
 
 import python_image
 from cluster_client import ClusterClient, until
+from object_watch import ObjectWatch
 from pod_logs import PodLogs
 from sample_job import SampleJob
 from samples import SAMPLES
@@ -23,6 +25,7 @@ class Bench:
         self.folder = folder
         self._print_line = print_line
         self._jobs: list[SampleJob] = []
+        self.cleanup = ExitStack()
 
     def need(self, *controllers: str) -> None:
         self.kube.output("./fusebox", "cluster", "up", "--controllers", ",".join(controllers))
@@ -56,6 +59,10 @@ class Bench:
             for outcome in [pool.submit(run, job) for job in jobs]:
                 outcome.result()
 
+    def watch(self, job: SampleJob, version: str, resource: str, selector: str = "") -> ObjectWatch:
+        path = f"/apis/{version}/namespaces/{job.namespace}/{resource}?watch=1&labelSelector={selector}"
+        return self.cleanup.enter_context(closing(ObjectWatch(self.kube.environment, path)))
+
     def fault(self, kind: str, target: str) -> float:
         """Returns when it took effect, on the wall clock."""
         record = json.loads(self.kube.output("./fusebox", "cluster", "fault", kind, target, "--json"))
@@ -82,6 +89,7 @@ class Bench:
         """Leaves healthy nodes on which no job runs."""
         jobs = self._jobs
         try:
+            self.cleanup.close()
             PodLogs("fusebox-system").save_and_close(self.folder / "operator.log")
             self.remove(jobs)
         finally:

@@ -20,8 +20,7 @@ class CheckedJobSet(RunningJob):
         container["env"].insert(0, {"name": "POD", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}})
         objects = self._job.sample.objects(container["image"])
         (spec,) = pod_specs(objects)
-        shipped = spec["containers"][0]["command"]
-        container["command"] = [*shipped[: shipped.index("--") + 1], "python3", f"{MOUNTED_SOURCES}/train.py"]
+        container["command"] = ["python3", f"{MOUNTED_SOURCES}/train.py"]
         spec.update(containers=[container], volumes=volumes)
         self._job.apply(objects)
 

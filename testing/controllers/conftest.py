@@ -19,7 +19,7 @@ def installed(kube, busybox, tmp_path_factory):  # noqa: F811
     for archive in python_image.write(tmp_path_factory.mktemp("image")):
         kube.output("./fusebox", "cluster", "load", str(archive))
     kube.install(rf"--set=podActions.enabled=true,replicas=1,nodeSelector.kubernetes\.io/hostname={OPERATOR_NODE}")
-    trial = ["run", "trial", "--image=none", "--labels=fusebox.dev/inject=true", "--dry-run=server", "--output=json"]
+    trial = ["run", "trial", "--image=none", "--labels=fusebox.dev/group=training", "--dry-run=server", "--output=json"]
     until("the API server to inject the agent", lambda: "fusebox-agent" in kube.kubectl(*trial))
     return kube
 

@@ -18,6 +18,7 @@ from samples import PODS, Json, Sample
 
 T = TypeVar("T")
 WAIT_SECONDS = 300
+_METRICS = "/api/v1/namespaces/fusebox-system/services/fusebox-operator:metrics/proxy/metrics"
 # What image/sitecustomize.py makes of a signal.
 FAIL, HURRY, FAIL_AT_THE_END = signal.SIGUSR1, signal.SIGUSR2, signal.SIGALRM
 
@@ -34,8 +35,8 @@ class SampleJob:
         # The line with which each rank has last said that it runs.
         self.ranks: dict[int, Line] = {}
 
-    def apply(self, objects: list[Json]) -> None:
-        metadata = {"name": self.namespace, "labels": {"fusebox.dev/inject": str(self.fusebox).lower()}}
+    def apply(self, objects: list[Json], namespace_labels: Json | None = None) -> None:
+        metadata = {"name": self.namespace, "labels": namespace_labels or {}}
         self.kube.apply(self.namespace, {"apiVersion": "v1", "kind": "Namespace", "metadata": metadata}, *objects)
 
     def kubectl(self, *words: str, stdin: str = "") -> str:
@@ -53,8 +54,43 @@ class SampleJob:
     def pods(self) -> list[Json]:
         return self.items("v1", "pods")
 
+    def groups(self) -> list[Json]:
+        return self.items("fusebox.dev/v1alpha1", "failuregroups")
+
     def group(self) -> Json:
-        return self.items("fusebox.dev/v1alpha1", "failuregroups")[0]
+        (only,) = self.until("a group", self.groups)
+        return only
+
+    def owner(self) -> Json:
+        return self.items(self.sample.api, f"{self.sample.kind.lower()}s")[0]
+
+    def operator_metrics(self) -> dict[str, float]:
+        lines = (line.rsplit(" ", 1) for line in self.kubectl("get", "--raw", _METRICS).splitlines() if line[:1] != "#")
+        return {series: float(value) for series, value in lines}
+
+    def total(self, figure: str) -> float:
+        """One of the operator's sums for this namespace."""
+        return self.operator_metrics()[f'fusebox_namespace_{figure}_total{{namespace="{self.namespace}"}}']
+
+    def evict(self, pod: str, dry_run: bool = False) -> bool:
+        """Returns False if a disruption budget refuses."""
+        eviction = json.dumps({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod}})
+        path = f"/api/v1/namespaces/{self.namespace}/pods/{pod}/eviction{'?dryRun=All' if dry_run else ''}"
+        done = self.kube.run("kubectl", "create", f"--raw={path}", "-f-", stdin=eviction)
+        assert done.returncode == 0 or "disruption budget" in done.stderr, done.stderr
+        return bool(done.returncode == 0)
+
+    def delete_workloads(self, kinds: str = "") -> None:
+        """Returns when their pods and groups have gone too."""
+        self.kubectl("delete", kinds or self.sample.kind, "--all", "--wait=false")
+        self.until("all pods and groups to go", lambda: not self.pods() and not self.groups())
+
+    def describe(self) -> str:
+        """What a person would look at first."""
+        warnings = [each for each in self.items("v1", "events") if each["type"] == "Warning"]
+        events = [f"{each['involvedObject']['name']}: {each['reason']}: {each['message']}" for each in warnings]
+        logs = [f"{line.pod}: {line.text}" for line in self.logs.lines()]
+        return "\n".join([self.kubectl("get", "fgrp,pods"), *events[-10:], *logs[-10:]])
 
     def incidents(self) -> list[Json]:
         return list(self.group().get("status", {}).get("incidents", []))
@@ -63,7 +99,7 @@ class SampleJob:
         return _true_condition(self.group(), condition)
 
     def owner_is(self, condition: str | None) -> Json | None:
-        return _true_condition(self.items(self.sample.api, f"{self.sample.kind.lower()}s")[0], condition)
+        return _true_condition(self.owner(), condition)
 
     def charged_restarts(self) -> int:
         """What counts against the owner's limit."""
@@ -88,7 +124,7 @@ class SampleJob:
 
     def until(self, what: str, condition: Callable[[], T | None], seconds: float = WAIT_SECONDS) -> T:
         result = self.wait(condition, seconds)
-        assert result, f"{self.namespace}: waited {seconds} s for {what}"
+        assert result, f"{self.namespace}: waited {seconds} s for {what}\n{self.describe()}"
         return result
 
     def running_after(self, since: float) -> float | None:

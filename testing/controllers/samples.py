@@ -10,6 +10,7 @@ import yaml
 
 Json = dict[str, Any]
 PODS = 3
+GROUP, RUN = "fusebox.dev/group", "fusebox.dev/run"
 _FOLDER = Path(__file__).resolve().parents[2] / "deploy/samples"
 
 
@@ -26,13 +27,12 @@ class Sample:
     def objects(self, image: str, fusebox: bool = True) -> list[Json]:
         """With Fusebox, only the image differs from the file."""
         objects = list(yaml.safe_load_all((_FOLDER / f"{self.kind.lower()}.yaml").read_text(encoding="utf-8")))
-        for spec in pod_specs(objects):
-            (container,) = spec["containers"]
+        for template in pod_templates(objects):
+            (container,) = template["spec"]["containers"]
             container["image"] = image
-            if not fusebox and "--" in container["command"]:
-                program = container["command"][container["command"].index("--") + 1 :]
-                container["command"] = ["sh", "-c", f"{self.ranks} exec {shlex.join(program)}"]
-        return [each for each in objects if fusebox or each["kind"] != "FailureGroup"]
+            if not fusebox and template.pop("metadata", None):
+                container["command"] = ["sh", "-c", f"{self.ranks} exec {shlex.join(container['command'])}"]
+        return objects
 
 
 def _ranks(rank: str, master: str) -> str:
@@ -66,13 +66,16 @@ _ALL = (
 SAMPLES = {sample.controller: sample for sample in _ALL}
 
 
-def pod_specs(part: object) -> Iterator[Json]:
-    """The spec of each pod template in these objects."""
-    if isinstance(part, dict) and "containers" in part:
+def pod_templates(part: object) -> Iterator[Json]:
+    if isinstance(part, dict) and "containers" in part.get("spec", {}):
         yield part
     elif isinstance(part, dict | list):
         for child in part.values() if isinstance(part, dict) else part:
-            yield from pod_specs(child)
+            yield from pod_templates(child)
+
+
+def pod_specs(objects: list[Json]) -> list[Json]:
+    return [template["spec"] for template in pod_templates(objects)]
 
 
 def one(objects: list[Json], kind: str) -> Json:

@@ -5,6 +5,7 @@ import time
 import pytest
 import python_image
 import yaml
+from created_groups import CreatedGroups
 from samples import PODS, one, pod_specs
 
 pytestmark = pytest.mark.long
@@ -46,6 +47,8 @@ def sidecar_in_template(spec, root):
     sidecar = snippet["spec"]["template"]["spec"]
     spec.update(initContainers=sidecar["initContainers"], volumes=spec["volumes"] + sidecar["volumes"])
     spec["containers"][0]["volumeMounts"].append({"name": "fusebox-files", "mountPath": "/var/run/fusebox"})
+    # The label wraps a command only where it adds the agent.
+    spec["containers"][0]["command"][:0] = ["/var/run/fusebox/bin/fusebox-run", "--torchrun", "--wait-for-all", "--"]
 
 
 def submit(job, queue, labels, count_agent=pod_requests):
@@ -61,6 +64,7 @@ def submit(job, queue, labels, count_agent=pod_requests):
 @pytest.mark.parametrize("count_agent", [pod_requests, sidecar_in_template])
 def test_kueue_counts_the_agent_and_its_preemption_is_no_incident(count_agent, bench, queue):
     job, urgent = bench.job("jobset"), bench.job("jobset", fusebox=False)
+    groups = CreatedGroups(bench, job)
     bench.report(job, "Kueue admits: all run", job.until_running(submit(job, queue, {}, count_agent)))
     (workload,) = job.items(API, "workloads")
     assert workload["status"]["admission"]["podSetAssignments"][0]["resourceUsage"] == ONE_JOB
@@ -79,3 +83,6 @@ def test_kueue_counts_the_agent_and_its_preemption_is_no_incident(count_agent, b
     bench.report(job, "Kueue admits again: all run", job.until_running(since))
     assert job.incidents() == []
     assert job.charged_restarts() == 0
+    job.delete_workloads()
+    assert groups.sizes() == [("train", PODS)]
+    groups.assert_no_failure()

@@ -1,12 +1,13 @@
 """Each sample runs again, fails or completes as its owner would expect. Jobs without Fusebox are only measured."""
 
-import json
 import time
 
+import mixed_namespace
 import pytest
 import python_image
 from sample_job import FAIL, FAIL_AT_THE_END, HURRY, programs_of
 from samples import PODS
+from serving import Serving
 
 # How long a job without Fusebox is given to recover.
 COMPARISON_SECONDS = 60
@@ -106,24 +107,38 @@ def completion(bench, jobs):
 SCENARIOS = {each.__name__: each for each in (failure, late_failure, freeze, drain, kill, completion)}
 
 
-def test_jobset_and_leader_worker_set_run_again_after_a_failure_and_an_eviction_and_the_jobset_completes(bench):
-    bench.need("jobset", "lws")
-    jobs = [bench.job("jobset"), bench.job("lws")]
-    bench.start(jobs)
+class TestShortForm:
+    def test_jobset_and_leader_worker_set_survive_faults_and_leave_only_their_history(self, bench):
+        bench.need("jobset", "lws")
+        jobs = [bench.job("jobset"), bench.job("lws")]
+        bench.start(jobs)
 
-    def scenario(job):
-        fail_program(bench, job)
-        pod, since = job.ranks[2].pod, time.time()
-        eviction = json.dumps({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod}})
-        job.kubectl("create", f"--raw=/api/v1/namespaces/{job.namespace}/pods/{pod}/eviction", "-f-", stdin=eviction)
-        bench.report(job, "a pod is evicted: all run again", job.until_running(since))
-        if job.sample.completed:
-            assert job.charged_restarts() == 0
-            complete(bench, job)
-        else:
-            job.until("the replica to be available", lambda: job.owner_is("Available"))
+        def scenario(job):
+            group, failed_node = job.group(), job.ranks[1].node
+            assert group["spec"]["minMembers"] == PODS
+            fail_program(bench, job)
+            since = time.time()
+            assert job.evict(job.ranks[2].pod)
+            bench.report(job, "a pod is evicted: all run again", job.until_running(since))
+            assert job.group()["metadata"]["uid"] == group["metadata"]["uid"]
+            if job.sample.completed:
+                assert job.charged_restarts() == 0
+                complete(bench, job)
+            else:
+                serving = Serving(bench, job)
+                serving.until_ready(1)
+                serving.break_replica(0, "freeze")
+                bench.heal()
+                serving.until_ready(1)
+            job.delete_workloads()
+            job.until("the sums", lambda: job.total("incidents") and job.total("lost_member_seconds"))
+            assert job.operator_metrics()[f'fusebox_node_incidents_total{{node="{failed_node}"}}']
 
-    bench.each(jobs, scenario)
+        bench.each(jobs, scenario)
+
+    def test_labelled_namespace_groups_only_the_job_whose_pods_run_together(self, bench):
+        job = bench.job("jobset")
+        mixed_namespace.run(bench, job, "training", ["web", "single", "pair"])
 
 
 @pytest.mark.long

@@ -1,0 +1,94 @@
+"""The LeaderWorkerSet sample as the clients of its Service see it."""
+
+import json
+import subprocess
+import sys
+import time
+
+import python_image
+import steady_requests
+from bench import OPERATOR_NODE, Bench
+from cluster_driver import in_node
+from sample_job import SampleJob
+from samples import PODS, Json, one
+
+_SERVICE = "serve-leaders"
+
+
+class Serving:
+    def __init__(self, bench: Bench, job: SampleJob) -> None:
+        self.job = job
+        self._bench = bench
+        self._requests = bench.folder / f"{job.namespace}-requests.log"
+        selector = f"kubernetes.io/service-name={_SERVICE}"
+        self._slices = bench.watch(job, "discovery.k8s.io/v1", "endpointslices", selector)
+
+    def submit(self, size: int = PODS, **spec: object) -> None:
+        objects = self.job.sample.objects(python_image.WORKING, self.job.fusebox)
+        one(objects, "LeaderWorkerSet")["spec"].update(spec)
+        one(objects, "LeaderWorkerSet")["spec"]["leaderWorkerTemplate"]["size"] = size
+        self.job.apply(objects)
+
+    def patch(self, **spec: object) -> None:
+        self.job.kubectl("patch", "leaderworkerset", "serve", "--type=merge", "--patch", json.dumps({"spec": spec}))
+
+    def begin_update(self) -> None:
+        self.patch(leaderWorkerTemplate={"workerTemplate": {"metadata": {"labels": {"updated": "true"}}}})
+
+    def until_updated(self, replicas: int) -> None:
+        self.job.until("the update", lambda: all("updated" in pod["metadata"]["labels"] for pod in self.job.pods()))
+        self.until_ready(replicas)
+
+    def endpoints(self, since: float = 0) -> list[tuple[float, set[int]]]:
+        """The ready replicas at that time, and after each later change."""
+        slices: dict[str, list[Json]] = {}
+        states: list[tuple[float, set[int]]] = [(0, set())]
+        for at, change, part in self._slices.changes():
+            slices[part["metadata"]["name"]] = [] if change == "DELETED" else part["endpoints"] or []
+            ready = [each for listed in slices.values() for each in listed if each["conditions"]["ready"]]
+            if at <= since:
+                states.clear()
+            states.append((at, {int(each["targetRef"]["name"].split("-")[1]) for each in ready}))
+        return states
+
+    def until_ready(self, replicas: int) -> None:
+        def is_ready() -> bool:
+            status = self.job.owner().get("status", {})
+            counted = status.get("replicas") == status.get("readyReplicas") == replicas
+            return counted and self.endpoints()[-1][1] == set(range(replicas))
+
+        self.job.until(f"{replicas} ready replicas", is_ready)
+
+    def break_replica(self, replica: int, fault: str) -> float:
+        """Makes a fault in one worker, and returns its time. With Fusebox, waits until the replica has left."""
+        assert replica in self.endpoints()[-1][1], self.job.describe()
+        since = self._bench.fault(fault, f"pod/{self.job.namespace}/serve-{replica}-1")
+        if self.job.fusebox:
+            self.job.until("the replica to leave the endpoints", lambda: self.left_after(replica, since))
+        return since
+
+    def left_after(self, replica: int, since: float) -> float | None:
+        return next((at - since for at, ready in self.endpoints(since) if replica not in ready), None)
+
+    def start_requests(self) -> None:
+        """They come from a node, so kube-proxy chooses the replica."""
+        address = self.job.kubectl("get", "service", _SERVICE, "--output=jsonpath={.spec.clusterIP}")
+        command = [*in_node(OPERATOR_NODE), sys.executable, steady_requests.__file__, address]
+        with self._requests.open("ab") as log:
+            client = self._bench.cleanup.enter_context(subprocess.Popen(command, stdout=log))
+        self._bench.cleanup.callback(client.kill)
+        self.until_all_requests_succeed()
+
+    def until_all_requests_succeed(self) -> None:
+        self.job.until("a second without a failed request", lambda: self.failed_requests(time.time(), time.time() + 1)[0] == 0)
+
+    def failed_requests(self, since: float, until: float) -> tuple[int, int]:
+        """Waits for the requests that began in that time. Returns how many have failed, and how many there were."""
+        ended = until + steady_requests.TIMEOUT_SECONDS
+        self.job.until("the requests to end", lambda: any(at > ended for at, _ in self._outcomes()))
+        outcomes = [answered for at, answered in self._outcomes() if since <= at < until]
+        return outcomes.count(False), len(outcomes)
+
+    def _outcomes(self) -> list[tuple[float, bool]]:
+        lines = self._requests.read_text().split("\n")[:-1]
+        return [(float(at), outcome == "answered") for at, outcome in map(str.split, lines)]

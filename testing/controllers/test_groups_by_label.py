@@ -1,0 +1,118 @@
+"""Labelled workloads get one group each, which takes no planned change for a failure and goes with its workload."""
+
+import json
+import re
+import time
+
+import mixed_namespace
+import pytest
+from created_groups import CreatedGroups
+from samples import GROUP, PODS, RUN, SAMPLES, pod_templates
+from serving import Serving
+from workloads import batch_job, job_set
+
+WRAPPED = {GROUP: "training", RUN: "torchrun"}
+JOBS = 50
+# All agents of the cluster share one machine.
+JOBS_AT_ONCE = 5
+
+
+@pytest.mark.parametrize("controller", SAMPLES)
+def test_sample_has_nothing_of_fusebox_but_two_labels(controller):
+    objects = SAMPLES[controller].objects("image")
+    assert all(template["metadata"]["labels"].keys() == {GROUP, RUN} for template in pod_templates(objects))
+    assert set(re.findall(r'[^"]*fusebox[^"]*', json.dumps(objects), re.IGNORECASE)) == {GROUP, RUN}
+
+
+def printed(job):
+    """The line in which each pod's program names its rank, by the pod's name without its random end."""
+    return sorted((line.pod.rsplit("-", 1)[0], line.text) for line in job.logs.lines() if line.text.startswith("rank"))
+
+
+@pytest.mark.long
+class TestGroupsByLabel:
+    def test_each_sample_gets_one_group_and_its_controllers_ranks(self, bench, jobs):
+        def scenario(job):
+            indices = [re.findall(r"-(\d)\b", job.ranks[rank].pod)[-1] for rank in range(PODS)]
+            assert indices == list("001" if job.sample.kind == "PyTorchJob" else "012"), job.ranks
+            job.delete_workloads()
+            assert [size for _, size in groups[job].sizes()] == [PODS]
+            groups[job].assert_no_failure()
+
+        groups = {job: CreatedGroups(bench, job) for job in jobs if job.fusebox}
+        bench.start(list(groups))
+        bench.each(groups, scenario)
+
+    def test_jobset_of_several_roles_keeps_its_order_and_its_master_port(self, bench):
+        bench.need("jobset")
+        job, script = bench.job("jobset"), "echo rank $RANK of $WORLD_SIZE at $MASTER_PORT"
+        roles = job_set("roles", [batch_job(name, 1, script, WRAPPED) for name in ("server", "client")])
+        roles["spec"]["replicatedJobs"][1]["replicas"] = 2
+        for template in pod_templates(roles):
+            template["spec"]["containers"][0]["env"] = [{"name": "MASTER_PORT", "value": "23456"}]
+        job.apply([roles])
+        job.until("the job to complete", lambda: job.owner_is("Completed"))
+        order = ["roles-server-0-0", "roles-client-0-0", "roles-client-1-0"]
+        assert printed(job) == sorted((pod, f"rank {rank} of 3 at 23456") for rank, pod in enumerate(order))
+
+    def test_fifty_jobs_with_generated_names_get_one_group_each(self, bench):
+        job, sizes, since = bench.job("jobset"), {}, time.time()
+        groups = CreatedGroups(bench, job)
+        job.apply([])
+
+        def unfinished():
+            jobs = job.items("batch/v1", "jobs")
+            assert not any(each["status"].get("failed") for each in jobs), job.describe()
+            return sum("completionTime" not in each["status"] for each in jobs)
+
+        for number in range(1, JOBS + 1):
+            job.until("room for a Job", lambda: unfinished() < JOBS_AT_ONCE)
+            size = 2 if number % 10 else 3
+            made = batch_job("run-", size, "echo rank $RANK of $WORLD_SIZE", WRAPPED, ttlSecondsAfterFinished=10)
+            sizes[job.kubectl("create", "-f-", "-o=jsonpath={.metadata.name}", stdin=json.dumps(made))] = size
+            if number % 10 == 0:
+                bench.report(job, f"{number} Jobs are submitted", time.time() - since)
+        job.until("all Jobs, pods and groups to go", lambda: not (unfinished() or job.pods() or job.groups()))
+        assert groups.sizes() == sorted(sizes.items())
+        ranks = [(f"{name}-{rank}", f"rank {rank} of {size}") for name, size in sizes.items() for rank in range(size)]
+        assert printed(job) == sorted(ranks)
+        groups.assert_no_failure()
+
+    def test_replicas_that_scaling_and_a_surge_add_get_one_group_each(self, bench):
+        bench.need("lws")
+        job = bench.job("lws")
+        groups, serving = CreatedGroups(bench, job), Serving(bench, job)
+        surge = {"type": "RollingUpdate", "rollingUpdateConfiguration": {"maxSurge": 1, "maxUnavailable": 0}}
+        serving.submit(size=2, rolloutStrategy=surge)
+        serving.until_ready(1)
+        began = time.time()
+        for replicas in (5, 1):
+            since = time.time()
+            serving.patch(replicas=replicas)
+            serving.until_ready(replicas)
+            job.until("one group for each replica", lambda wanted=replicas: len(job.groups()) == wanted)
+            bench.report(job, f"scaled to {replicas}: as many groups", time.time() - since)
+        assert groups.sizes() == [("serve", 2)] * 5
+        assert serving.left_after(0, began) is None
+
+        since = time.time()
+        serving.begin_update()
+        serving.until_updated(1)
+        job.until("the surge's group to go", lambda: len(job.groups()) == 1)
+        bench.report(job, "an update with a surge: one group is left", time.time() - since)
+        assert all(ready for _, ready in serving.endpoints(began))
+        job.delete_workloads()
+        assert groups.sizes() == [("serve", 2)] * 6
+        groups.assert_no_failure()
+
+    @pytest.mark.parametrize("profile", ["training", "serving"])
+    def test_programs_in_a_labelled_namespace_run_as_without_the_label(self, profile, bench):
+        bench.need("jobset")
+        output = {}
+
+        def scenario(job):
+            output[job.fusebox] = mixed_namespace.run(bench, job, profile, mixed_namespace.WORKLOADS)
+
+        bench.each([bench.job("jobset"), bench.job("jobset", fusebox=False)], scenario)
+        assert output[True] == output[False]
+        assert output[True].count(("mpi", "answered")) == 2
