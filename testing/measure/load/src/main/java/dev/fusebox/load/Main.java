@@ -100,6 +100,13 @@ public final class Main implements Callable<Integer> {
             description = "replace N pods of the first group, one after the other (0)")
     private int replaced;
 
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "let N labelled Jobs of two pods come and go, and compare the operators' memory (0)")
+    private int jobs;
+
     @Option(names = "--burns", paramLabel = "N", defaultValue = "120", description = "fuses to burn; 0: none (120)")
     private int burns;
 
@@ -146,6 +153,7 @@ public final class Main implements Callable<Integer> {
                         memberLosses,
                         zoneLosses,
                         replaced,
+                        jobs,
                         burns,
                         !noTakeover,
                         tls,

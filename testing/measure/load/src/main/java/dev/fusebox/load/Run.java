@@ -14,6 +14,7 @@ import dev.fusebox.load.cluster.Population;
 import dev.fusebox.load.cluster.Service;
 import dev.fusebox.load.cluster.Strangers;
 import dev.fusebox.load.measure.Bound;
+import dev.fusebox.load.measure.JobChurn;
 import dev.fusebox.load.measure.Latency;
 import dev.fusebox.load.measure.Lines;
 import dev.fusebox.load.measure.NodeLoss;
@@ -57,6 +58,7 @@ final class Run {
      * @param memberLosses how often one member is lost
      * @param zoneLosses how often a third of the nodes is lost
      * @param replaced the number of pods to replace in a rolling update
+     * @param jobs the number of labelled Jobs that come and go
      * @param burns the number of fuses to burn
      * @param takeover whether leaders are stopped
      * @param tls whether agents have certificates
@@ -73,6 +75,7 @@ final class Run {
             int memberLosses,
             int zoneLosses,
             int replaced,
+            int jobs,
             int burns,
             boolean takeover,
             boolean tls,
@@ -93,7 +96,8 @@ final class Run {
                         plan.operator(), work, plane, client, plan.tls(), layout.agents(), replica -> plane.url())) {
             lines.say("making " + layout.nodes() + " nodes, " + layout.agents() + " pods and " + layout.groups()
                     + " groups in " + layout.namespaces() + " namespaces");
-            List<List<Member>> members = new Population(client, layout, plan.tls()).make();
+            Population population = new Population(client, layout, plan.tls());
+            List<List<Member>> members = population.make();
             if (plan.unrelatedPods() > 0) {
                 lines.say("making " + plan.unrelatedPods() + " pods of others");
                 Strangers.make(client, plan.unrelatedPods());
@@ -113,8 +117,12 @@ final class Run {
                 bounds.addAll(loseNodes(
                         members, () -> new NodeLoss(client, swarm, watch, kubelets, operators.complete(), lines)));
                 if (plan.replaced() > 0) {
-                    bounds.add(new RollingUpdate(new Population(client, layout, plan.tls()), swarm, layout)
+                    bounds.add(new RollingUpdate(population, swarm, layout)
                             .measure(members.getFirst().subList(0, plan.replaced()), lines));
+                }
+                if (plan.jobs() > 0) {
+                    bounds.addAll(new JobChurn(client, population, swarm, watch, layout)
+                            .measure(plan.jobs(), operators.all(), lines));
                 }
                 operators.all().forEach(OperatorReplica::mustRun);
                 if (kubelets.missed() > 0) {

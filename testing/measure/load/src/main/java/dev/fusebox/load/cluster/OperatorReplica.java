@@ -160,6 +160,11 @@ public final class OperatorReplica implements AutoCloseable {
         }
     }
 
+    /** Collects its garbage, and returns what is left. */
+    public LiveHeap liveHeap() {
+        return LiveHeap.of(daemon.pid());
+    }
+
     public long residentBytes() {
         return Proc.residentBytes(daemon.pid());
     }

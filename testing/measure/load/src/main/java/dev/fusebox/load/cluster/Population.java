@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -130,15 +131,19 @@ public final class Population {
 
     /** Makes one running pod. */
     public Member pod(int group, int member) {
-        Pod made = client.resource(new PodBuilder()
-                        .withNewMetadata()
+        return pod(group, member, new ObjectMetaBuilder()
                         .withNamespace(layout.namespace(group))
                         .withName(layout.pod(group, member))
                         .addToLabels("app", layout.group(group))
                         // The operator evicts only a pod that a controller would replace.
                         .addToOwnerReferences(new OwnerReference(
                                 "apps/v1", false, true, "ReplicaSet", layout.group(group), "owner-" + group))
-                        .endMetadata()
+                        .build());
+    }
+
+    Member pod(int group, int member, ObjectMeta metadata) {
+        Pod made = client.resource(new PodBuilder()
+                        .withMetadata(metadata)
                         .withNewSpec()
                         .withNodeName(layout.nodeOf(group, member))
                         .addNewInitContainer()

@@ -61,6 +61,18 @@ public final class StatusWatch implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns the number of groups. */
+    public int groups() {
+        return newest.size();
+    }
+
+    /** Returns the groups whose owner has that UID. */
+    public List<GenericKubernetesResource> ownedBy(String uid) {
+        return informer.getStore().list().stream()
+                .filter(group -> group.hasOwnerReferenceFor(uid))
+                .toList();
+    }
+
     /** Epochs that were seen burnt. */
     public int burnt() {
         return burntAtNanos.size();
