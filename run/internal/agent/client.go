@@ -49,6 +49,8 @@ type Member struct {
 	Self    bool   `json:"self"`
 	// JoinedRevision is 1 for the members that the epoch began with.
 	JoinedRevision int64 `json:"joinedRevision"`
+	// RankOrder sorts the members as their job's controller does. It is 0 if ranks follow the names.
+	RankOrder int64 `json:"rankOrder"`
 	// State is Left for a member that has left.
 	State string `json:"state"`
 }

@@ -97,3 +97,12 @@ func TestHelpStatesTheDefaultsThatTheParserUses(t *testing.T) {
 		}
 	}
 }
+
+func TestMasterPortCountsAsChosenAlsoWithItsDefaultValue(t *testing.T) {
+	if o, _ := parse("--master-port=29500", "--torchrun", "true"); !o.Conventions.MasterPortChosen {
+		t.Errorf("%+v", o)
+	}
+	if o, _ := parse("--torchrun", "true"); o.Conventions.MasterPortChosen {
+		t.Errorf("%+v", o)
+	}
+}

@@ -1,6 +1,7 @@
 package ranks
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +15,8 @@ type Conventions struct {
 	Lightning bool
 	// MasterPort is the port on which rank 0 listens, with Torch or Lightning.
 	MasterPort int
+	// MasterPortChosen is whether the user has chosen MasterPort, which then replaces the controller's too.
+	MasterPortChosen bool
 	// OpenMPI is for programs that read what Open MPI's mpirun sets.
 	OpenMPI bool
 }
@@ -29,7 +32,7 @@ func (w World) Environment(given []string, conventions Conventions) []string {
 		"FUSEBOX_MEMBERS=" + strings.Join(w.Hosts, ","),
 		"FUSEBOX_LEADER_ADDRESS=" + leader,
 	}
-	port := strconv.Itoa(conventions.MasterPort)
+	port := w.port(given, conventions, "MASTER_PORT", "PET_MASTER_PORT")
 	var unset []string
 	if conventions.Lightning {
 		set = append(set, "NODE_RANK="+rank, "MASTER_ADDR="+leader, "MASTER_PORT="+port)
@@ -38,14 +41,15 @@ func (w World) Environment(given []string, conventions Conventions) []string {
 	}
 	if conventions.Torch {
 		set = append(set,
-			"RANK="+rank, "WORLD_SIZE="+size, "MASTER_ADDR="+leader, "MASTER_PORT="+port,
+			"RANK="+rank, "WORLD_SIZE="+w.torchSize(given), "MASTER_ADDR="+leader, "MASTER_PORT="+port,
 			"LOCAL_RANK=0", "LOCAL_WORLD_SIZE=1",
 			// PyTorch Lightning reads the pod's rank from these, and computes RANK itself. torchrun sets GROUP_RANK to
 			// the same number.
 			"NODE_RANK="+rank, "GROUP_RANK="+rank,
 			// If the command is torchrun, it reads its options from these, and sets the variables above for each
 			// process that it starts.
-			"PET_NNODES="+size, "PET_NODE_RANK="+rank, "PET_MASTER_ADDR="+leader, "PET_MASTER_PORT="+port)
+			"PET_NNODES="+size, "PET_NODE_RANK="+rank, "PET_MASTER_ADDR="+leader,
+			"PET_MASTER_PORT="+w.port(given, conventions, "PET_MASTER_PORT", "MASTER_PORT"))
 	}
 	if conventions.OpenMPI {
 		set = append(set,
@@ -57,4 +61,27 @@ func (w World) Environment(given []string, conventions Conventions) []string {
 		return slices.Contains(unset, name) ||
 			slices.ContainsFunc(set, func(own string) bool { return strings.HasPrefix(own, name+"=") })
 	}), set)
+}
+
+// port returns the master's port. With the controller's ranks, that is the first of these variables that holds one. A
+// Service named master makes Kubernetes set MASTER_PORT to a URL.
+func (w World) port(given []string, conventions Conventions, names ...string) string {
+	if w.ByController && !conventions.MasterPortChosen {
+		for _, name := range names {
+			if port, err := strconv.ParseUint(lookUp(given, name), 10, 16); err == nil && port > 0 {
+				return strconv.FormatUint(port, 10)
+			}
+		}
+	}
+	return strconv.Itoa(conventions.MasterPort)
+}
+
+// torchSize returns WORLD_SIZE. A PyTorchJob counts processes in it and pods in PET_NNODES, so its value holds while
+// the group has that many pods.
+func (w World) torchSize(given []string) string {
+	size := strconv.Itoa(len(w.Hosts))
+	if w.ByController && lookUp(given, "PET_NNODES") == size {
+		return cmp.Or(lookUp(given, "WORLD_SIZE"), size)
+	}
+	return size
 }

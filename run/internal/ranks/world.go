@@ -19,6 +19,8 @@ type World struct {
 	Rank int
 	// Hosts are the members' addresses, without a port, by rank.
 	Hosts []string
+	// ByController is whether the ranks are those of the job's controller.
+	ByController bool
 }
 
 // Alone returns the world of a command that runs without a group.
@@ -28,11 +30,11 @@ func Alone() World {
 
 // WorldOf orders the members by name, and compares numbers in names by value. So a pod of a StatefulSet or an Indexed
 // Job has its index as rank, and a replacement gets the rank of the pod that it replaces. Members without names are
-// ordered by id.
+// ordered by id. The controller's order, if the group has one, comes before all that.
 func WorldOf(group agent.Group) (World, error) {
 	members := slices.Clone(group.Members)
 	slices.SortFunc(members, func(a, b agent.Member) int {
-		return cmp.Or(compareNatural(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(cmp.Compare(a.RankOrder, b.RankOrder), compareNatural(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 	})
 	world := World{Group: group.Name, Epoch: group.Epoch, Rank: -1}
 	for rank, member := range members {
@@ -43,7 +45,7 @@ func WorldOf(group agent.Group) (World, error) {
 		}
 		world.Hosts = append(world.Hosts, host)
 		if member.Self {
-			world.Rank = rank
+			world.Rank, world.ByController = rank, member.RankOrder > 0
 		}
 	}
 	if world.Rank < 0 {

@@ -25,6 +25,7 @@ import dev.fusebox.agent.operator.OperatorChannels;
 import dev.fusebox.agent.operator.OperatorLink;
 import dev.fusebox.agent.peer.MemberAddresses;
 import dev.fusebox.agent.peer.PeerTransport;
+import dev.fusebox.agent.readiness.ReadinessFile;
 import dev.fusebox.agent.restart.BootClock;
 import dev.fusebox.agent.restart.RestartStore;
 import dev.fusebox.agent.roster.RosterWatch;
@@ -126,6 +127,7 @@ final class Agent {
                         System::nanoTime,
                         new SecureRandom(),
                         new RestartStore(options.stateFolder(), BootClock.ofThisMachine()::now),
+                        new ReadinessFile(options.stateFolder()),
                         new ApplicationCheckClient(eventLoop),
                         new NodeLoad(Path.of("/proc"))::slowdown,
                         restart));
@@ -230,6 +232,7 @@ final class Agent {
                         !options.localApi().localPrestop(),
                         pod.restarts(),
                         pod.checks(),
+                        pod.readiness(),
                         credentials));
         HttpEndpoint localEndpoint = listen(
                 "--local-port",

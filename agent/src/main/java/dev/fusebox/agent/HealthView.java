@@ -6,6 +6,7 @@ import dev.fusebox.agent.health.HealthApi;
 import dev.fusebox.agent.identity.TlsCredentials;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.operator.OperatorLink;
+import dev.fusebox.agent.readiness.Readiness;
 import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.restart.RestartOutcome;
 import dev.fusebox.core.member.GroupView;
@@ -22,6 +23,7 @@ record HealthView(
         boolean acceptsPrestop,
         RestartController restarts,
         ApplicationChecks checks,
+        Readiness readiness,
         TlsCredentials credentials)
         implements HealthApi.Agent {
     @Override
@@ -69,6 +71,11 @@ record HealthView(
         return store.healthy()
                 ? Optional.empty()
                 : Optional.of("the agent cannot save its state: see its log, and check the folder of --state-dir");
+    }
+
+    @Override
+    public Optional<String> whyNotReady(long awaitGroupSeconds) {
+        return readiness.whyNotReady(awaitGroupSeconds);
     }
 
     @Override

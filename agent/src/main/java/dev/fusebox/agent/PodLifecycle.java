@@ -12,6 +12,8 @@ import dev.fusebox.agent.operator.OperatorLink;
 import dev.fusebox.agent.pod.CaseSubject;
 import dev.fusebox.agent.pod.PodRules;
 import dev.fusebox.agent.pod.RestartOrder;
+import dev.fusebox.agent.readiness.Readiness;
+import dev.fusebox.agent.readiness.ReadinessFile;
 import dev.fusebox.agent.restart.RestartController;
 import dev.fusebox.agent.restart.RestartStore;
 import dev.fusebox.agent.supervisor.Supervision;
@@ -27,6 +29,7 @@ import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.CaseReport;
 import dev.fusebox.proto.v1.FirstError;
 import dev.fusebox.proto.v1.OrderResult;
+import dev.fusebox.proto.v1.ReadinessRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
@@ -53,6 +56,7 @@ public final class PodLifecycle
     private final ApplicationChecks checks;
     private final CaseProbeRunner cases;
     private final Supervision supervision;
+    private final Readiness readiness;
     private boolean hookProvesPlan;
     private Optional<PeerLinks> peers = Optional.empty();
     private Optional<OperatorLink> operator = Optional.empty();
@@ -71,6 +75,7 @@ public final class PodLifecycle
             LongSupplier clock,
             RandomGenerator random,
             RestartStore store,
+            ReadinessFile readinessFile,
             CheckAttempt checks,
             DoubleSupplier slowdown,
             Runnable exit) {}
@@ -84,6 +89,7 @@ public final class PodLifecycle
         this.cases = new CaseProbeRunner(self, host.random(), this);
         this.localPrestop = localPrestop;
         this.supervision = new Supervision(this);
+        this.readiness = new Readiness(host.readinessFile(), loop::rosters, loop::view, host.clock());
         this.application = new ApplicationHealth(this);
         this.checks = new ApplicationChecks(this, host.checks(), application::progress);
     }
@@ -109,6 +115,10 @@ public final class PodLifecycle
 
     public Supervision supervision() {
         return supervision;
+    }
+
+    Readiness readiness() {
+        return readiness;
     }
 
     CommandFailures failures() {
@@ -180,6 +190,16 @@ public final class PodLifecycle
     @Override
     public void barrier(BarrierStatus status) {
         supervision.barrier(status);
+    }
+
+    @Override
+    public void readinessRule(ReadinessRule rule) {
+        readiness.apply(rule);
+    }
+
+    @Override
+    public void detached() {
+        readiness.detached();
     }
 
     @Override

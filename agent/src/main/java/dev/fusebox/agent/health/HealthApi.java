@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code /healthz}, {@code /metrics} and {@code /prestop}. On the loop's thread. */
+/** {@code /healthz}, {@code /readyz}, {@code /metrics} and {@code /prestop}. On the loop's thread. */
 public final class HealthApi implements RequestHandler {
     private final AgentMetrics metrics;
     private final Agent agent;
@@ -40,6 +40,9 @@ public final class HealthApi implements RequestHandler {
         /** Returns a one-line description of a problem of the agent itself; empty if the agent is healthy. */
         Optional<String> healthProblem();
 
+        /** See {@link dev.fusebox.agent.readiness.Readiness#whyNotReady}. */
+        Optional<String> whyNotReady(long awaitGroupSeconds);
+
         /** Returns whether the pod's preStop hook uses this endpoint. */
         boolean acceptsPrestop();
 
@@ -55,15 +58,30 @@ public final class HealthApi implements RequestHandler {
     @Override
     public void handle(Request request, HttpResponder responder) {
         if (request.is("GET", "healthz")) {
-            Optional<String> healthProblem = agent.healthProblem();
-            responder.answer(healthProblem.isEmpty() ? 200 : 503, "text/plain", healthProblem.orElse("ok") + "\n");
+            answerProbe(agent.healthProblem(), responder);
+        } else if (request.is("GET", "readyz")) {
+            readyz(request.query().getOrDefault("awaitGroup", "0"), responder);
         } else if (request.is("GET", "metrics")) {
             responder.answer(200, "text/plain; version=0.0.4; charset=utf-8", metrics.page(agent));
         } else if (request.is("GET", "prestop")) {
             prestop(responder);
         } else {
-            responder.error(404, "unknown path: use /healthz and /metrics");
+            responder.error(404, "unknown path: use /healthz, /readyz or /metrics");
         }
+    }
+
+    private void readyz(String awaitGroup, HttpResponder responder) {
+        if (awaitGroup.equals("always")) {
+            answerProbe(agent.whyNotReady(Long.MAX_VALUE), responder);
+        } else if (awaitGroup.matches("[0-9]{1,9}")) {
+            answerProbe(agent.whyNotReady(Long.parseLong(awaitGroup)), responder);
+        } else {
+            responder.error(400, "awaitGroup must be a whole number of seconds, or always");
+        }
+    }
+
+    private static void answerProbe(Optional<String> problem, HttpResponder responder) {
+        responder.answer(problem.isEmpty() ? 200 : 503, "text/plain", problem.orElse("ok") + "\n");
     }
 
     private void prestop(HttpResponder responder) {

@@ -229,6 +229,9 @@ public final class GroupJson {
                     "address", PeerAddress.hostAndPort(member.member().address()));
             json.writeBooleanField("self", member.member().id().equals(self));
             json.writeNumberField("joinedRevision", member.member().joinedRevision());
+            if (member.member().rankOrder() > 0) {
+                json.writeNumberField("rankOrder", member.member().rankOrder());
+            }
             json.writeStringField("state", apiName(member.state()));
             json.writeNumberField("levelMilli", member.levelMilli());
             json.writeNumberField("votes", member.votes());

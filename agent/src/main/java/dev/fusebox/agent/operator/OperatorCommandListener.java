@@ -6,6 +6,7 @@ import dev.fusebox.agent.pod.RestartOrder;
 import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.Blame;
 import dev.fusebox.proto.v1.FirstError;
+import dev.fusebox.proto.v1.ReadinessRule;
 import java.util.List;
 
 /** Receives the operator's commands that are meant for the pod rather than the member. On the loop's thread. */
@@ -24,6 +25,12 @@ public interface OperatorCommandListener {
 
     /** Takes what a group waits for before its next epoch. */
     default void barrier(BarrierStatus status) {}
+
+    /** Takes what a group asks of the readiness probe. */
+    default void readinessRule(ReadinessRule rule) {}
+
+    /** Handles the end of a stream to the operator. */
+    default void detached() {}
 
     /** Takes whether the pod can end with its application, as in a Job. */
     default void podMayFinish(boolean mayFinish) {}

@@ -265,6 +265,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
             }
             case OperatorCodec.RestartOrdered ordered -> pod.order(ordered.order());
             case OperatorCodec.AtBarrier waiting -> pod.barrier(waiting.status());
+            case OperatorCodec.ReadinessSet set -> pod.readinessRule(set.rule());
             case OperatorCodec.WatchCases watching -> pod.watch(watching.subjects());
             case OperatorCodec.Acknowledged acknowledged -> acks.acknowledged();
             case OperatorCodec.ExitAnswersOffered offer -> {
@@ -323,6 +324,7 @@ public final class OperatorLink implements NoticeListener, OperatorStream.Callba
         rosters = new StreamRosters();
         acks = new AckDeadline(scheduler);
         queue.clear();
+        pod.detached();
         if (refused.isPresent()) {
             OperatorCodec.Refused refusal = refused.get();
             refused = Optional.empty();

@@ -63,7 +63,8 @@ final class ReportBuilder {
                 .setApplication(agent.application())
                 .setRosterDiffs(true)
                 .setAcks(true)
-                .setExitQuestions(true);
+                .setExitQuestions(true)
+                .setReadinessAndRanks(true);
         List<GroupReport> reports = new ArrayList<>();
         agent.views().forEach(view -> reports.add(group(view, nowNanos)));
         List<GroupEpoch> known =

@@ -48,6 +48,7 @@ public final class TlsPinning {
                         PeerAddress.text(member.address(), true),
                         member.node(),
                         member.zone(),
-                        member.joinedRevision());
+                        member.joinedRevision(),
+                        member.rankOrder());
     }
 }

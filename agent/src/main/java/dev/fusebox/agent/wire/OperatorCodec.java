@@ -12,6 +12,7 @@ import dev.fusebox.proto.v1.BarrierStatus;
 import dev.fusebox.proto.v1.CaseWatch;
 import dev.fusebox.proto.v1.GroupRemoved;
 import dev.fusebox.proto.v1.OperatorMessage;
+import dev.fusebox.proto.v1.ReadinessRule;
 import dev.fusebox.proto.v1.ReportedFact;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,9 @@ public final class OperatorCodec {
 
     /** A group waits for its next epoch. */
     public record AtBarrier(BarrierStatus status) implements Command {}
+
+    /** What a group asks of the readiness probe. */
+    public record ReadinessSet(ReadinessRule rule) implements Command {}
 
     /** An order to restart this pod's containers. */
     public record RestartOrdered(RestartOrder order) implements Command {}
@@ -100,6 +104,7 @@ public final class OperatorCodec {
                         case RESTART -> new RestartOrdered(PodCodec.decode(wire.getRestart()));
                         case CASES -> watching(wire.getCases());
                         case BARRIER -> atBarrier(wire.getBarrier());
+                        case READINESS -> readiness(wire.getReadiness());
                         case ACK -> new Acknowledged();
                         case EXIT_ANSWER_OFFER ->
                             new ExitAnswersOffered(wire.getExitAnswerOffer().getPodMayFinish());
@@ -128,6 +133,12 @@ public final class OperatorCodec {
         return new AtBarrier(wire.toBuilder()
                 .setWaitingFor(FieldValidator.text("waiting_for", wire.getWaitingFor(), MAX_WAIT_REASON_LENGTH))
                 .build());
+    }
+
+    private static ReadinessSet readiness(ReadinessRule wire) {
+        FieldValidator.text("group", wire.getGroup(), GroupEpoch.MAX_NAME_LENGTH);
+        FieldValidator.inRange("full_size", wire.getFullSize(), 0, Roster.MAX_MEMBERS);
+        return new ReadinessSet(wire);
     }
 
     private static WatchCases watching(CaseWatch wire) {

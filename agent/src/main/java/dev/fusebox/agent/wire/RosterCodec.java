@@ -62,6 +62,7 @@ public final class RosterCodec {
                 .setNode(member.node())
                 .setZone(member.zone())
                 .setJoinedRevision(member.joinedRevision())
+                .setRankOrder(member.rankOrder())
                 .build();
     }
 
@@ -74,7 +75,8 @@ public final class RosterCodec {
                         wire.getTls()),
                 FieldValidator.text("node", wire.getNode(), FieldValidator.MAX_TEXT_LENGTH),
                 FieldValidator.text("zone", wire.getZone(), FieldValidator.MAX_TEXT_LENGTH),
-                FieldValidator.positive("joined revision", wire.getJoinedRevision()));
+                FieldValidator.positive("joined revision", wire.getJoinedRevision()),
+                FieldValidator.counter("rank order", wire.getRankOrder()));
     }
 
     private static dev.fusebox.proto.v1.Detection encode(DetectionSettings settings) {

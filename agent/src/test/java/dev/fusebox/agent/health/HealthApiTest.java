@@ -141,6 +141,11 @@ class HealthApiTest {
         }
 
         @Override
+        public Optional<String> whyNotReady(long awaitGroupSeconds) {
+            return Optional.empty();
+        }
+
+        @Override
         public boolean acceptsPrestop() {
             return acceptsPrestop;
         }

@@ -9,12 +9,19 @@ package dev.fusebox.core.roster;
  * @param node failure domain by which votes are counted
  * @param zone wider failure domain, may be empty
  * @param joinedRevision the revision of this epoch in which it appeared, from 1
+ * @param rankOrder sorts the members as their job's controller does; 0 if ranks follow the names
  */
-public record RosterMember(MemberId id, String name, String address, String node, String zone, long joinedRevision) {
+public record RosterMember(
+        MemberId id, String name, String address, String node, String zone, long joinedRevision, long rankOrder) {
     public RosterMember {
         if (joinedRevision < 1) {
             throw new IllegalArgumentException("joinedRevision is at least 1, not " + joinedRevision);
         }
+    }
+
+    /** Creates a member whose rank follows its name. */
+    public RosterMember(MemberId id, String name, String address, String node, String zone, long joinedRevision) {
+        this(id, name, address, node, zone, joinedRevision, 0);
     }
 
     /** Returns whether the member is in the first revision. The epoch waits for these members before it forms. */

@@ -3,17 +3,20 @@ package dev.fusebox.operator.health;
 import dev.fusebox.operator.roster.PodFact;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Queues the facts, dismissals and rosters that are due for a group's agents. Not thread-safe. */
+/** Queues the facts, dismissals, readiness rules and rosters that are due for a group's agents. Not thread-safe. */
 final class AgentNotifier {
     private final CurrentEpoch epoch;
     private final GroupTrackers trackers;
     private final Dismissals dismissals;
+    private final ReadinessRules readiness;
 
     AgentNotifier(CurrentEpoch epoch, GroupTrackers trackers) {
         this.epoch = epoch;
         this.trackers = trackers;
         this.dismissals = new Dismissals(trackers.agentStates());
+        this.readiness = new ReadinessRules(trackers.agentStates());
     }
 
     /** Records that the agent has a new stream, so messages on the old one may be lost. */
@@ -21,11 +24,14 @@ final class AgentNotifier {
         epoch.members().reattached(uid);
         trackers.podFacts().reattached(uid);
         trackers.barrierMessages().reattached(uid);
+        readiness.reattached(uid);
     }
 
     /** Returns the dismissals for the members of a deleted group. */
     List<AgentPush> dismissAll() {
-        return dismissals.all(epoch.spec().key());
+        String group = epoch.spec().key();
+        return Stream.concat(readiness.withdrawAll(group).stream(), dismissals.all(group).stream())
+                .toList();
     }
 
     /**
@@ -53,6 +59,10 @@ final class AgentNotifier {
                     .update(members, now.byUid(), agentStates::isAttached, now.nodesGone(), late, now.nowNanos());
             now.pushes().addAll(broadcast.of(facts));
         }
+    }
+
+    void sendReadinessRules(Evaluation now) {
+        now.pushes().addAll(readiness.update(epoch.spec(), now.pods()));
     }
 
     void sendDismissals(Evaluation now) {

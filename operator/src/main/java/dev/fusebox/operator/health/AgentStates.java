@@ -60,6 +60,7 @@ public final class AgentStates {
         String peerAddress = "";
         int peerPort;
         boolean peerTls;
+        boolean readinessAndRanks;
         Set<String> refusedGroups = Set.of();
         /**
          * The pod's IP on the API server when the agent attached. If it changes, it overrides the agent's own address.
@@ -148,6 +149,7 @@ public final class AgentStates {
         agent.addressAtHello = Optional.empty();
         agent.peerPort = hello.getPeerPort();
         agent.peerTls = hello.getPeerTls();
+        agent.readinessAndRanks = hello.getReadinessAndRanks();
         forgetArrival(hello.getMember());
         agent.groups.clear();
         agent.members.clear();
@@ -173,6 +175,11 @@ public final class AgentStates {
 
     private void forgetArrival(String uid) {
         arrivals.values().removeIf(uids -> uids.remove(uid) && uids.isEmpty());
+    }
+
+    /** Returns whether the agent understands readiness rules and the controller's ranks, unlike older ones. */
+    boolean knowsReadinessAndRanks(String uid) {
+        return agent(uid).filter(agent -> agent.readinessAndRanks).isPresent();
     }
 
     /** Returns the pod with the peer endpoint that its agent reported, if any. */

@@ -46,6 +46,7 @@ final class CurrentEpoch {
     /** Sets the members of an epoch that another leader began. */
     void restore(EpochMembers restored) {
         members = restored;
+        members.chooseRanks(trackers.agentStates()::knowsReadinessAndRanks);
     }
 
     /** Begins the next epoch with these members in its first revision. */
@@ -53,6 +54,7 @@ final class CurrentEpoch {
         number++;
         fuse = Fuse.FORMING;
         members = EpochMembers.first(number, spec, first);
+        members.chooseRanks(trackers.agentStates()::knowsReadinessAndRanks);
     }
 
     void becomeIntact() {

@@ -2,6 +2,7 @@ package dev.fusebox.operator.health;
 
 import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.operator.roster.RankOrder;
 import dev.fusebox.operator.roster.RemediationPolicy;
 import dev.fusebox.operator.rules.TimingRule;
 import dev.fusebox.proto.v1.Blame;
@@ -57,6 +58,7 @@ final class EpochMembers {
     private Optional<Blame> blame = Optional.empty();
     private int longestGraceMilliseconds;
     private boolean spared;
+    private boolean controllerRanks;
     private long revision;
 
     /**
@@ -175,6 +177,17 @@ final class EpochMembers {
             reattached.remove(uid);
         });
         joining.forEach(this::put);
+    }
+
+    /**
+     * Gives the members their controller's ranks if the spec asks for that, before a roster is sent. With an older
+     * agent among them, all keep the order of the names, or two members could take the same rank.
+     */
+    void chooseRanks(Predicate<String> knowsRanks) {
+        controllerRanks = spec.controllerRanks() && uids().stream().allMatch(knowsRanks);
+        if (controllerRanks) {
+            List.copyOf(pods.values()).forEach(this::put);
+        }
     }
 
     /** Sets what ended the previous epoch and the supervisors' longest grace, before a roster is sent. */
@@ -333,6 +346,7 @@ final class EpochMembers {
                 .setTls(pod.peerTls())
                 .setNode(pod.node())
                 .setZone(pod.zone())
+                .setRankOrder(controllerRanks ? RankOrder.of(pod) : 0)
                 .setJoinedRevision(before == null ? revision : before.getJoinedRevision())
                 .build();
         pods.put(pod.uid(), pod);

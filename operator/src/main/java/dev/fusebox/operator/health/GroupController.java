@@ -97,6 +97,8 @@ public final class GroupController {
 
     /** Phase 4: tells the agents. These messages follow the facts, so a member knows why a pod leaves the roster. */
     private void notifyAgents(Evaluation now) {
+        // First, because an agent that has a roster and no rule is ready.
+        notifier.sendReadinessRules(now);
         notifier.sendDismissals(now);
         notifier.sendRosters(now);
     }

@@ -11,12 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Adds the namespaces that ask for injection to those that need the authorities. The kubelet takes up to 90 s to mount
- * a ConfigMap that is created after its pod, so it should be there first. Not thread-safe; blocks for one request.
+ * a ConfigMap that is created after its pod, so it should be there first. Not thread-safe; blocks for two requests.
  */
 public final class LabelledNamespaces implements Supplier<Map<String, Long>> {
     private static final Logger LOG = LoggerFactory.getLogger(LabelledNamespaces.class);
@@ -58,11 +59,12 @@ public final class LabelledNamespaces implements Supplier<Map<String, Long>> {
 
     private void list() {
         try {
-            labelled = client.namespaces().withLabel("fusebox.dev/inject", "true").list().getItems().stream()
+            labelled = Stream.of("fusebox.dev/inject=true", "fusebox.dev/group")
+                    .flatMap(selector -> client.namespaces().withLabelSelector(selector).list().getItems().stream())
                     .map(Namespace::getMetadata)
                     .filter(metadata -> metadata.getDeletionTimestamp() == null)
                     .collect(Collectors.toMap(ObjectMeta::getName, metadata ->
-                            (long) metadata.getUid().hashCode()));
+                            (long) metadata.getUid().hashCode(), (first, second) -> second));
             failing = false;
         } catch (KubernetesClientException refused) {
             if (!failing) {

@@ -86,6 +86,7 @@ final class AgentSendQueue {
                         + message.getFact().getMember() + "/"
                         + message.getFact().getKind();
             case BARRIER -> "barrier/" + message.getBarrier().getGroup();
+            case READINESS -> "readiness/" + message.getReadiness().getGroup();
             case REFUSAL -> "refusal";
             case RESTART -> "restart/" + message.getRestart().getId();
             case CASES -> "cases";

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
 final class PodDiagnoses {
     /** The annotation in which the chart's injection policy says why it left a pod alone. */
     private static final String NOT_INJECTED = "fusebox.dev/not-injected";
+
+    /** The annotation in which that policy says why it did not put fusebox-run in front of the command. */
+    private static final String NOT_WRAPPED = "fusebox.dev/not-wrapped";
 
     /** The default of {@code fusebox-run --wait}. A probe that tolerates so much is taken to allow for restarts. */
     private static final long TOLERANT_PROBE_SECONDS = 600;
@@ -54,6 +58,11 @@ final class PodDiagnoses {
             Kind.COUNTED_RESTARTS,
             "with restartPolicy OnFailure, a restart in place counts against the Job's backoffLimit once per"
                     + " container; make sure that the limit is high, such as 2147483647");
+    private static final PodDiagnosis NO_READINESS_PROBE = new PodDiagnosis(
+            Kind.NO_READINESS_PROBE,
+            "its agent has no readiness probe, so it stays in its Service while the group is broken; give the chart's"
+                    + " agentImage a tag of 0.3.0 or later, or use sidecar-serving.yaml from the ConfigMap"
+                    + " RELEASE-sidecar");
 
     private PodDiagnoses() {}
 
@@ -64,10 +73,7 @@ final class PodDiagnoses {
     private static List<PodDiagnosis> withoutAgent(Pod pod) {
         boolean optedOut =
                 "false".equals(LabelsAndAnnotations.labels(pod.getMetadata()).get("fusebox.dev/inject"));
-        PodDiagnosis reason = Optional.ofNullable(
-                        LabelsAndAnnotations.annotations(pod.getMetadata()).get(NOT_INJECTED))
-                .map(text ->
-                        text.substring(0, Math.min(MAX_REASON, text.length())).replaceAll("\\P{Print}", "?"))
+        PodDiagnosis reason = reasonIn(pod, NOT_INJECTED)
                 .map(text -> new PodDiagnosis(Kind.NO_AGENT, text))
                 .orElse(optedOut ? OPTED_OUT : NOT_ASKED);
         boolean needsAgent = pod.getSpec().getContainers().stream()
@@ -96,7 +102,30 @@ final class PodDiagnoses {
         if ("Burstable".equals(status.getQosClass()) && isGuaranteedWithoutAgent(pod)) {
             found.add(BURSTABLE);
         }
+        Map<String, String> labels = LabelsAndAnnotations.labels(pod.getMetadata());
+        if (labels.containsKey("fusebox.dev/run")
+                && pod.getSpec().getContainers().stream().noneMatch(ContainersReader::isSupervised)) {
+            found.add(notWrapped(pod));
+        }
+        if ("serving".equals(labels.get("fusebox.dev/group")) && agent.getReadinessProbe() == null) {
+            found.add(NO_READINESS_PROBE);
+        }
         return List.copyOf(found);
+    }
+
+    private static PodDiagnosis notWrapped(Pod pod) {
+        String reason = reasonIn(pod, NOT_WRAPPED)
+                .orElse("fusebox.dev/run works only where a label adds the agent, with groupsByLabel.enabled; write"
+                        + " fusebox-run in the command yourself");
+        return new PodDiagnosis(Kind.NOT_WRAPPED, "its command is not wrapped: " + reason);
+    }
+
+    /** Returns the annotation as one short line. The pod's author may have written it. */
+    private static Optional<String> reasonIn(Pod pod, String annotation) {
+        return Optional.ofNullable(
+                        LabelsAndAnnotations.annotations(pod.getMetadata()).get(annotation))
+                .map(text ->
+                        text.substring(0, Math.min(MAX_REASON, text.length())).replaceAll("\\P{Print}", "?"));
     }
 
     private static Optional<PodDiagnosis> agentNotRunning(PodStatus status) {

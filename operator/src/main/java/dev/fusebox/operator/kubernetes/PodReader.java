@@ -5,6 +5,7 @@ import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.roster.PodFact;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -62,7 +63,8 @@ public final class PodReader {
                 status.filter(PodReader::evicted).isPresent(),
                 containers.finished(),
                 status.map(PodStatus::getPhase).filter("Running"::equals).isPresent(),
-                status.map(PodReader::ready).orElse(ConditionStatus.UNKNOWN),
+                status.map(s -> isUnreadyOnlyForItsGroup(s) ? ConditionStatus.TRUE : ready(s))
+                        .orElse(ConditionStatus.UNKNOWN),
                 containers.fact(),
                 containers.command(),
                 owner(metadata),
@@ -105,6 +107,21 @@ public final class PodReader {
     private static boolean evicted(PodStatus status) {
         return status.getConditions().stream()
                 .anyMatch(c -> c.getType().equals("DisruptionTarget") && "EvictionByEvictionAPI".equals(c.getReason()));
+    }
+
+    /**
+     * Returns whether only the agent's readiness probe fails. That repeats the members' own verdict, so it must not count
+     * as the independent evidence that a repair needs.
+     */
+    private static boolean isUnreadyOnlyForItsGroup(PodStatus status) {
+        List<ContainerStatus> unready = Stream.concat(
+                        status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                .filter(container -> !Boolean.TRUE.equals(container.getReady()))
+                .toList();
+        return ready(status) == ConditionStatus.FALSE
+                && unready.size() == 1
+                && unready.getFirst().getName().equals(AGENT_CONTAINER)
+                && Boolean.TRUE.equals(unready.getFirst().getStarted());
     }
 
     private static ConditionStatus ready(PodStatus status) {

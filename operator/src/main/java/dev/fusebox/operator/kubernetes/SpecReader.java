@@ -11,6 +11,7 @@ import dev.fusebox.proto.v1.Fate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ public final class SpecReader {
         if (incomplete) {
             throw new IllegalArgumentException("spec.selector, minMembers or a field of detection is missing");
         }
+        Map<String, String> annotations = LabelsAndAnnotations.annotations(object.getMetadata());
         return new GroupSpec(
                 object.getMetadata().getNamespace(),
                 object.getMetadata().getName(),
@@ -58,11 +60,13 @@ public final class SpecReader {
                 spec.reform != FailureGroupSpec.Reform.Manual,
                 PolicyReader.policy(spec.remediation),
                 ApplicationSpecReader.check(spec.detection.application),
-                resume(object));
+                resume(annotations),
+                "controller".equals(annotations.get(GroupSpec.RANKS)),
+                "group".equals(annotations.get(GroupSpec.READINESS)));
     }
 
-    private static String resume(FailureGroup object) {
-        String token = LabelsAndAnnotations.annotations(object.getMetadata()).getOrDefault(GroupSpec.RESUME, "");
+    private static String resume(Map<String, String> annotations) {
+        String token = annotations.getOrDefault(GroupSpec.RESUME, "");
         return token.substring(0, Math.min(MAX_RESUME, token.length()));
     }
 

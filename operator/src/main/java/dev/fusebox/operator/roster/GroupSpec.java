@@ -23,6 +23,8 @@ import java.util.Optional;
  * @param application how agents check the application; passed to them unchanged
  * @param resume the opaque value of the annotation {@link #RESUME}, or empty. A new value resumes a group that waits
  *     for a person
+ * @param controllerRanks whether ranks follow the indexes of the job's controller, by the annotation {@link #RANKS}
+ * @param groupReadiness whether pods are ready only in an intact epoch of minMembers, by {@link #READINESS}
  */
 public record GroupSpec(
         String namespace,
@@ -37,12 +39,20 @@ public record GroupSpec(
         boolean reformsAutomatically,
         RemediationPolicy remediation,
         Optional<ApplicationCheck> application,
-        String resume) {
+        String resume,
+        boolean controllerRanks,
+        boolean groupReadiness) {
     /** The maximum size of a group. */
     public static final int MAX_MEMBERS = 1_000;
 
     /** The annotation with which a user resumes a waiting group. */
     public static final String RESUME = "fusebox.dev/resume";
+
+    /** With the value {@code controller}, this annotation sets {@link #controllerRanks}. */
+    public static final String RANKS = "fusebox.dev/ranks";
+
+    /** With the value {@code group}, this annotation sets {@link #groupReadiness}. */
+    public static final String READINESS = "fusebox.dev/readiness";
 
     public GroupSpec {
         selector = List.copyOf(selector);
@@ -89,7 +99,9 @@ public record GroupSpec(
                 reformsAutomatically,
                 RemediationPolicy.DEFAULT,
                 application,
-                resume);
+                resume,
+                controllerRanks,
+                groupReadiness);
     }
 
     /** Returns an epoch's detection settings with this spec's hang settings. A hang never burns a paused group. */

@@ -27,6 +27,10 @@ public record PodDiagnosis(Kind kind, String text) {
         /** Restarts in place count against the backoffLimit of the pod's Job. */
         COUNTED_RESTARTS,
         /** A liveness probe keeps running while fusebox-run restarts the command. */
-        LIVENESS_PROBE
+        LIVENESS_PROBE,
+        /** The pod's label asks for fusebox-run, but its command runs without it. */
+        NOT_WRAPPED,
+        /** The pod's label names the profile serving, but its agent has no readiness probe. */
+        NO_READINESS_PROBE
     }
 }

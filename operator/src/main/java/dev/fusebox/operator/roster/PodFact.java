@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param evicted whether it is deleted through the Eviction API, as in a node drain
  * @param finished whether all containers except sidecars have ended and none will restart
  * @param running whether its containers have been started
- * @param ready its condition Ready
+ * @param ready its condition Ready, apart from the agent's readiness probe
  * @param containers the state of its containers
  * @param command the state of the container that runs its command
  * @param owner the controller that replaces it

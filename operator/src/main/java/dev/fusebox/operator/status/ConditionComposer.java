@@ -209,6 +209,7 @@ final class ConditionComposer {
                         ConditionReason.MEMBERS_INJECTED,
                         ConditionReason.ALL_INJECTED,
                         "Every pod has an agent" + withoutCertificate(state)
+                                + DiagnosisText.of(state.selected(), Kind.NOT_WRAPPED, Kind.NO_READINESS_PROBE)
                                 + DiagnosisText.of(state.selected(), Kind.LIVENESS_PROBE, Kind.LOWER_QOS_CLASS) + ".");
     }
 

@@ -36,6 +36,7 @@ final class VirtualCluster {
     Set<String> nodesGone = Set.of();
     GroupController controller;
     boolean apiServer = true;
+    boolean agentsKnowReadinessAndRanks;
     long nowNanos = 1_000_000_000L;
 
     VirtualCluster() {
@@ -81,7 +82,7 @@ final class VirtualCluster {
 
     void attach(int number, GroupReport... known) {
         AgentHello.Builder hello =
-                AgentHello.newBuilder().setMember(uid(number)).setNamespace("shop");
+                AgentHello.newBuilder().setMember(uid(number)).setNamespace("shop").setReadinessAndRanks(agentsKnowReadinessAndRanks);
         for (GroupReport report : known) {
             hello.addGroups(report);
         }

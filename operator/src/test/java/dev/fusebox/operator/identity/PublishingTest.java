@@ -86,7 +86,7 @@ class PublishingTest {
         Map<String, Long> first = namespaces.get();
         assertThat(first).containsOnlyKeys("bank", "shop").containsEntry("bank", 7L);
         assertThat(namespaces.get()).isEqualTo(first);
-        assertThat(api.requests).containsExactly("list /api/v1/namespaces");
+        assertThat(api.requests).as("one list per label").hasSize(2).containsOnly("list /api/v1/namespaces");
 
         label("shop", "uid: c");
         assertThat(namespaces.get()).containsOnlyKeys("bank", "shop").isNotEqualTo(first);

@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.roster.ConditionStatus;
 import dev.fusebox.operator.roster.PodDiagnosis.Kind;
 import dev.fusebox.operator.roster.PodFact;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -66,6 +67,36 @@ class PodSetUpTest {
         assertThat(pod("", run, "").diagnosis(Kind.NEEDS_AGENT)).isPresent();
         assertThat(pod("", APP, "").diagnosis(Kind.NEEDS_AGENT)).isEmpty();
         assertThat(pod("", run + AGENT, "").diagnoses()).isEmpty();
+    }
+
+    @Test
+    void podWhoseLabelDidNotWrapItsCommandGetsTheReasonOfTheInjection() {
+        String label = ", labels: {fusebox.dev/run: plain}";
+        String reason = ", annotations: {fusebox.dev/not-wrapped: container app has no command}";
+        String run = "containers: [{name: app, command: [/var/run/fusebox/bin/fusebox-run, train]}]";
+        assertThat(pod(label + reason, APP + AGENT, "").diagnosis(Kind.NOT_WRAPPED))
+                .hasValue("its command is not wrapped: container app has no command");
+        assertThat(pod(label, APP + AGENT, "").diagnosis(Kind.NOT_WRAPPED).orElseThrow())
+                .contains("only where a label adds the agent");
+        assertThat(pod(label, run + AGENT, "").diagnoses()).isEmpty();
+    }
+
+    @Test
+    void servingPodWhoseAgentHasNoReadinessProbeGetsADiagnosis() {
+        String label = ", labels: {fusebox.dev/group: serving}";
+        String probed = ", initContainers: [{name: fusebox-agent, readinessProbe: {periodSeconds: 1}}]";
+        assertThat(pod(label, APP + AGENT, "").diagnosis(Kind.NO_READINESS_PROBE)).isPresent();
+        assertThat(pod(label, APP + probed, "").diagnoses()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, true, TRUE", "true, false, false, FALSE", "false, false, true, FALSE", "true, true, true, FALSE"})
+    void failingReadinessProbeOfARunningAgentIsNoEvidenceAgainstItsPod(
+            boolean agentStarted, boolean agentReady, boolean applicationReady, ConditionStatus expected) {
+        String status = "conditions: [{type: Ready, status: 'False'}], containerStatuses: [{name: app, ready: "
+                + applicationReady + "}], initContainerStatuses: [{name: fusebox-agent, started: " + agentStarted
+                + ", ready: " + agentReady + "}]";
+        assertThat(pod("", APP + AGENT, status).ready()).isEqualTo(expected);
     }
 
     @Test

@@ -183,6 +183,17 @@ class SpecReaderTest {
     }
 
     @Test
+    void ranksAndReadinessFollowTheirAnnotationsOnlyWithTheKnownValues() {
+        FailureGroup group = group(spec -> {});
+        group.getMetadata().setAnnotations(Map.of("fusebox.dev/ranks", "controller", "fusebox.dev/readiness", "x"));
+        assertThat(SpecReader.spec(group).withoutRemediation().controllerRanks()).isTrue();
+        assertThat(SpecReader.spec(group).groupReadiness()).isFalse();
+        group.getMetadata().setAnnotations(Map.of("fusebox.dev/ranks", "x", "fusebox.dev/readiness", "group"));
+        assertThat(SpecReader.spec(group).controllerRanks()).isFalse();
+        assertThat(SpecReader.spec(group).withoutRemediation().groupReadiness()).isTrue();
+    }
+
+    @Test
     void reformManualInTheSpecTurnsAutomaticReformOff() {
         assertThat(read(spec -> spec.reform = FailureGroupSpec.Reform.Manual).reformsAutomatically())
                 .isFalse();

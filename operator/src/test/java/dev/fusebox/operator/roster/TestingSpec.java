@@ -19,6 +19,8 @@ public final class TestingSpec {
     private RemediationPolicy policy = RemediationPolicy.DEFAULT;
     private Optional<ApplicationCheck> application = Optional.empty();
     private String resume = "";
+    private boolean controllerRanks;
+    private boolean groupReadiness;
 
     public TestingSpec selector(List<LabelRequirement> requirements) {
         selector = requirements;
@@ -67,6 +69,16 @@ public final class TestingSpec {
         return this;
     }
 
+    public TestingSpec controllerRanks() {
+        controllerRanks = true;
+        return this;
+    }
+
+    public TestingSpec groupReadiness() {
+        groupReadiness = true;
+        return this;
+    }
+
     public GroupSpec spec() {
         return new GroupSpec(
                 "shop",
@@ -81,6 +93,8 @@ public final class TestingSpec {
                 reformsAutomatically,
                 policy,
                 application,
-                resume);
+                resume,
+                controllerRanks,
+                groupReadiness);
     }
 }

@@ -8,6 +8,7 @@ import dev.fusebox.agent.loop.EffectHandlers;
 import dev.fusebox.agent.loop.PeerLinks;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.agent.operator.OperatorLink;
+import dev.fusebox.agent.readiness.ReadinessFile;
 import dev.fusebox.agent.restart.BootTime;
 import dev.fusebox.agent.restart.RestartStore;
 import dev.fusebox.agent.wire.PeerCodec;
@@ -78,6 +79,7 @@ final class SimAgent implements Hosts.Agent, PeerLinks {
                         process::nowNanos,
                         random,
                         restarts,
+                        new ReadinessFile(pod.files()),
                         (kind, timeout, healthy) -> {},
                         () -> 1,
                         () -> pod.kill(true)));

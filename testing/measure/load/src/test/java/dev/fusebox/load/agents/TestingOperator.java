@@ -112,7 +112,9 @@ final class TestingOperator implements AutoCloseable {
                         true,
                         RemediationPolicy.DEFAULT,
                         Optional.empty(),
-                        ""),
+                        "",
+                        false,
+                        false),
                 RestoredStatus.of(stored),
                 Optional.empty()));
     }

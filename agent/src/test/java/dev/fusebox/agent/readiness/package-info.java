@@ -1,0 +1,5 @@
+/** When a pod is ready. */
+@NullMarked
+package dev.fusebox.agent.readiness;
+
+import org.jspecify.annotations.NullMarked;

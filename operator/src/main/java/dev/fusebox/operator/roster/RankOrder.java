@@ -1,0 +1,27 @@
+package dev.fusebox.operator.roster;
+
+import java.util.regex.Pattern;
+
+/**
+ * Sorts pods as their controller numbers them. Pods with the same number are sorted by name, which is already the order
+ * of a StatefulSet, a LeaderWorkerSet and a PyTorchJob. It is not that of a JobSet's roles, or of an Indexed Job whose
+ * name is cut to make room for the index. Pure.
+ */
+public final class RankOrder {
+    private static final String JOB_INDEX = "jobset.sigs.k8s.io/job-global-index";
+    private static final String POD_INDEX = "batch.kubernetes.io/job-completion-index";
+    private static final Pattern INDEX = Pattern.compile("[0-9]{1,6}");
+    private static final long INDEXES = 1_000_000;
+
+    private RankOrder() {}
+
+    /** Returns a number from 1 that depends on this pod alone. An absent or invalid index counts as 0. */
+    public static long of(PodFact pod) {
+        return 1 + index(pod, JOB_INDEX) * INDEXES + index(pod, POD_INDEX);
+    }
+
+    private static long index(PodFact pod, String label) {
+        String value = pod.labels().getOrDefault(label, "");
+        return INDEX.matcher(value).matches() ? Long.parseLong(value) : 0;
+    }
+}
