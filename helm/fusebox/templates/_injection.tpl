@@ -30,7 +30,8 @@ object.spec.?os.?name.orValue('') == 'windows' || {{ include "fusebox.excludesNo
   ? 'the agent runs only on amd64 and arm64' :
 'kubernetes.io/config.mirror' in variables.annotations
   ? 'a static pod cannot be changed by the API server' :
-object.spec.?hostNetwork.orValue(false) && variables.labels[?'fusebox.dev/inject'].orValue('') != 'true'
+object.spec.?hostNetwork.orValue(false) && variables.labels[?'fusebox.dev/inject'].orValue('') != 'true' &&
+  !(variables.profile != '' && 'fusebox.dev/group' in variables.labels)
   ? 'with hostNetwork the agent takes ports of the node; to allow that, label the pod itself fusebox.dev/inject=true' :
 variables.containers.exists(c, c.?ports.orValue([]).exists(p, p.protocol == 'TCP' && p.containerPort in [{{ $peerPort }}, 7117, 7118]))
   ? 'a container uses one of the ports {{ $peerPort }}, 7117 and 7118; add the agent with the snippet and give it other ports' :

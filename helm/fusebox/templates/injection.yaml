@@ -7,7 +7,7 @@
 {{- $_ := set $agent "args" (without $agent.args "--restart-in-place") }}
 {{- $_ := set $agent "securityContext" (fromYaml (include "fusebox.restricted" .)) }}
 {{- /* An image of another version may lack the hook's command, and a hook that fails ends the agent. */}}
-{{- $version := toString (.Values.agentImage.tag | default (ternary .Chart.AppVersion "" (empty .Values.agentImage.digest))) }}
+{{- $version := include "fusebox.agentVersion" . }}
 {{- $install := dict "exec" (dict "command" (list "/fusebox/bin/probe" "--install" "/var/run/fusebox")) }}
 {{- $resources := .Values.agent.resources | default dict }}
 {{- $guaranteed := fromYaml (include "fusebox.guaranteedResources" .) }}
@@ -15,7 +15,9 @@
 {{- $inbound := printf "'%d,7118'" (int .Values.agent.peerPort) }}
 {{- $outbound := printf "'%d,7443'" (int .Values.agent.peerPort) }}
 {{- $mount := dict "name" "fusebox-files" "mountPath" "/var/run/fusebox" "readOnly" true }}
-# Adds the agent to new pods that have the label, or whose namespace has it. If this fails, the pod starts without it.
+{{- $byGroup := include "fusebox.obeysGroupLabels" . }}
+# Adds the agent to new pods that have one of the labels, or whose namespace has one, and wraps their command in the same
+# patch. If this fails, the pod starts unchanged.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -48,6 +50,25 @@ spec:
     expression: "has(object.metadata.labels) ? object.metadata.labels : {}"
   - name: namespaceLabels
     expression: "has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels : {}"
+  - name: injectLabel
+    expression: "[variables.labels, variables.namespaceLabels].exists(labels, labels[?'fusebox.dev/inject'].orValue('') == 'true')"
+  {{- if $byGroup }}
+  - name: ownerKinds
+    expression: "object.metadata.?ownerReferences.orValue([]).map(owner, owner.kind)"
+  - name: namespaceProfile
+    expression: "variables.namespaceLabels[?'fusebox.dev/group'].orValue('')"
+  # The pod's profile, or ''. That of a namespace applies only to pods that can get a group. A profile that is not built
+  # in may have groupBy keys for other owners.
+  - name: profile
+    expression: >-
+      'fusebox.dev/group' in variables.labels ? variables.labels['fusebox.dev/group'] :
+      (variables.namespaceProfile in ['training', 'serving']
+        ? variables.ownerKinds.exists(kind, kind in ['Job', 'StatefulSet', 'PyTorchJob'])
+        : !variables.ownerKinds.exists(kind, kind in ['ReplicaSet', 'DaemonSet'])) ? variables.namespaceProfile : ''
+  {{- else }}
+  - name: profile
+    expression: "''"
+  {{- end }}
   - name: istio
     expression: >-
       ('istio-injection' in variables.namespaceLabels && variables.namespaceLabels['istio-injection'] == 'enabled') || 'istio.io/rev' in variables.namespaceLabels ||
@@ -99,12 +120,26 @@ spec:
         '--warm' in c.command + c.?args.orValue([]) && !c.?lifecycle.?postStart.hasValue())
   - name: agentPath
     expression: "'/spec/initContainers/' + string(size(object.spec.?initContainers.orValue([])))"
-  # A pod may still have volumes and mounts of the snippet, which must not be added twice. Nothing can be mounted
-  # below a read-only /var/run.
+  # The rule limits the nodes that a pod fits, and the built-in profiles restart nothing.
+  - name: restartsInPlace
+    expression: >-
+      variables.labels[?'fusebox.dev/restart-in-place'].or(variables.namespaceLabels[?'fusebox.dev/restart-in-place']).orValue(
+        variables.profile in ['training', 'serving'] && !variables.injectLabel ? 'false' : 'true') != 'false'
+  # The indexes of the containers that get the mount. Nothing can be mounted below a read-only /var/run.
+  - name: mounting
+    expression: >-
+      {{ until 16 | toJson }}.filter(i, i < size(object.spec.containers) &&
+        !object.spec.containers[i].?volumeMounts.orValue([]).exists(m,
+          m.mountPath.matches('^/var/run/fusebox/?$') || m.?readOnly.orValue(false) && m.mountPath.matches('^(/var|/run|/var/run)/?$')))
+  {{- if $byGroup }}
+  {{- include "fusebox.wrapVariables" . | nindent 2 }}
+  {{- end }}
+  # A pod may still have volumes and mounts of the snippet, which must not be added twice.
   mutations:
   - patchType: JSONPatch
     jsonPatch:
       expression: >-
+        !variables.injectLabel && variables.profile == '' ? [] :
         (has(object.metadata.annotations) ? [] : [JSONPatch{op: "add", path: "/metadata/annotations", value: {}}]) +
         (variables.skipReason != '' ? [JSONPatch{op: "add", path: "/metadata/annotations/fusebox.dev~1not-injected", value: variables.skipReason}] :
         variables.appended.map(a, JSONPatch{
@@ -126,7 +161,7 @@ spec:
         (variables.user == 0 ? [] : [JSONPatch{op: "add", path: variables.agentPath + "/securityContext/runAsUser", value: variables.user}]) +
         (variables.group == 0 ? [] : [JSONPatch{op: "add", path: variables.agentPath + "/securityContext/runAsGroup", value: variables.group}]) +
         {{- with (first $pod.initContainers).restartPolicyRules }}
-        (variables.labels[?'fusebox.dev/restart-in-place'].or(variables.namespaceLabels[?'fusebox.dev/restart-in-place']).orValue('') == 'false' ? [] :
+        (!variables.restartsInPlace ? [] :
           [JSONPatch{op: "add", path: variables.agentPath + "/restartPolicyRules", value: {{ include "fusebox.cel" . }}},
            JSONPatch{op: "add", path: variables.agentPath + "/args/-", value: "--restart-in-place"}]) +
         {{- end }}
@@ -135,23 +170,29 @@ spec:
           [JSONPatch{op: "remove", path: variables.agentPath + "/startupProbe"},
            JSONPatch{op: "add", path: variables.agentPath + "/lifecycle/postStart", value: {{ include "fusebox.cel" $install }}}]) +
         {{- end }}
-        {{ until 16 | toJson }}.filter(i, i < size(object.spec.containers) &&
-          !object.spec.containers[i].?volumeMounts.orValue([]).exists(m,
-            m.mountPath.matches('^/var/run/fusebox/?$') || m.?readOnly.orValue(false) && m.mountPath.matches('^(/var|/run|/var/run)/?$'))).map(i,
+        {{- if $byGroup }}
+        {{- include "fusebox.groupPatches" . | nindent 8 }}
+        {{- end }}
+        variables.mounting.map(i,
           has(object.spec.containers[i].volumeMounts)
             ? JSONPatch{op: "add", path: "/spec/containers/" + string(i) + "/volumeMounts/-", value: {{ include "fusebox.cel" $mount }}}
             : JSONPatch{op: "add", path: "/spec/containers/" + string(i) + "/volumeMounts", value: [{{ include "fusebox.cel" $mount }}]}))
+{{- $labels := dict "by" (dict "matchLabels" (dict "fusebox.dev/inject" "true")) }}
+{{- if $byGroup }}
+{{- $_ := set $labels "by-group-of" (dict "matchExpressions" (list (dict "key" "fusebox.dev/group" "operator" "Exists"))) }}
+{{- end }}
+{{- range $infix, $match := $labels }}
 {{- range $by, $selector := dict "pod" "objectSelector" "namespace" "namespaceSelector" }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding
 metadata:
-  name: {{ $name }}-by-{{ $by }}
+  name: {{ $name }}-{{ $infix }}-{{ $by }}
   labels: {{- include "fusebox.labels" $ | nindent 4 }}
 spec:
   policyName: {{ $name }}
   matchResources:
-    {{ $selector }}:
-      matchLabels: {fusebox.dev/inject: "true"}
+    {{ $selector }}: {{- toYaml $match | nindent 6 }}
+{{- end }}
 {{- end }}
 {{- end }}

@@ -10,5 +10,11 @@ data:
   {{- $_ := set (first $guaranteed.spec.template.spec.initContainers) "resources" (fromYaml (include "fusebox.guaranteedResources" .)) }}
   sidecar-guaranteed.yaml: |
     {{- toYaml $guaranteed | nindent 4 }}
+  {{- if include "fusebox.agentHasReadiness" . }}
+  {{- $serving := fromYaml (include "fusebox.sidecar" .) }}
+  {{- $_ := set (first $serving.spec.template.spec.initContainers) "readinessProbe" (fromYaml (include "fusebox.readinessProbe" true)) }}
+  sidecar-serving.yaml: |
+    {{- toYaml $serving | nindent 4 }}
+  {{- end }}
   sidecar.yaml: |
     {{- include "fusebox.sidecar" . | nindent 4 }}

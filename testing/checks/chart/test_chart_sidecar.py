@@ -131,3 +131,24 @@ def test_snippet_starts_the_application_only_after_the_agent_answers(render):
     agent = render().agent
     assert agent["startupProbe"]["exec"]["command"] == ["/fusebox/bin/probe", "7118"]
     assert "postStart" not in agent["lifecycle"]
+
+
+def test_serving_snippet_adds_only_the_readiness_probe(render):
+    (agent,) = render().snippet("sidecar-serving.yaml")["spec"]["initContainers"]
+    assert agent.pop("readinessProbe")["httpGet"] == {"path": "/readyz?awaitGroup=10", "port": 7118}
+    assert agent == render().agent
+
+
+@pytest.mark.parametrize(
+    ("value", "probed"),
+    [("tag=0.3.0-corp", True), ("tag=0.10.0", True), ("tag=0.2.0", False), ("tag=dev", False), (f"digest={DIGEST}", False)],
+)
+def test_injection_adds_the_readiness_probe_only_to_an_agent_that_is_known_to_answer_it(render, value, probed):
+    assert ("readinessProbe" in render(f"--set=agentImage.{value}").injection) == probed
+
+
+@pytest.mark.parametrize(("value", "obeyed"), [("groupsByLabel=null", True), ("groupsByLabel.enabled=false", False)])
+def test_injection_obeys_the_group_and_run_labels_unless_they_are_turned_off(render, value, obeyed):
+    chart = render(f"--set={value}")
+    assert ("fusebox.dev/group" in str(chart.all("MutatingAdmissionPolicyBinding"))) == obeyed
+    assert ("variables.wrapper" in chart.injection) == obeyed

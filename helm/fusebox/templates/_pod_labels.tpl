@@ -1,0 +1,100 @@
+{{/* Not empty unless the labels fusebox.dev/group and fusebox.dev/run are off. Reused values may lack the key. */}}
+{{- define "fusebox.obeysGroupLabels" -}}
+{{- if ne (toString (.Values.groupsByLabel).enabled) "false" }}true{{ end }}
+{{- end }}
+
+{{/* The version of the agent's image; empty for a digest without a tag. */}}
+{{- define "fusebox.agentVersion" -}}
+{{- .Values.agentImage.tag | default (ternary .Chart.AppVersion "" (empty .Values.agentImage.digest)) }}
+{{- end }}
+
+{{/* Not empty if the agent's image is known to be older than 0.3.0. */}}
+{{- define "fusebox.agentIsOld" -}}
+{{- if regexMatch `^v?0\.[0-2]\.` (include "fusebox.agentVersion" .) }}true{{ end }}
+{{- end }}
+
+{{/* Not empty if the agent's image is known to serve /readyz. With an older agent, the probe would never pass. */}}
+{{- define "fusebox.agentHasReadiness" -}}
+{{- if and (regexMatch `^v?\d+\.\d+\.\d` (include "fusebox.agentVersion" .)) (not (include "fusebox.agentIsOld" .)) }}true{{ end }}
+{{- end }}
+
+{{/*
+The agent's readiness probe; the argument is whether the profile is serving. There a frozen pod must leave its Service,
+and a new one must not enter it before the operator can name its group. Elsewhere a slow agent must not matter.
+*/}}
+{{- define "fusebox.readinessProbe" -}}
+httpGet: {path: {{ ternary "/readyz?awaitGroup=10" "/readyz" . | quote }}, port: 7118}
+periodSeconds: 1
+failureThreshold: 1
+timeoutSeconds: {{ ternary 2 60 . }}
+{{- end }}
+
+{{/* The variables of the injection policy that decide whether and how a command is wrapped. */}}
+{{- define "fusebox.wrapVariables" -}}
+- name: supervised
+  expression: >-
+    object.spec.containers.exists(c,
+      (c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.matches(r'(^|[\s/\x22\x27])fusebox-run($|[\s\x22\x27])')))
+- name: asksForWrap
+  expression: "'fusebox.dev/run' in variables.labels && !variables.supervised"
+# Only the application's container is wrapped: the end of a log shipper must not end the job.
+- name: applicationIndex
+  expression: >-
+    [0, object.spec.containers.map(c, string(c.name)).indexOf(
+      string(variables.annotations[?'kubectl.kubernetes.io/default-container'].orValue('')))].max()
+- name: application
+  expression: "object.spec.containers[variables.applicationIndex]"
+# Why the command is not wrapped, or ''. The condition MembersInjected shows the text.
+- name: notWrappedReason
+  expression: >-
+    {{- if include "fusebox.agentIsOld" . }}
+    'the agent is older than 0.3.0; remove agentImage.tag from the values of the chart'
+    {{- else }}
+    !(variables.labels['fusebox.dev/run'] in ['torchrun', 'plain'])
+      ? 'the label fusebox.dev/run must be torchrun or plain' :
+    variables.labels[?'training.kubeflow.org/operator-name'].orValue('').startsWith('mpi') ||
+    variables.application.?command[?0].orValue('').matches('(^|/)sshd$')
+      ? 'the launcher of an MPI job starts the ranks; remove the label fusebox.dev/run' :
+    'ray.io/cluster' in variables.labels
+      ? 'Ray restarts its own workers; remove the label fusebox.dev/run' :
+    variables.labels[?'jobset.sigs.k8s.io/replicatedjob-name'].orValue('') in ['dataset-initializer', 'model-initializer']
+      ? 'an initializer runs before the other pods, so it cannot wait for them; remove the label fusebox.dev/run' :
+    'jobset.sigs.k8s.io/jobset-name' in variables.labels && variables.containers.exists(c,
+      c.?restartPolicyRules.orValue([]).exists(rule, rule.action == 'RestartAllContainers') ||
+      c.?env.orValue([]).exists(e, e.name == 'IN_PLACE_RESTART_EXIT_CODE'))
+      ? 'the in-place restart of JobSet has its own barrier; remove the label fusebox.dev/run' :
+    size(variables.application.?command.orValue([])) == 0
+      ? 'container ' + variables.application.name + ' has no command; copy the entry point of its image there' :
+    !(variables.applicationIndex in variables.mounting) && !variables.application.?volumeMounts.orValue([]).exists(m,
+      m.name == 'fusebox-files' && m.mountPath.matches('^/var/run/fusebox/?$') && !has(m.subPath))
+      ? 'container ' + variables.application.name + ' cannot get the mount /var/run/fusebox; move the mount that is in the way' :
+    ''
+    {{- end }}
+- name: wraps
+  expression: "variables.asksForWrap && variables.notWrappedReason == ''"
+# After a burn, the program has as long to save as when its pod is deleted. The ranks of a job end together, and a long
+# wait for a free node must not fail it.
+- name: wrapper
+  expression: >-
+    ['/var/run/fusebox/bin/fusebox-run'] + (variables.labels['fusebox.dev/run'] == 'torchrun' ? ['--torchrun'] : []) +
+    ['--restarts=3', '--grace=' + string([0, [int(object.spec.?terminationGracePeriodSeconds.orValue(30)), 86400].min()].max()) + 's'] +
+    (object.spec.?restartPolicy.orValue('Always') == 'Always' ? [] : ['--wait-for-all', '--wait=24h']) + ['--']
+{{- end }}
+
+{{/*
+The patches that wrap the command and add the readiness probe, each followed by a plus. A wrapped command does not run
+without a group, so its pod is not ready without one, unless its profile is known to ask for no readiness.
+*/}}
+{{- define "fusebox.groupPatches" -}}
+(!variables.asksForWrap ? [] : variables.wraps
+  ? [JSONPatch{op: "add", path: "/spec/containers/" + string(variables.applicationIndex) + "/command",
+      value: variables.wrapper + variables.application.command}]
+  : [JSONPatch{op: "add", path: "/metadata/annotations/fusebox.dev~1not-wrapped", value: variables.notWrappedReason}]) +
+{{- if include "fusebox.agentHasReadiness" . }}
+(variables.profile == '' ? [] : [JSONPatch{op: "add", path: variables.agentPath + "/readinessProbe", value: variables.profile == 'serving'
+  ? {{ include "fusebox.cel" (fromYaml (include "fusebox.readinessProbe" true)) }}
+  : {{ include "fusebox.cel" (fromYaml (include "fusebox.readinessProbe" false)) }}}]) +
+(variables.profile in ['', 'training'] || !(variables.wraps || variables.supervised) ? [] :
+  [JSONPatch{op: "add", path: variables.agentPath + "/readinessProbe/httpGet/path", value: "/readyz?awaitGroup=always"}]) +
+{{- end }}
+{{- end }}
