@@ -8,6 +8,7 @@ import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.identity.LabelledNamespaces;
 import dev.fusebox.operator.ingest.AgentAttachGate;
 import dev.fusebox.operator.ingest.AgentGateway;
+import dev.fusebox.operator.kubernetes.ApiRequests;
 import dev.fusebox.operator.kubernetes.DefinitionCheck;
 import dev.fusebox.operator.kubernetes.DeniedPermissions;
 import dev.fusebox.operator.kubernetes.EventQueue;
@@ -24,6 +25,8 @@ import dev.fusebox.operator.leader.TakeoverCalls;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.status.EventComposer;
 import dev.fusebox.operator.worker.RepairWorker;
+import dev.fusebox.operator.workload.sync.GroupsByLabel;
+import dev.fusebox.operator.workload.sync.PodIndex;
 import dev.fusebox.proto.v1.Refusal;
 import dev.fusebox.proto.v1.Takeover;
 import dev.fusebox.proto.v1.TakeoverReply;
@@ -39,6 +42,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -104,6 +108,9 @@ public final class Main implements Callable<Integer> {
             names = "--no-leader-election",
             description = "Lead without an election. Only for a single replica that may not use Leases.")
     private boolean noLeaderElection;
+
+    @Option(names = "--no-groups-by-label", description = "Create no FailureGroups for labelled workloads.")
+    private boolean noGroupsByLabel;
 
     // These components depend on each other in a cycle, so each is empty until it has been created.
     private volatile Optional<AgentGateway> gateway = Optional.empty();
@@ -208,8 +215,9 @@ public final class Main implements Callable<Integer> {
                         clock)) {
             loop = Optional.of(hub);
             gateway = Optional.of(agents);
+            PodIndex pods = new PodIndex();
             GroupReconciler groups =
-                    new GroupReconciler(leadership::isLeader, leadership::hasTerm, hub, events, rights, wall);
+                    new GroupReconciler(leadership::isLeader, leadership::hasTerm, hub, pods, events, rights, wall);
             reconciler = Optional.of(groups);
             monitoring.watch(hub, groups::writes, leadership);
             LOG.info(
@@ -219,6 +227,7 @@ public final class Main implements Callable<Integer> {
                     trustDomain.isEmpty() ? "plain text" : insecure ? "TLS and plain text" : "TLS");
             LeaderHandover handover = new LeaderHandover(redirects, hub, agents, groups, events);
             ReplicaIdentity replica = ReplicaIdentity.of(System.getenv(), agents.port());
+            Thread workloads = workloadThread(client, pods, groups, events, () -> stop.getCount() > 0 && leadership.isLeader() && watches.areCurrent());
             try (ControllerManager running = new ControllerManager(client, Set.copyOf(watchNamespaces), groups)) {
                 cluster = Optional.of(running);
                 liveness.checkHub(hub::lagNanos);
@@ -231,6 +240,8 @@ public final class Main implements Callable<Integer> {
                 check.await();
                 running.start();
                 running.awaitSynced();
+                workloads.start();
+                liveness.check(() -> workloads.isAlive() || stop.getCount() == 0 ? Optional.empty() : Optional.of("the thread that creates groups has ended"));
                 if (noLeaderElection) {
                     handover.leading(leadership.term());
                 } else {
@@ -241,8 +252,15 @@ public final class Main implements Callable<Integer> {
             } catch (InterruptedException ended) {
                 LOG.info("shutting down");
             }
+            workloads.interrupt();
             handover.ending();
         }
+    }
+
+    private Thread workloadThread(KubernetesClient client, PodIndex pods, GroupReconciler groups, EventQueue events, BooleanSupplier mayWrite) {
+        GroupsByLabel.Environment environment = new GroupsByLabel.Environment(
+                !noGroupsByLabel, ApiRequests.of(client), events::offer, mayWrite, System::nanoTime, Math::random);
+        return Thread.ofPlatform().daemon().name("workloads").unstarted(new GroupsByLabel(pods, groups::cached, environment)::run);
     }
 
     private Optional<String> unready() {

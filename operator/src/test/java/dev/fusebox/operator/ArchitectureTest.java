@@ -81,6 +81,7 @@ class ArchitectureTest {
                     "dev.fusebox.operator.health..",
                     "dev.fusebox.operator.history..",
                     "dev.fusebox.operator.repair..",
+                    "dev.fusebox.operator.workload",
                     "dev.fusebox.operator.rules..")
             .should()
             .dependOnClassesThat()

@@ -10,6 +10,7 @@ import dev.fusebox.operator.kubernetes.EventQueue;
 import dev.fusebox.operator.kubernetes.GroupReconciler;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.repair.Result;
+import dev.fusebox.operator.workload.sync.PodIndex;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.io.IOException;
 import java.time.Clock;
@@ -46,7 +47,7 @@ class ControlPlaneFaultsTest {
                     (group, event) -> {},
                     (uid, reason) -> {}));
     private final GroupReconciler groups = new GroupReconciler(
-            this::leads, () -> hasTerm, hub, events, new DeniedPermissions(missing -> {}), Clock.systemUTC());
+            this::leads, () -> hasTerm, hub, new PodIndex(), events, new DeniedPermissions(missing -> {}), Clock.systemUTC());
     private final ControllerManager cluster = new ControllerManager(to.client, Set.of("shop"), groups);
 
     ControlPlaneFaultsTest() throws IOException {}

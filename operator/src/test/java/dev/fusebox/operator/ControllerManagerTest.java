@@ -12,6 +12,7 @@ import dev.fusebox.operator.kubernetes.TestingApi;
 import dev.fusebox.operator.loop.HubLoop;
 import dev.fusebox.operator.repair.Result;
 import dev.fusebox.operator.roster.RemediationPolicy;
+import dev.fusebox.operator.workload.sync.PodIndex;
 import dev.fusebox.proto.v1.AgentHello;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -74,7 +75,7 @@ class ControllerManagerTest {
                         (group, event) -> {},
                         (uid, reason) -> {}));
         groups = new GroupReconciler(
-                this::leads, () -> leads, hub, events, new DeniedPermissions(missing -> {}), Clock.systemUTC());
+                this::leads, () -> leads, hub, new PodIndex(), events, new DeniedPermissions(missing -> {}), Clock.systemUTC());
         reconciler = Optional.of(groups);
         cluster = new ControllerManager(client, Set.of("shop"), groups);
     }

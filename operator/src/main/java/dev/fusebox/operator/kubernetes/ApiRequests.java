@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
 import java.util.regex.Pattern;
@@ -10,6 +11,11 @@ import java.util.regex.Pattern;
 public interface ApiRequests {
     String MERGE_PATCH = "application/merge-patch+json";
     String JSON = "application/json";
+
+    /** Returns the requests of a client that is configured without retries. */
+    static ApiRequests of(KubernetesClient client) {
+        return new HttpApiRequests(client);
+    }
 
     /**
      * Sends a request once and waits for the response, with a timeout.

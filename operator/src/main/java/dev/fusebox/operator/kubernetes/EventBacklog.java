@@ -1,5 +1,6 @@
 package dev.fusebox.operator.kubernetes;
 
+import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,11 +42,11 @@ final class EventBacklog {
     private final SequencedSet<String> paused = new LinkedHashSet<>();
 
     /**
-     * An event of the FailureGroup with that namespace, name and UID.
+     * An event of a FailureGroup or a workload in that namespace.
      *
      * @param failedIn the namespace in which the last write failed; for a node's event it may differ from the group's
      */
-    record Entry(String namespace, String name, String uid, GroupEvent event, Instant at, Optional<String> failedIn) {}
+    record Entry(String namespace, Owner subject, GroupEvent event, Instant at, Optional<String> failedIn) {}
 
     private static final class Lane {
         final Deque<Entry> waiting = new ArrayDeque<>();
@@ -58,7 +59,7 @@ final class EventBacklog {
                 countsInWindow.clear();
             }
             return waiting.size() < capacity
-                    && countsInWindow.merge(entry.uid(), 1, Integer::sum) <= MAX_PER_GROUP
+                    && countsInWindow.merge(entry.subject().uid(), 1, Integer::sum) <= MAX_PER_GROUP
                     && waiting.add(entry);
         }
 
@@ -91,8 +92,7 @@ final class EventBacklog {
                 .waiting
                 .addFirst(new Entry(
                         entry.namespace(),
-                        entry.name(),
-                        entry.uid(),
+                        entry.subject(),
                         entry.event(),
                         entry.at(),
                         Optional.of(failedIn)));

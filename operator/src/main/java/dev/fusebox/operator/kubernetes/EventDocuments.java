@@ -1,5 +1,6 @@
 package dev.fusebox.operator.kubernetes;
 
+import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.ObjectReference;
@@ -17,7 +18,7 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Builds the Kubernetes Event objects for an event: one for the group, and one for the affected pod or node. Pure. */
+/** Builds the Kubernetes Event objects for an event: one for its subject, and one for the affected pod or node. Pure. */
 final class EventDocuments {
     private static final int MAX_NOTE_BYTES = 1_000;
 
@@ -33,13 +34,13 @@ final class EventDocuments {
      *
      * @param instance the name of the reporting replica
      */
-    static List<Event> of(String namespace, String name, String uid, GroupEvent event, String instance, Instant now) {
-        ObjectReference group = new ObjectReferenceBuilder()
-                .withApiVersion("fusebox.dev/v1alpha1")
-                .withKind("FailureGroup")
+    static List<Event> of(String namespace, Owner subject, GroupEvent event, String instance, Instant now) {
+        ObjectReference main = new ObjectReferenceBuilder()
+                .withApiVersion(subject.apiVersion())
+                .withKind(subject.kind())
                 .withNamespace(namespace)
-                .withName(name)
-                .withUid(uid)
+                .withName(subject.name())
+                .withUid(subject.uid())
                 .build();
         Stream<ObjectReference> target = event.target().stream().map(object -> new ObjectReferenceBuilder()
                 .withApiVersion("v1")
@@ -48,7 +49,7 @@ final class EventDocuments {
                 .withName(object.name())
                 .withUid(object.uid())
                 .build());
-        return Stream.concat(Stream.of(group), target)
+        return Stream.concat(Stream.of(main), target)
                 .map(regarding -> document(regarding, event, instance, now))
                 .toList();
     }

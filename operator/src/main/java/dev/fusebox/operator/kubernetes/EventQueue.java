@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
+import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
@@ -54,11 +55,16 @@ public final class EventQueue implements AutoCloseable {
 
     /** Queues an event for the FailureGroup, and for the pod or node that the event names. Does not block. */
     public void offer(String namespace, String name, String uid, GroupEvent event) {
-        if (!waiting.offer(new EventBacklog.Entry(namespace, name, uid, event, wall.instant(), Optional.empty()))) {
+        offer(namespace, new Owner("fusebox.dev/v1alpha1", "FailureGroup", name, uid), event);
+    }
+
+    /** Queues an event for any object of the namespace. Does not block. */
+    public void offer(String namespace, Owner subject, GroupEvent event) {
+        if (!waiting.offer(new EventBacklog.Entry(namespace, subject, event, wall.instant(), Optional.empty()))) {
             LOG.warn(
                     "group={}/{} has too many events, so this one is only logged: {} {}",
                     namespace,
-                    name,
+                    subject.name(),
                     event.reason(),
                     event.message());
         }
@@ -109,7 +115,7 @@ public final class EventQueue implements AutoCloseable {
     /** Writes the entry's objects. Returns false after a failure that may be temporary. */
     private boolean write(EventBacklog.Entry entry) throws InterruptedException {
         for (Event event :
-                EventDocuments.of(entry.namespace(), entry.name(), entry.uid(), entry.event(), instance, entry.at())) {
+                EventDocuments.of(entry.namespace(), entry.subject(), entry.event(), instance, entry.at())) {
             while (!leads.getAsBoolean()) {
                 TimeUnit.MILLISECONDS.sleep(FIRST_WAIT_MILLISECONDS);
             }
@@ -131,7 +137,7 @@ public final class EventQueue implements AutoCloseable {
             LOG.warn(
                     "group={}/{} the API server still fails in namespace {}, so this event is only logged: {} {}",
                     entry.namespace(),
-                    entry.name(),
+                    entry.subject().name(),
                     failedIn,
                     entry.event().reason(),
                     entry.event().message());

@@ -45,6 +45,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     private final BooleanSupplier leads;
     private final BooleanSupplier hasTerm;
     private final HubLoop loop;
+    private final PodListener podListener;
     private final GroupSync groups;
     private final DeniedPermissions rights;
     private final StatusTrigger trigger;
@@ -62,12 +63,14 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
             BooleanSupplier leads,
             BooleanSupplier hasTerm,
             HubLoop loop,
+            PodListener podListener,
             EventQueue events,
             DeniedPermissions rights,
             Clock wall) {
         this.leads = leads;
         this.hasTerm = hasTerm;
         this.loop = loop;
+        this.podListener = podListener;
         this.groups = new GroupSync(loop.hub(), loop::submit);
         this.rights = rights;
         this.trigger = new StatusTrigger(groups, hasTerm, events);
@@ -92,6 +95,11 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         trigger.enqueue(key);
     }
 
+    /** Returns the cached groups of all watched namespaces, which must not be changed. */
+    public Stream<FailureGroup> cached() {
+        return watched.stream().flatMap(w -> w.getPrimaryCache().list());
+    }
+
     /** Returns the number of status writes attempted since the start. */
     public long writes() {
         return writes.get();
@@ -102,7 +110,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
         watched = Optional.of(context);
         return Stream.concat(
                         Stream.of(trigger),
-                        new Watches(context.getClient(), rights, loop, wall)
+                        new Watches(context.getClient(), rights, loop, podListener, wall)
                                 .sources(context.getControllerConfiguration().getEffectiveNamespaces()).stream())
                 .toList();
     }

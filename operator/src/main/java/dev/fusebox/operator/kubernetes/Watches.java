@@ -3,6 +3,7 @@ package dev.fusebox.operator.kubernetes;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.operator.hub.HubInput;
 import dev.fusebox.operator.loop.HubLoop;
+import dev.fusebox.operator.roster.PodFact;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -21,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The watches that feed the hub with pods, nodes and node Leases. */
-record Watches(KubernetesClient client, DeniedPermissions rights, HubLoop loop, Clock wall) {
+record Watches(KubernetesClient client, DeniedPermissions rights, HubLoop loop, PodListener podListener, Clock wall) {
     private static final String LEASES = "kube-node-lease";
 
     /** The kubelet's default Lease duration. */
@@ -53,9 +54,20 @@ record Watches(KubernetesClient client, DeniedPermissions rights, HubLoop loop, 
                 namespace,
                 "groups have no members",
                 rights,
-                pod -> loop.submit(new HubInput.PodChanged(PodReader.fact(pod))),
-                pod -> loop.submit(new HubInput.PodDeleted(pod.getMetadata().getUid())),
+                this::podChanged,
+                this::podDeleted,
                 connected -> {});
+    }
+
+    private void podChanged(Pod pod) {
+        PodFact fact = PodReader.fact(pod);
+        loop.submit(new HubInput.PodChanged(fact));
+        podListener.changed(pod, fact);
+    }
+
+    private void podDeleted(Pod pod) {
+        loop.submit(new HubInput.PodDeleted(pod.getMetadata().getUid()));
+        podListener.deleted(pod.getMetadata().getNamespace(), pod.getMetadata().getUid());
     }
 
     private ResilientEventSource<Node> nodes() {

@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import java.time.Instant;
 import java.util.Optional;
@@ -17,8 +18,7 @@ class EventBacklogTest {
     private boolean offer(String namespace, int group, String reason) {
         return backlog.offer(new EventBacklog.Entry(
                 namespace,
-                "g" + group,
-                "uid-" + group,
+                new Owner("fusebox.dev/v1alpha1", "FailureGroup", "g" + group, "uid-" + group),
                 new GroupEvent(true, reason, ""),
                 Instant.EPOCH,
                 Optional.empty()));

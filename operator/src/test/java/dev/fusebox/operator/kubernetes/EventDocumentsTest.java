@@ -2,6 +2,7 @@ package dev.fusebox.operator.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.status.GroupEvent;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import java.time.Instant;
@@ -14,7 +15,7 @@ class EventDocumentsTest {
     private static final GroupEvent BURNT = new GroupEvent(true, "FuseBurnt", "Unreachable cart-1");
 
     private static List<Event> of(GroupEvent event, Instant at) {
-        return EventDocuments.of("shop", "cart", "uid-of-cart", event, "operator-0", at);
+        return EventDocuments.of("shop", new Owner("fusebox.dev/v1alpha1", "FailureGroup", "cart", "uid-of-cart"), event, "operator-0", at);
     }
 
     private static Event touching(String kind, String name) {

@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 
 /** Kinds of patches: RFC 7386, RFC 6902 (test, add, replace, remove of members), and strategic for lists of conditions. Pure. */
-final class Patches {
+public final class Patches {
     static final String JSON_PATCH = "application/json-patch+json";
 
     private Patches() {}
 
     /** The object with the patch; empty if the patch does not apply. */
-    static Optional<ObjectNode> apply(String type, ObjectNode object, JsonNode patch) {
+    public static Optional<ObjectNode> apply(String type, ObjectNode object, JsonNode patch) {
         return switch (type) {
             case ApiRequests.MERGE_PATCH -> Optional.of(merge(object.deepCopy(), patch, false));
             case "application/strategic-merge-patch+json" -> Optional.of(merge(object.deepCopy(), patch, true));

@@ -1,0 +1,126 @@
+package dev.fusebox.operator.workload;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.fusebox.operator.roster.Owner;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * The FailureGroup that a workload needs, as a new object or as a patch.
+ *
+ * <p>An annotation records the settings that the operator last applied, as {@code kubectl apply} does. A patch holds
+ * only those that have changed since, so it undoes neither a pause nor another change by a person.
+ */
+record DesiredGroup(Workload workload, Owner owner, Membership membership, boolean readiness) {
+    private static final int MAX_NAME_LENGTH = 63;
+    private static final int HASH_LENGTH = 8;
+
+    /** Returns a name that every leader chooses for this run of the workload, so that no group is created twice. */
+    String name() {
+        WorkloadKey key = workload.key();
+        String run = (key.kind().isKnown() ? owner.uid() : "") + membership.selector().text();
+        String hash = UUID.nameUUIDFromBytes(run.getBytes(StandardCharsets.UTF_8)).toString().substring(0, HASH_LENGTH);
+        String replica = key.kind().isKnown() ? key.labels().getOrDefault(WorkloadKey.REPLICA_INDEX, "") : "";
+        return dnsLabel(key.name() + "-" + replica, MAX_NAME_LENGTH - HASH_LENGTH - 1) + "-" + hash;
+    }
+
+    /** Returns the object to create. It has no owner reference, because its pods run. */
+    ObjectNode document() {
+        ObjectNode spec = settings(object());
+        ObjectNode group = object().put("apiVersion", "fusebox.dev/v1alpha1").put("kind", "FailureGroup");
+        ObjectNode metadata = group.putObject("metadata").put("name", name());
+        metadata.putObject("labels")
+                .put(ExistingGroup.PROFILE, workload.profileName())
+                .put("fusebox.dev/workload", dnsLabel(workload.key().name(), MAX_NAME_LENGTH));
+        ObjectNode annotations = annotations(spec).put("fusebox.dev/ranks", "controller");
+        if (workload.key().kind() == WorkloadKind.GROUP_BY) {
+            annotations.put(ExistingGroup.GROUPED_BY, String.join(",", new TreeSet<>(workload.key().labels().keySet())));
+        }
+        metadata.set("annotations", annotations);
+        spec.set("selector", membership.selector().json());
+        group.set("spec", spec);
+        return group;
+    }
+
+    /** Returns the merge patch that brings the group up to date; empty if it is. */
+    Optional<ObjectNode> patch(ExistingGroup group) {
+        ObjectNode applied = applied(group);
+        ObjectNode spec = settings(applied);
+        ObjectNode before = object();
+        group.annotations().forEach(before::put);
+        before.retain(ExistingGroup.OWNER, ExistingGroup.APPLIED, ExistingGroup.READINESS);
+        ObjectNode annotations = difference(before, annotations(spec));
+        String profile = workload.profile().found().isPresent() ? workload.profileName() : group.profile();
+        if (annotations.isEmpty() && profile.equals(group.profile())) {
+            return Optional.empty();
+        }
+        ObjectNode patch = object();
+        ObjectNode metadata = patch.putObject("metadata").put("uid", group.uid());
+        metadata.putObject("labels").put(ExistingGroup.PROFILE, profile);
+        metadata.set("annotations", annotations);
+        patch.set("spec", difference(applied, spec));
+        return Optional.of(patch);
+    }
+
+    /** Returns the spec without its selector. An unknown profile or size leaves the applied one in place. */
+    private ObjectNode settings(ObjectNode applied) {
+        ObjectNode spec = workload.profile().found().map(Profile::settings).orElse(applied).deepCopy();
+        // Both blocks are always present, because a patch that removed one would also remove a person's changes in it.
+        spec.withObjectProperty("detection");
+        spec.withObjectProperty("remediation").remove("pauseRequests");
+        if (membership.obstacle().isEmpty()) {
+            spec.put("minMembers", membership.size());
+        } else if (applied.has("minMembers")) {
+            spec.set("minMembers", applied.path("minMembers"));
+        }
+        return spec;
+    }
+
+    private ObjectNode annotations(ObjectNode spec) {
+        ObjectNode annotations = object()
+                .put(ExistingGroup.OWNER, String.join(" ", owner.apiVersion(), owner.kind(), owner.name(), owner.uid()))
+                .put(ExistingGroup.APPLIED, spec.toString());
+        return readiness ? annotations.put(ExistingGroup.READINESS, "group") : annotations;
+    }
+
+    /** A damaged annotation counts as empty, so all settings are applied again. */
+    private static ObjectNode applied(ExistingGroup group) {
+        try {
+            JsonNode json = Serialization.jsonMapper().readTree(group.annotations().getOrDefault(ExistingGroup.APPLIED, ""));
+            return json instanceof ObjectNode fields ? fields : object();
+        } catch (JsonProcessingException damaged) {
+            return object();
+        }
+    }
+
+    /** Returns the JSON merge patch (RFC 7386) between two objects. */
+    private static ObjectNode difference(JsonNode before, JsonNode after) {
+        ObjectNode patch = object();
+        before.propertyStream().map(Map.Entry::getKey).filter(name -> !after.has(name)).forEach(patch::putNull);
+        after.forEachEntry((name, value) -> {
+            JsonNode old = before.path(name);
+            if (!value.equals(old)) {
+                patch.set(name, old.isObject() && value.isObject() ? difference(old, value) : value);
+            }
+        });
+        return patch;
+    }
+
+    private static String dnsLabel(String text, int maxLength) {
+        String allowed = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
+        String label = allowed.substring(0, Math.min(maxLength, allowed.length())).replaceAll("^-+|-+$", "");
+        return label.isEmpty() ? "group" : label;
+    }
+
+    private static ObjectNode object() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+}

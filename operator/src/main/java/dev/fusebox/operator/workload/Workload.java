@@ -1,0 +1,47 @@
+package dev.fusebox.operator.workload;
+
+import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.roster.Owner;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The pods of one workload, and what they ask for.
+ *
+ * @param first the pod whose profile and size count
+ * @param pods those that do not terminate
+ * @param groups the groups that select any of them
+ * @param profile the profile of that name, or why it is unknown
+ */
+public record Workload(
+        WorkloadKey key,
+        WorkloadPod first,
+        List<WorkloadPod> pods,
+        List<ExistingGroup> groups,
+        String profileName,
+        Read<Profile> profile) {
+
+    /** Returns the Service on which the decision about readiness depends. */
+    public Optional<String> governingService() {
+        return Optional.of(first.service()).filter(name -> !name.isEmpty() && wantsReadiness());
+    }
+
+    boolean wantsReadiness() {
+        return profile.found()
+                .map(Profile::readiness)
+                .orElseGet(() -> groups.stream().anyMatch(ExistingGroup::hasReadiness));
+    }
+
+    boolean asksForGroup() {
+        return pods.stream().anyMatch(WorkloadPod::asksForGroup);
+    }
+
+    /** Returns the workload's object as its pods name it. If they do not know its UID, it gets {@code currentUid}. */
+    Owner owner(String currentUid) {
+        return switch (key.kind()) {
+            case JOB_SET, LEADER_WORKER_SET ->
+                key.kind().reference(key.name(), key.labels().getOrDefault(WorkloadKey.JOB_SET_UID, currentUid));
+            case JOB, PYTORCH_JOB, STATEFUL_SET, GROUP_BY, OTHER -> first.controller();
+        };
+    }
+}

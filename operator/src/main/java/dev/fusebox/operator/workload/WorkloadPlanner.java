@@ -1,0 +1,182 @@
+package dev.fusebox.operator.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.status.GroupEvent;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides whether a workload's group is created or updated, and what its author is told. It never removes a group. */
+public final class WorkloadPlanner {
+    private final Workload workload;
+    private final Read<JsonNode> read;
+    private final JsonNode object;
+    private final Read<JsonNode> service;
+    private final Owner owner;
+    private final Membership membership;
+    private final List<WorkloadPod> members;
+
+    /**
+     * Creates a planner for one decision.
+     *
+     * @param read the workload's object, if its kind is known
+     * @param service the Service that {@link Workload#governingService} names
+     */
+    public WorkloadPlanner(Workload workload, NamespaceView view, Read<JsonNode> read, Read<JsonNode> service) {
+        this.workload = workload;
+        this.read = read;
+        this.object = read.found().orElse(MissingNode.getInstance());
+        this.service = service;
+        this.owner = workload.owner(object.at("/metadata/uid").asText());
+        this.membership = Membership.of(workload, object);
+        this.members = view.selectedBy(membership.selector()).stream()
+                .filter(pod -> !pod.ending())
+                .sorted(Comparator.comparing(WorkloadPod::name))
+                .toList();
+    }
+
+    /** Returns the object that gets the events: the workload, or the TrainJob that runs as this JobSet. */
+    public Owner eventSubject() {
+        return object.at("/metadata/ownerReferences")
+                .valueStream()
+                .filter(parent -> parent.path("kind").asText().equals("TrainJob"))
+                .map(parent -> new Owner(parent.path("apiVersion").asText(), "TrainJob", parent.path("name").asText(), parent.path("uid").asText()))
+                .findFirst()
+                .orElse(owner);
+    }
+
+    /** Returns what to do. */
+    public WorkloadPlan plan() {
+        if (read instanceof Read.Unknown<JsonNode> failed) {
+            return warn(failed.why());
+        }
+        if (object.path("metadata").hasNonNull("deletionTimestamp")) {
+            return WorkloadPlan.NOTHING;
+        }
+        if (workload.key().kind().isKnown() && !exists()) {
+            return workload.groups().isEmpty() && workload.asksForGroup()
+                    ? warn("Its size is unknown, because the API server has no such " + owner.kind() + " in "
+                            + owner.apiVersion() + ". If the pods are meant to stay, write a FailureGroup for them.")
+                    : WorkloadPlan.NOTHING;
+        }
+        if (workload.groups().isEmpty()) {
+            return create();
+        }
+        return workload.groups().stream().filter(this::isOwn).findFirst().map(this::update).orElseGet(this::leaveToOtherGroup);
+    }
+
+    private boolean exists() {
+        return read.found().isPresent() && object.at("/metadata/uid").asText().equals(owner.uid());
+    }
+
+    /** The UID is not compared: a workload that is created again takes over the group that already selects its pods. */
+    private boolean isOwn(ExistingGroup group) {
+        return group.isCreated()
+                && group.selector().equals(membership.selector())
+                && (group.kind() == WorkloadKind.GROUP_BY || group.owner().name().equals(owner.name()));
+    }
+
+    private WorkloadPlan leaveToOtherGroup() {
+        if (workload.profile() instanceof Read.Unknown<Profile> failed) {
+            return warn(failed.why());
+        }
+        // Orphaned pods are of no known kind, and keep their group.
+        return workload.asksForGroup() && workload.key().kind() != WorkloadKind.OTHER
+                ? WorkloadPlan.warn(WorkloadEvents.notCreated("The FailureGroup " + workload.groups().getFirst().name()
+                        + " already selects pods of this workload. Change their labels, or delete that group."))
+                : WorkloadPlan.NOTHING;
+    }
+
+    private WorkloadPlan create() {
+        if (membership.obstacle().isPresent() && !expectsGroup()) {
+            return WorkloadPlan.NOTHING;
+        }
+        Optional<String> obstacle = unknownSettings().or(this::foreignPod).or(this::missingAgent);
+        if (obstacle.isPresent()) {
+            return warn(obstacle.get());
+        }
+        if (members.isEmpty()) {
+            return new WorkloadPlan(Optional.empty(), leftOut());
+        }
+        DesiredGroup group = desired(false);
+        return new WorkloadPlan(
+                Optional.of(new WorkloadPlan.Create(group.name(), membership.size(), group.document())),
+                leftOut().or(() -> readinessObstacle(false).map(WorkloadEvents::readinessNotApplied)));
+    }
+
+    private WorkloadPlan update(ExistingGroup group) {
+        Optional<GroupEvent> problem = unknownSettings()
+                .map(why -> WorkloadEvents.notUpdated(group.name(), why))
+                .or(() -> workload.groups().stream()
+                        .filter(other -> !other.equals(group) && members.stream().anyMatch(other.selector()::selects))
+                        .findFirst()
+                        .map(other -> WorkloadEvents.overlap(group, other)))
+                .or(this::leftOut)
+                .or(() -> readinessObstacle(group.hasReadiness()).map(WorkloadEvents::readinessNotApplied));
+        return new WorkloadPlan(
+                desired(group.hasReadiness()).patch(group).map(patch -> new WorkloadPlan.Update(group.name(), patch)),
+                problem);
+    }
+
+    private DesiredGroup desired(boolean hasReadiness) {
+        boolean readiness = workload.wantsReadiness() && membership.obstacle().isEmpty() && readinessObstacle(hasReadiness).isEmpty();
+        return new DesiredGroup(workload, owner, membership, readiness);
+    }
+
+    /** A Service that cannot be read leaves the earlier decision in place. */
+    private Optional<String> readinessObstacle(boolean hasReadiness) {
+        return ReadinessDeadlocks.find(workload.key().kind(), object, service.found(), members)
+                .or(() -> service instanceof Read.Unknown<JsonNode> failed && !hasReadiness ? Optional.of(failed.why()) : Optional.empty())
+                .filter(why -> workload.wantsReadiness());
+    }
+
+    /** A namespace's label passes over single pods, work queues and unknown controllers without a warning. */
+    private boolean expectsGroup() {
+        return workload.asksForGroup()
+                || membership.size() > 1
+                || (workload.key().kind() == WorkloadKind.GROUP_BY && membership.size() == 0);
+    }
+
+    private Optional<String> unknownSettings() {
+        return workload.profile() instanceof Read.Unknown<Profile> failed ? Optional.of(failed.why()) : membership.obstacle();
+    }
+
+    private Optional<String> foreignPod() {
+        Set<String> own = workload.pods().stream().map(WorkloadPod::name).collect(Collectors.toSet());
+        return members.stream()
+                .filter(pod -> !own.contains(pod.name()))
+                .findFirst()
+                .map(pod -> "Its selector also matches the pod " + pod.name() + " of another workload. Give the"
+                        + " workloads different labels, or write a FailureGroup.");
+    }
+
+    /** A job that is older than its namespace's label would get a group that never forms, and its alerts. */
+    private Optional<String> missingAgent() {
+        return members.stream()
+                .filter(pod -> !pod.injected())
+                .findFirst()
+                .filter(pod -> !workload.asksForGroup())
+                .map(pod -> "The pod " + pod.name() + " has no agent. The group is created once all pods have one, for"
+                        + " example after a restart of the workload.");
+    }
+
+    private Optional<GroupEvent> leftOut() {
+        return workload.pods().stream()
+                .filter(pod -> pod.asksForGroup() && !membership.selector().selects(pod))
+                .findFirst()
+                .map(WorkloadEvents::leftOut);
+    }
+
+    private WorkloadPlan warn(String why) {
+        return WorkloadPlan.warn(workload.groups().stream()
+                .filter(ExistingGroup::isCreated)
+                .findFirst()
+                .map(group -> WorkloadEvents.notUpdated(group.name(), why))
+                .orElseGet(() -> WorkloadEvents.notCreated(why)));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.fusebox.operator.workload.sync;
+
+import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
+import dev.fusebox.operator.kubernetes.Read;
+import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.status.GroupEvent;
+import dev.fusebox.operator.workload.NamespaceView;
+import dev.fusebox.operator.workload.Workload;
+import dev.fusebox.operator.workload.WorkloadEvents;
+import dev.fusebox.operator.workload.WorkloadPlan;
+import dev.fusebox.operator.workload.WorkloadPlanner;
+import java.util.function.BiConsumer;
+
+/** Reads what {@link WorkloadPlanner} needs for a workload, and carries out its plan. */
+record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events) {
+    Outcome sync(Workload workload, NamespaceView view) {
+        WorkloadPlanner planner = new WorkloadPlanner(
+                workload,
+                view,
+                api.workload(workload.key().kind(), workload.key().name()),
+                workload.governingService().map(api::service).orElseGet(Read.Absent::new));
+        WorkloadPlan plan = planner.plan();
+        Owner subject = planner.eventSubject();
+        Outcome planned = new Outcome(plan.problem().isEmpty(), subject, plan.problem());
+        if (plan.write().isEmpty()) {
+            return planned;
+        }
+        return switch (plan.write().get()) {
+            case WorkloadPlan.Create create -> {
+                Reply reply = api.create(create.document());
+                if (!reply.good()) {
+                    yield Outcome.failed(reply, subject, WorkloadEvents.notCreated(NamespaceApi.failure("create it", reply)));
+                }
+                events.accept(subject, WorkloadEvents.created(create.name(), create.size(), workload.profileName()));
+                yield planned;
+            }
+            case WorkloadPlan.Update update -> {
+                Reply reply = api.patch(update.name(), update.patch());
+                yield reply.good()
+                        ? planned
+                        : Outcome.failed(reply, subject, WorkloadEvents.notUpdated(update.name(), NamespaceApi.failure("change it", reply)));
+            }
+        };
+    }
+}

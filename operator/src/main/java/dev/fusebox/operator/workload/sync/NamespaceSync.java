@@ -1,0 +1,140 @@
+package dev.fusebox.operator.workload.sync;
+
+import dev.fusebox.api.v1alpha1.FailureGroup;
+import dev.fusebox.operator.roster.Owner;
+import dev.fusebox.operator.status.GroupEvent;
+import dev.fusebox.operator.workload.ExistingGroup;
+import dev.fusebox.operator.workload.NamespaceView;
+import dev.fusebox.operator.workload.Profile;
+import dev.fusebox.operator.workload.Workload;
+import dev.fusebox.operator.workload.WorkloadFinder;
+import dev.fusebox.operator.workload.WorkloadPod;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Works through the workloads and created groups of one namespace. Each pass starts from all pods and groups, and only
+ * schedules are kept between passes, so a new leader needs nothing from the old one. Not thread-safe.
+ */
+final class NamespaceSync {
+    private static final Logger LOG = LoggerFactory.getLogger(NamespaceSync.class);
+
+    /** Time for a hand-written group to arrive that follows its workload in a manifest or chart. */
+    private static final long CREATE_DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** A controller that restarts a job creates the new pods within this time. */
+    private static final long IDLE_DELAY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A pass begins no attempt after this time, so that its facts are fresh and other namespaces get their turn. */
+    private static final long PASS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long SETTINGS_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final String namespace;
+    private final GroupsByLabel.Environment environment;
+    private final GroupWriter writer;
+    private final GroupRemover remover;
+    private final CachedRead<String> label;
+    private final CachedRead<Map<String, Profile>> profiles;
+    private Map<Object, Attempts> schedules = Map.of();
+    private long settingsNanos;
+
+    /** The work for one workload or group. {@code input} holds the cached facts on which it depends. */
+    private record Task(Object key, Object input, long delayNanos, Function<Attempts, Outcome> attempt) {}
+
+    NamespaceSync(String namespace, GroupsByLabel.Environment environment) {
+        NamespaceApi api = new NamespaceApi(environment.requests(), namespace);
+        this.namespace = namespace;
+        this.environment = environment;
+        this.writer = new GroupWriter(api, this::report);
+        this.remover = new GroupRemover(api, environment.enabled());
+        this.label = new CachedRead<>(api::label);
+        this.profiles = new CachedRead<>(api::profiles);
+        this.settingsNanos = environment.clock().getAsLong();
+    }
+
+    /** Makes the attempts that are due. Returns false if some are left for the next pass. */
+    boolean pass(List<WorkloadPod> pods, List<FailureGroup> groups, boolean podsChanged) {
+        if (podsChanged || nowNanos() - settingsNanos >= SETTINGS_NANOS) {
+            settingsNanos = nowNanos();
+            label.expire();
+            profiles.expire();
+        }
+        List<Task> tasks = tasks(pods, groups);
+        Map<Object, Attempts> kept = new HashMap<>();
+        long beganNanos = nowNanos();
+        boolean complete = true;
+        for (Task task : tasks) {
+            Attempts attempts = Objects.requireNonNullElseGet(schedules.get(task.key()), () -> new Attempts(beganNanos + task.delayNanos()));
+            kept.put(task.key(), attempts);
+            if (attempts.isDue(task.input(), beganNanos)) {
+                complete = complete && nowNanos() - beganNanos < PASS_NANOS && environment.mayWrite().getAsBoolean();
+                if (complete) {
+                    Outcome outcome = attempt(task, attempts);
+                    attempts.record(outcome, nowNanos(), environment.jitter().getAsDouble())
+                            .ifPresent(problem -> report(outcome.subject(), problem));
+                }
+            }
+        }
+        schedules = kept;
+        return complete;
+    }
+
+    int scheduleCount() {
+        return schedules.size();
+    }
+
+    /** Returns the tasks by urgency: groups with running pods, workloads without a group, other workloads, idle groups. */
+    private List<Task> tasks(List<WorkloadPod> pods, List<FailureGroup> objects) {
+        List<ExistingGroup> groups = objects.stream().map(ExistingGroup::of).toList();
+        NamespaceView view = new NamespaceView(pods, groups);
+        List<Task> tasks = new ArrayList<>();
+        List<Task> idle = new ArrayList<>();
+        for (int i = 0; i < groups.size(); i++) {
+            ExistingGroup group = groups.get(i);
+            String version = objects.get(i).getMetadata().getResourceVersion();
+            if (group.isCreated() && view.selectedBy(group.selector()).isEmpty()) {
+                idle.add(new Task("idle " + group.uid(), group, IDLE_DELAY_NANOS,
+                        attempts -> remover.release(group, version, attempts.nanosSinceFirstDue(nowNanos()))));
+            } else if (group.isCreated()) {
+                tasks.add(new Task(group.uid(), group, 0, attempts -> remover.protect(group)));
+            }
+        }
+        if (environment.enabled()) {
+            List<Workload> workloads = new WorkloadFinder(view, label, profiles).find();
+            workloads.stream()
+                    .sorted(Comparator.comparingInt(workload -> workload.groups().size()))
+                    .map(workload -> new Task(workload.key(), workload, workload.groups().isEmpty() ? CREATE_DELAY_NANOS : 0,
+                            attempts -> writer.sync(workload, view)))
+                    .forEach(tasks::add);
+        }
+        tasks.addAll(idle);
+        return tasks;
+    }
+
+    private Outcome attempt(Task task, Attempts attempts) {
+        try {
+            return task.attempt().apply(attempts);
+        } catch (RuntimeException defect) {
+            LOG.error("internal error: {} in namespace {} is tried again; please report this", task.key(), namespace, defect);
+            return Outcome.RETRY;
+        }
+    }
+
+    private void report(Owner subject, GroupEvent event) {
+        LOG.info("workload={}/{} kind={} {}: {}", namespace, subject.name(), subject.kind(), event.reason(), event.message());
+        environment.events().offer(namespace, subject, event);
+    }
+
+    private long nowNanos() {
+        return environment.clock().getAsLong();
+    }
+}

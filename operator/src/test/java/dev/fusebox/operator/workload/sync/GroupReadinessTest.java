@@ -1,0 +1,104 @@
+package dev.fusebox.operator.workload.sync;
+
+import static dev.fusebox.operator.workload.sync.TestingWorkloads.CUSTOM;
+import static dev.fusebox.operator.workload.sync.TestingWorkloads.SERVING;
+import static dev.fusebox.operator.workload.sync.TestingWorkloads.TERMINATING;
+import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
+import static dev.fusebox.operator.workload.sync.TestingWorkloads.UNLABELLED;
+import static dev.fusebox.operator.workload.sync.TestingWorkloads.WITHOUT_AGENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GroupReadinessTest {
+    private final TestingNamespace ml = new TestingNamespace();
+    private final TestingWorkloads workloads = new TestingWorkloads(ml);
+
+    private static final String PARALLEL = "replicas: 2, podManagementPolicy: Parallel";
+
+    private boolean hasReadinessAfter(int seconds) {
+        ml.run(seconds);
+        return "group".equals(ml.group().getMetadata().getAnnotations().get("fusebox.dev/readiness"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"serving, true", "training, false", "custom, true"})
+    void profileDecidesAboutReadiness(String profile, boolean readiness) {
+        workloads.customProfile("readiness: true");
+        workloads.statefulSet("db", PARALLEL, "fusebox.dev/group: " + profile).start(2);
+        assertThat(hasReadinessAfter(10)).isEqualTo(readiness);
+        assertThat(ml.warnings()).isEmpty();
+    }
+
+    @Test
+    void leaderReadyGetsAGroupWithoutReadiness() {
+        ml.put("leaderworkersets", "serve", "spec: {replicas: 1, startupPolicy: LeaderReady}");
+        workloads.replica(0, 3).start(1);
+        assertThat(hasReadinessAfter(10)).isFalse();
+        assertThat(ml.warning()).startsWith("ReadinessNotApplied LeaderWorkerSet/serve").contains("LeaderReady");
+    }
+
+    @Test
+    void orderedReadyGetsAGroupWithoutReadiness() {
+        workloads.statefulSet("db", "replicas: 2, podManagementPolicy: OrderedReady", SERVING).start(1);
+        assertThat(hasReadinessAfter(10)).isFalse();
+        assertThat(ml.warning()).contains("OrderedReady");
+    }
+
+    @Test
+    void pyTorchJobGetsAGroupWithoutReadiness() {
+        workloads.pyTorchJob(SERVING).start(4);
+        assertThat(hasReadinessAfter(10)).isFalse();
+    }
+
+    @Test
+    void readinessFollowsAGoverningServiceThatIsCreatedAndCorrectedLater() {
+        workloads.statefulSet("db", PARALLEL, SERVING).start(2);
+        assertThat(hasReadinessAfter(5)).isTrue();
+        ml.put("services", "peers", "spec: {clusterIP: None}");
+        assertThat(hasReadinessAfter(30)).isFalse();
+        assertThat(ml.warning()).contains("Service peers", "publishNotReadyAddresses");
+        ml.edit("services", "peers", "spec: {publishNotReadyAddresses: true}");
+        assertThat(hasReadinessAfter(30)).isTrue();
+    }
+
+    @Test
+    void unreadableServiceNeitherAddsNorRemovesReadiness() {
+        ml.failures.put("GET services", 403);
+        workloads.statefulSet("db", PARALLEL, SERVING).start(2);
+        assertThat(hasReadinessAfter(10)).isFalse();
+        ml.failures.clear();
+        assertThat(hasReadinessAfter(30)).isTrue();
+        ml.failures.put("GET services", 503);
+        assertThat(hasReadinessAfter(600)).isTrue();
+    }
+
+    @Test
+    void rollingUpdateThatAddsTheLabelGetsReadinessWithItsLastPod() {
+        TestingWorkloads.Template updated = workloads.statefulSet("db", PARALLEL, SERVING).start(2);
+        ml.editPods("db-0", WITHOUT_AGENT + "\nmetadata: {labels: {fusebox.dev/group: null}}");
+        assertThat(hasReadinessAfter(10)).isFalse();
+        ml.remove("pods", "db-0");
+        updated.pod("db-0");
+        assertThat(hasReadinessAfter(1)).isTrue();
+    }
+
+    @Test
+    void lastPodOfAWorkloadThatIsScaledDownStaysReady() {
+        workloads.statefulSet("db", PARALLEL, SERVING).start(2);
+        assertThat(hasReadinessAfter(10)).isTrue();
+        ml.edit("statefulsets", "db", "spec: {replicas: 1}");
+        ml.editPods("db-1", TERMINATING);
+        assertThat(hasReadinessAfter(1)).isFalse();
+    }
+
+    @Test
+    void switchingTheFeatureOffEndsReadiness() {
+        workloads.statefulSet("db", PARALLEL, SERVING).start(2);
+        assertThat(hasReadinessAfter(10)).isTrue();
+        ml.restartOperator(false);
+        assertThat(hasReadinessAfter(1)).isFalse();
+    }
+}
