@@ -25,6 +25,12 @@ logFormat: plain
 nodeFacts:
   enabled: true
 
+groupsByLabel:
+  # Whether the label fusebox.dev/group, on a pod template or a namespace, gives each workload the agent and a
+  # FailureGroup. The operator may then create and delete FailureGroups, and read profiles, workloads, Services and
+  # namespaces. Before you switch it off, read docs/reference/profiles.md.
+  enabled: true
+
 podActions:
   # Whether the operator may evict and delete pods, for FailureGroups in mode Enforce that ask for it: podAction Evict
   # or Delete, forceDelete, fate RestartPods, and on Kubernetes before 1.36 podAction Restart. Restarts in place need no
@@ -122,9 +128,9 @@ imagePullSecrets: []
 watchNamespaces: []
 
 crds:
-  # Whether the chart installs the CustomResourceDefinition of FailureGroup.
+  # Whether the chart installs the CustomResourceDefinitions of FailureGroup and FailureGroupProfile.
   enabled: true
-  # Whether the definition and all FailureGroups stay when the release is uninstalled.
+  # Whether the definitions and all their objects stay when the release is uninstalled.
   keep: true
 
 metrics:

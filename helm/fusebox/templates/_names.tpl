@@ -59,3 +59,8 @@ seccompProfile:
 {{- define "fusebox.identity" -}}
 {{- if and (.Values.identity).enabled (include "fusebox.inCluster" .) }}true{{ end }}
 {{- end }}
+
+{{/* Not empty if groups are created by label. The value is absent after an upgrade with --reuse-values. */}}
+{{- define "fusebox.groupsByLabel" -}}
+{{- if ne (toString (.Values.groupsByLabel).enabled) "false" }}true{{ end }}
+{{- end }}

@@ -2,7 +2,7 @@
 {{- define "fusebox.rules" -}}
 - apiGroups: [fusebox.dev]
   resources: [failuregroups]
-  # patch removes the finalizer that earlier releases put on groups. RBAC cannot limit it to that field.
+  # patch updates created groups, and removes the finalizer of earlier releases. RBAC cannot limit it to that.
   verbs: [get, list, watch, patch]
 - apiGroups: [fusebox.dev]
   resources: [failuregroups/status]
@@ -18,6 +18,34 @@
   resources: [configmaps]
   resourceNames: [fusebox-authorities]
   verbs: [create, patch]
+{{- if include "fusebox.groupsByLabel" . }}
+- apiGroups: [fusebox.dev]
+  resources: [failuregroups]
+  verbs: [create, delete]
+- apiGroups: [fusebox.dev]
+  resources: [failuregroupprofiles]
+  verbs: [list]
+# A namespace's label names a profile, and a Role allows reading its own namespace. A Service can hide unready pods.
+- apiGroups: [""]
+  resources: [namespaces, services]
+  verbs: [get]
+# The sizes of workloads.
+- apiGroups: [batch]
+  resources: [jobs]
+  verbs: [get]
+- apiGroups: [apps]
+  resources: [statefulsets]
+  verbs: [get]
+- apiGroups: [jobset.x-k8s.io]
+  resources: [jobsets]
+  verbs: [get]
+- apiGroups: [leaderworkerset.x-k8s.io]
+  resources: [leaderworkersets]
+  verbs: [get]
+- apiGroups: [kubeflow.org]
+  resources: [pytorchjobs]
+  verbs: [get]
+{{- end }}
 {{- if (.Values.podActions).enabled }}
 # Used only in mode Enforce. Each request names the UID and version of the failed pod.
 - apiGroups: [""]

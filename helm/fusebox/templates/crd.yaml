@@ -1,7 +1,11 @@
 {{- if .Values.crds.enabled }}
-{{- $crd := .Files.Get "files/failuregroups.fusebox.dev.yaml" | fromYaml }}
-{{- $labels := include "fusebox.labels" . | fromYaml }}
-{{- $annotations := ternary (dict "helm.sh/resource-policy" "keep") dict .Values.crds.keep }}
+{{- /* The definition of profiles stays when groupsByLabel is switched off, because all profiles would go with it. */}}
+{{- range $path, $_ := .Files.Glob "files/*.fusebox.dev.yaml" }}
+{{- $crd := $.Files.Get $path | fromYaml }}
+{{- $labels := include "fusebox.labels" $ | fromYaml }}
+{{- $annotations := ternary (dict "helm.sh/resource-policy" "keep") dict $.Values.crds.keep }}
 {{- $_ := set $crd "metadata" (merge (dict "labels" $labels "annotations" $annotations) $crd.metadata) }}
-{{- toYaml $crd }}
+---
+{{ toYaml $crd }}
+{{- end }}
 {{- end }}

@@ -57,6 +57,9 @@ spec:
         {{- if not .Values.leaderElection }}
         - --no-leader-election
         {{- end }}
+        {{- if not (include "fusebox.groupsByLabel" .) }}
+        - --no-groups-by-label
+        {{- end }}
         env:
         - name: POD_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}

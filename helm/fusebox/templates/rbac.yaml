@@ -13,7 +13,7 @@
   verbs: [create]` }}
 {{- if not .Values.watchNamespaces }}
 {{- $rules = print $rules `
-# Namespaces with the label fusebox.dev/inject get the CA certificates before their first pod.
+# Namespaces with the label fusebox.dev/inject or fusebox.dev/group get the CA certificates before their first pod.
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [list]` }}
@@ -80,7 +80,7 @@ rules:
   verbs: [get, create, update, delete]` }}
 {{- include "fusebox.grant" (dict "root" $ "name" $name "namespace" "medik8s-leases" "rules" $rules) }}
 {{- end }}
-# Adds FailureGroups to the cluster's built-in roles view, edit and admin.
+# Adds FailureGroups and their profiles to the cluster's built-in roles view, edit and admin.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -90,7 +90,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [fusebox.dev]
-  resources: [failuregroups]
+  resources: [failuregroups, failuregroupprofiles]
   verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -103,5 +103,5 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
 - apiGroups: [fusebox.dev]
-  resources: [failuregroups]
+  resources: [failuregroups, failuregroupprofiles]
   verbs: [create, update, patch, delete, deletecollection]

@@ -111,8 +111,10 @@ def test_flow_schema_is_left_out_when_the_release_is_confined_to_namespaces(rend
     assert render("--set=watchNamespaces={team-a},nodeFacts.enabled=false").all("FlowSchema") == []
 
 
-def test_definition_is_kept_on_uninstall_by_default(render):
-    assert render().one("CustomResourceDefinition")["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
+def test_definitions_are_kept_on_uninstall_by_default(render):
+    for plural in ("failuregroups", "failuregroupprofiles"):
+        definition = render().one("CustomResourceDefinition", f"{plural}.fusebox.dev")
+        assert definition["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
 
 
 def test_nothing_is_kept_on_uninstall_when_crds_keep_is_false(render):

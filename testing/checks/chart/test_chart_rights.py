@@ -1,6 +1,7 @@
 """The rights that the chart gives to the operator. In the result of `verbs`, None stands for the whole cluster."""
 
 READ = {"get", "list", "watch"}
+READ_FOR_GROUPS = ["jobs", "statefulsets", "jobsets", "leaderworkersets", "pytorchjobs", "services", "namespaces"]
 
 
 def test_operator_reads_pods_in_the_whole_cluster_by_default(render):
@@ -96,7 +97,7 @@ def test_identity_grants_token_reviews_and_only_the_secret_of_the_authorities(re
 def test_operator_lists_namespaces_only_with_identity_in_the_whole_cluster(render):
     assert render().verbs("namespaces") == {None: {"get", "list"}}
     assert render("--set=identity.enabled=false").verbs("namespaces") == {None: {"get"}}
-    assert render("--set=watchNamespaces={team-a}").verbs("namespaces") == {None: {"get"}}
+    assert render("--set=watchNamespaces={team-a}").verbs("namespaces") == {None: {"get"}, "team-a": {"get"}}
 
 
 def test_operator_without_identity_may_neither_review_tokens_nor_read_secrets(render):
@@ -111,3 +112,25 @@ def test_operator_without_identity_still_writes_the_config_map_of_the_authoritie
 
 def test_metrics_authorization_grants_access_reviews(render):
     assert render("--set=metrics.authorization=true").verbs("subjectaccessreviews") == {None: {"create"}}
+
+
+def test_groups_by_label_may_write_groups_and_only_read_workloads_in_the_watched_namespaces(render):
+    chart = render("--set=watchNamespaces={team-a},nodeFacts.enabled=false")
+    assert chart.verbs("failuregroups") == {"team-a": READ | {"patch", "create", "delete"}}
+    assert chart.verbs("failuregroupprofiles") == {"team-a": {"list"}}
+    for resource in READ_FOR_GROUPS:
+        assert chart.verbs(resource) == {"team-a": {"get"}}
+
+
+def test_switching_groups_by_label_off_removes_their_rights_and_keeps_the_profiles(render):
+    chart = render("--set=watchNamespaces={team-a},nodeFacts.enabled=false,groupsByLabel.enabled=false")
+    assert "--no-groups-by-label" in chart.operator["args"]
+    assert chart.verbs("failuregroups") == {"team-a": READ | {"patch"}}
+    assert [resource for resource in [*READ_FOR_GROUPS, "failuregroupprofiles"] if chart.verbs(resource)] == []
+    assert chart.one("CustomResourceDefinition", "failuregroupprofiles.fusebox.dev")
+
+
+def test_groups_by_label_are_on_with_the_values_of_an_earlier_release(render):
+    chart = render("--set=groupsByLabel=null")
+    assert "--no-groups-by-label" not in chart.operator["args"]
+    assert "create" in chart.verbs("failuregroups")[None]

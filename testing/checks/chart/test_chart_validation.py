@@ -10,6 +10,7 @@ SECTIONS = [
     "agent",
     "agentImage",
     "crds",
+    "groupsByLabel",
     "image",
     "metrics",
     "networkPolicy",

@@ -52,7 +52,8 @@ class TestDefaultInstallation:
             "delete pods",
             "create pods --subresource=eviction",
             "patch nodes",
-            "delete fgrp",
+            "patch jobs",
+            "create failuregroupprofiles",
         ],
     )
     def test_operator_lacks_the_right(self, kube, request_):

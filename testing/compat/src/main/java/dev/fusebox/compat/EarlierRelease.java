@@ -44,6 +44,7 @@ final class EarlierRelease implements AutoCloseable {
     private static final String SPENDER_NAMESPACE = "upgrade-spender";
 
     private static final String DEFINITION = "failuregroups.fusebox.dev";
+    private static final String PROFILES = "failuregroupprofiles.fusebox.dev";
     private static final Duration KUBECTL = Duration.ofMinutes(2);
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration POLL = Duration.ofMillis(500);
@@ -92,7 +93,7 @@ final class EarlierRelease implements AutoCloseable {
         Stream.of(HOLDER_NAMESPACE, SPENDER_NAMESPACE)
                 .forEach(name -> new SampleWorkload(access.client(), before, name).delete());
         access.chart().uninstall();
-        access.kubectl("delete", "customresourcedefinition", DEFINITION, "--ignore-not-found", "--timeout=60s")
+        access.kubectl("delete", "customresourcedefinition", DEFINITION, PROFILES, "--ignore-not-found", "--timeout=60s")
                 .run(KUBECTL);
         access.kubectl("--namespace", Chart.NAMESPACE, "delete", "configmap", "fusebox-ledger", "--ignore-not-found")
                 .run(KUBECTL);
