@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
@@ -23,24 +24,28 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
     private static final int MAX_NAME_LENGTH = 63;
     private static final int HASH_LENGTH = 8;
 
-    /** Returns a name that every leader chooses for this run of the workload, so that no group is created twice. */
-    String name() {
+    /**
+     * Returns a name that is the same in each attempt, so that no group is created twice. A replica that returns gets a
+     * new name, because the hub would let a group with a used one wait for the fence time.
+     */
+    String name(String firstPodUid) {
         WorkloadKey key = workload.key();
-        String run = (key.kind().isKnown() ? owner.uid() : "") + membership.selector().text();
+        boolean mayReturn = key.kind() == WorkloadKind.LEADER_WORKER_SET || key.kind() == WorkloadKind.GROUP_BY;
+        String run = (mayReturn ? firstPodUid : owner.uid()) + membership.selector().text();
         String hash = UUID.nameUUIDFromBytes(run.getBytes(StandardCharsets.UTF_8)).toString().substring(0, HASH_LENGTH);
         String replica = key.kind().isKnown() ? key.labels().getOrDefault(WorkloadKey.REPLICA_INDEX, "") : "";
         return dnsLabel(key.name() + "-" + replica, MAX_NAME_LENGTH - HASH_LENGTH - 1) + "-" + hash;
     }
 
     /** Returns the object to create. It has no owner reference, because its pods run. */
-    ObjectNode document() {
+    ObjectNode document(String name) {
         ObjectNode spec = settings(object());
         ObjectNode group = object().put("apiVersion", "fusebox.dev/v1alpha1").put("kind", "FailureGroup");
-        ObjectNode metadata = group.putObject("metadata").put("name", name());
+        ObjectNode metadata = group.putObject("metadata").put("name", name);
         metadata.putObject("labels")
                 .put(ExistingGroup.PROFILE, workload.profileName())
                 .put("fusebox.dev/workload", dnsLabel(workload.key().name(), MAX_NAME_LENGTH));
-        ObjectNode annotations = annotations(spec).put("fusebox.dev/ranks", "controller");
+        ObjectNode annotations = annotations(spec).put(GroupSpec.RANKS, "controller");
         if (workload.key().kind() == WorkloadKind.GROUP_BY) {
             annotations.put(ExistingGroup.GROUPED_BY, String.join(",", new TreeSet<>(workload.key().labels().keySet())));
         }
@@ -56,7 +61,7 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
         ObjectNode spec = settings(applied);
         ObjectNode before = object();
         group.annotations().forEach(before::put);
-        before.retain(ExistingGroup.OWNER, ExistingGroup.APPLIED, ExistingGroup.READINESS);
+        before.retain(ExistingGroup.OWNER, ExistingGroup.APPLIED, GroupSpec.READINESS);
         ObjectNode annotations = difference(before, annotations(spec));
         String profile = workload.profile().found().isPresent() ? workload.profileName() : group.profile();
         if (annotations.isEmpty() && profile.equals(group.profile())) {
@@ -88,7 +93,7 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
         ObjectNode annotations = object()
                 .put(ExistingGroup.OWNER, String.join(" ", owner.apiVersion(), owner.kind(), owner.name(), owner.uid()))
                 .put(ExistingGroup.APPLIED, spec.toString());
-        return readiness ? annotations.put(ExistingGroup.READINESS, "group") : annotations;
+        return readiness ? annotations.put(GroupSpec.READINESS, "group") : annotations;
     }
 
     /** A damaged annotation counts as empty, so all settings are applied again. */

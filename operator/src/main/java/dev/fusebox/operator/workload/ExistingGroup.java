@@ -3,6 +3,7 @@ package dev.fusebox.operator.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupSpec;
+import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Map;
@@ -29,9 +30,6 @@ public record ExistingGroup(
     static final String OWNER = "fusebox.dev/owner";
     static final String APPLIED = "fusebox.dev/applied";
     static final String GROUPED_BY = "fusebox.dev/grouped-by";
-
-    /** The annotation by which a group decides about the readiness of its pods. */
-    public static final String READINESS = "fusebox.dev/readiness";
 
     /** Reads a group, whose spec may lack any field. */
     public static ExistingGroup of(FailureGroup group) {
@@ -60,7 +58,7 @@ public record ExistingGroup(
 
     /** Returns whether the group decides about its pods' readiness. */
     public boolean hasReadiness() {
-        return annotations.containsKey(READINESS);
+        return annotations.containsKey(GroupSpec.READINESS);
     }
 
     /** Returns the kind of workload for which the group was created. */

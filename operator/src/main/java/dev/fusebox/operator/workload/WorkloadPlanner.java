@@ -50,8 +50,8 @@ public final class WorkloadPlanner {
                 .orElse(owner);
     }
 
-    /** Returns what to do. */
-    public WorkloadPlan plan() {
+    /** Returns what to do. {@code firstPodUid} can enter a new group's name, and must not change between attempts. */
+    public WorkloadPlan plan(String firstPodUid) {
         if (read instanceof Read.Unknown<JsonNode> failed) {
             return warn(failed.why());
         }
@@ -65,7 +65,7 @@ public final class WorkloadPlanner {
                     : WorkloadPlan.NOTHING;
         }
         if (workload.groups().isEmpty()) {
-            return create();
+            return create(firstPodUid);
         }
         return workload.groups().stream().filter(this::isOwn).findFirst().map(this::update).orElseGet(this::leaveToOtherGroup);
     }
@@ -92,7 +92,7 @@ public final class WorkloadPlanner {
                 : WorkloadPlan.NOTHING;
     }
 
-    private WorkloadPlan create() {
+    private WorkloadPlan create(String firstPodUid) {
         if (membership.obstacle().isPresent() && !expectsGroup()) {
             return WorkloadPlan.NOTHING;
         }
@@ -104,8 +104,9 @@ public final class WorkloadPlanner {
             return new WorkloadPlan(Optional.empty(), leftOut());
         }
         DesiredGroup group = desired(false);
+        String name = group.name(firstPodUid);
         return new WorkloadPlan(
-                Optional.of(new WorkloadPlan.Create(group.name(), membership.size(), group.document())),
+                Optional.of(new WorkloadPlan.Create(name, membership.size(), group.document(name))),
                 leftOut().or(() -> readinessObstacle(false).map(WorkloadEvents::readinessNotApplied)));
     }
 

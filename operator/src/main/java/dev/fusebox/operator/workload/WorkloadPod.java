@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param service the name of its governing Service; empty if it has none
  */
 public record WorkloadPod(
+        String uid,
         String name,
         Map<String, String> labels,
         Owner controller,
@@ -50,6 +51,7 @@ public record WorkloadPod(
                 .findFirst()
                 .orElseGet(() -> new Owner("v1", "Pod", fact.name(), fact.uid()));
         return Optional.of(new WorkloadPod(
+                        fact.uid(),
                         fact.name(),
                         fact.labels(),
                         controller.equals(fact.owner()) ? fact.owner() : controller,

@@ -3,6 +3,7 @@ package dev.fusebox.operator.workload.sync;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.fusebox.operator.kubernetes.ApiRequests.Reply;
+import dev.fusebox.operator.roster.GroupSpec;
 import dev.fusebox.operator.roster.Owner;
 import dev.fusebox.operator.workload.ExistingGroup;
 import dev.fusebox.operator.workload.WorkloadEvents;
@@ -32,7 +33,7 @@ record GroupRemover(NamespaceApi api, boolean enabled) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = patch.putObject("metadata").put("uid", group.uid()).putNull("ownerReferences");
         if (dropsReadiness) {
-            metadata.putObject("annotations").putNull(ExistingGroup.READINESS);
+            metadata.putObject("annotations").putNull(GroupSpec.READINESS);
         }
         return outcome(group, "change it", api.patch(group.name(), patch));
     }

@@ -13,13 +13,13 @@ import java.util.function.BiConsumer;
 
 /** Reads what {@link WorkloadPlanner} needs for a workload, and carries out its plan. */
 record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events) {
-    Outcome sync(Workload workload, NamespaceView view) {
+    Outcome sync(Workload workload, String firstPodUid, NamespaceView view) {
         WorkloadPlanner planner = new WorkloadPlanner(
                 workload,
                 view,
                 api.workload(workload.key().kind(), workload.key().name()),
                 workload.governingService().map(api::service).orElseGet(Read.Absent::new));
-        WorkloadPlan plan = planner.plan();
+        WorkloadPlan plan = planner.plan(firstPodUid);
         Owner subject = planner.eventSubject();
         Outcome planned = new Outcome(plan.problem().isEmpty(), subject, plan.problem());
         if (plan.write().isEmpty()) {

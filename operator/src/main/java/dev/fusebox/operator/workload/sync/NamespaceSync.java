@@ -8,6 +8,7 @@ import dev.fusebox.operator.workload.NamespaceView;
 import dev.fusebox.operator.workload.Profile;
 import dev.fusebox.operator.workload.Workload;
 import dev.fusebox.operator.workload.WorkloadFinder;
+import dev.fusebox.operator.workload.WorkloadKey;
 import dev.fusebox.operator.workload.WorkloadPod;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Works through the workloads and created groups of one namespace. Each pass starts from all pods and groups, and only
- * schedules are kept between passes, so a new leader needs nothing from the old one. Not thread-safe.
+ * Works through the workloads and created groups of one namespace. Each pass starts from all pods and groups, so
+ * a new leader needs nothing from the old one. Not thread-safe.
  */
 final class NamespaceSync {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceSync.class);
@@ -45,6 +46,7 @@ final class NamespaceSync {
     private final CachedRead<String> label;
     private final CachedRead<Map<String, Profile>> profiles;
     private Map<Object, Attempts> schedules = Map.of();
+    private Map<WorkloadKey, String> firstPodUids = Map.of();
     private long settingsNanos;
 
     /** The work for one workload or group. {@code input} holds the cached facts on which it depends. */
@@ -109,14 +111,24 @@ final class NamespaceSync {
             }
         }
         if (environment.enabled()) {
-            List<Workload> workloads = new WorkloadFinder(view, label, profiles).find();
-            workloads.stream()
-                    .sorted(Comparator.comparingInt(workload -> workload.groups().size()))
-                    .map(workload -> new Task(workload.key(), workload, workload.groups().isEmpty() ? CREATE_DELAY_NANOS : 0,
-                            attempts -> writer.sync(workload, view)))
-                    .forEach(tasks::add);
+            tasks.addAll(workloadTasks(view));
         }
         tasks.addAll(idle);
+        return tasks;
+    }
+
+    private List<Task> workloadTasks(NamespaceView view) {
+        List<Workload> workloads = new ArrayList<>(new WorkloadFinder(view, label, profiles).find());
+        workloads.sort(Comparator.comparingInt(workload -> workload.groups().size()));
+        Map<WorkloadKey, String> kept = new HashMap<>();
+        List<Task> tasks = new ArrayList<>();
+        for (Workload workload : workloads) {
+            String firstPodUid = firstPodUids.getOrDefault(workload.key(), workload.first().uid());
+            kept.put(workload.key(), firstPodUid);
+            long delayNanos = workload.groups().isEmpty() ? CREATE_DELAY_NANOS : 0;
+            tasks.add(new Task(workload.key(), workload, delayNanos, attempts -> writer.sync(workload, firstPodUid, view)));
+        }
+        firstPodUids = kept;
         return tasks;
     }
 

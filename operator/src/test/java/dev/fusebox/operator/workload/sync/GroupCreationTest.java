@@ -193,6 +193,20 @@ class GroupCreationTest {
     }
 
     @Test
+    void noSecondGroupIsCreatedWhileTheWatchLacksTheFirstAndPodsChange() {
+        ml.groupWatchWorks = false;
+        ml.put("leaderworkersets", "serve", "spec: {replicas: 1}");
+        workloads.replica(0, 3).start(3);
+        ml.run(3);
+        ml.restartOperator(true);
+        ml.run(3);
+        ml.remove("pods", "serve-0-0");
+        ml.run(60);
+        assertThat(ml.groups()).hasSize(1);
+        assertThat(ml.warnings()).isEmpty();
+    }
+
+    @Test
     void followerSendsNothingAndANewLeaderWritesNothingAgain() {
         ml.leads = false;
         workloads.train(TRAINING);

@@ -105,6 +105,19 @@ class GroupRemovalTest {
     }
 
     @Test
+    void replicaThatReturnsAfterAScaleDownGetsAGroupOfANewName() {
+        ml.put("leaderworkersets", "serve", "spec: {replicas: 1}");
+        workloads.replica(1, 2).start(2);
+        ml.run(3);
+        String name = ml.group().getMetadata().getName();
+        ml.remove("pods", "serve");
+        ml.run(12);
+        workloads.replica(1, 2).start(2);
+        ml.run(5);
+        assertThat(ml.group().getMetadata().getName()).isNotEqualTo(name);
+    }
+
+    @Test
     void replicaThatIsRecreatedWithAnotherSizeKeepsItsGroup() {
         ml.put("leaderworkersets", "serve", "spec: {replicas: 1}");
         workloads.replica(0, 3).start(3);

@@ -39,6 +39,7 @@ final class TestingNamespace implements ApiRequests {
     final PodIndex index = new PodIndex();
     boolean leads = true;
     boolean podWatchWorks = true;
+    boolean groupWatchWorks = true;
     long requestNanos;
     GroupsByLabel operator;
 
@@ -60,7 +61,7 @@ final class TestingNamespace implements ApiRequests {
     }
 
     private GroupsByLabel newOperator(boolean enabled) {
-        return new GroupsByLabel(index, () -> groups().stream(), new GroupsByLabel.Environment(
+        return new GroupsByLabel(index, () -> groupWatchWorks ? groups().stream() : Stream.empty(), new GroupsByLabel.Environment(
                 enabled,
                 this,
                 (namespace, subject, event) -> events.add(event.reason() + " " + subject.kind() + "/" + subject.name() + ": " + event.message()),
