@@ -25,7 +25,7 @@ spec:
             fusebox.dev/run: torchrun
         spec:
           # The program's time to end, also when it is restarted after a failure. Allow for its last save.
-          terminationGracePeriodSeconds: 10
+          terminationGracePeriodSeconds: 30
           containers:
           - name: pytorch
             image: python:3.13-slim

@@ -37,7 +37,7 @@ spec:
                   fusebox.dev/run: torchrun
               spec:
                 # The program's time to end, also when it is restarted after a failure. Allow for its last save.
-                terminationGracePeriodSeconds: 10
+                terminationGracePeriodSeconds: 30
                 restartPolicy: Never
                 containers:
                 - name: node

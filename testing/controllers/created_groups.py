@@ -11,10 +11,10 @@ class CreatedGroups:
         self._watch = bench.watch(job, "fusebox.dev/v1alpha1", "failuregroups")
 
     def sizes(self) -> list[tuple[str, int]]:
-        """The owner and size of each group, sorted. A group whose size has changed is listed with each size."""
+        """The workload and size of each group, sorted. A group whose size has changed is listed with each size."""
         versions = [(change.object["metadata"], change.object["spec"]) for change in self._watch.changes()]
-        seen = {(meta["uid"], meta["ownerReferences"][0]["name"], spec["minMembers"]) for meta, spec in versions}
-        return sorted((owner, size) for _, owner, size in seen)
+        seen = {(meta["uid"], meta["labels"]["fusebox.dev/workload"], spec["minMembers"]) for meta, spec in versions}
+        return sorted((workload, size) for _, workload, size in seen)
 
     def assert_no_failure(self) -> None:
         """Call it when the groups have gone: the sums then include everything."""

@@ -52,6 +52,10 @@ public record LabelledJob(Job job, List<Member> pods) {
                         .toList());
     }
 
+    public String name() {
+        return job.getMetadata().getName();
+    }
+
     public String uid() {
         return job.getMetadata().getUid();
     }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -80,8 +81,12 @@ public record JobChurn(KubernetesClient client, Population population, Swarm swa
             String key = key(groupOf(job));
             Poll.until("intact: " + key, STEP_LIMIT, POLL, () -> watch.intact(key, LabelledJob.PODS));
         }
-        Population.inParallel(
-                jobs.stream().<Callable<Object>>map(job -> Executors.callable(() -> remove(job))).toList());
+        forEach(jobs, this::remove);
+        forEach(jobs, this::collectGroup);
+    }
+
+    private static void forEach(List<LabelledJob> jobs, Consumer<LabelledJob> step) {
+        Population.inParallel(jobs.stream().map(job -> Executors.callable(() -> step.accept(job))).toList());
     }
 
     private void remove(LabelledJob job) {
@@ -91,6 +96,11 @@ public record JobChurn(KubernetesClient client, Population population, Swarm swa
                 .delete();
         job.pods().forEach(swarm.group(key(group))::leave);
         job.pods().forEach(population::remove);
+    }
+
+    private void collectGroup(LabelledJob job) {
+        GenericKubernetesResource group = groupOf(job);
+        Poll.until("owned by its Job: " + key(group), STEP_LIMIT, POLL, () -> groupOf(job).hasOwnerReferenceFor(job.uid()));
         client.genericKubernetesResources(GroupWatch.FAILURE_GROUPS)
                 .inNamespace(group.getMetadata().getNamespace())
                 .withName(group.getMetadata().getName())
@@ -98,9 +108,9 @@ public record JobChurn(KubernetesClient client, Population population, Swarm swa
     }
 
     private GenericKubernetesResource groupOf(LabelledJob job) {
-        String what = "created: one group for the Job " + job.job().getMetadata().getName();
-        Poll.until(what, STEP_LIMIT, POLL, () -> watch.ownedBy(job.uid()).size() == 1);
-        return watch.ownedBy(job.uid()).getFirst();
+        String what = "created: one group for the Job " + job.name();
+        Poll.until(what, STEP_LIMIT, POLL, () -> watch.createdFor(job.name()).size() == 1);
+        return watch.createdFor(job.name()).getFirst();
     }
 
     private static String key(GenericKubernetesResource group) {

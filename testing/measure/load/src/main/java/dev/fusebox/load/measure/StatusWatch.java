@@ -66,10 +66,10 @@ public final class StatusWatch implements AutoCloseable {
         return newest.size();
     }
 
-    /** Returns the groups whose owner has that UID. */
-    public List<GenericKubernetesResource> ownedBy(String uid) {
+    /** Returns the groups that the operator has created for the workload of that name. */
+    public List<GenericKubernetesResource> createdFor(String workload) {
         return informer.getStore().list().stream()
-                .filter(group -> group.hasOwnerReferenceFor(uid))
+                .filter(group -> workload.equals(group.getMetadata().getLabels().get("fusebox.dev/workload")))
                 .toList();
     }
 
