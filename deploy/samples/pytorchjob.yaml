@@ -24,8 +24,8 @@ spec:
             fusebox.dev/group: training
             fusebox.dev/run: torchrun
         spec:
-          # The program's time to end, also when it is restarted after a failure. Allow for its last save.
-          terminationGracePeriodSeconds: 30
+          # The program's time to end, also before a restart. Raise it above your slowest save.
+          terminationGracePeriodSeconds: 10
           containers:
           - name: pytorch
             image: python:3.13-slim

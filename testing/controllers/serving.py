@@ -80,7 +80,9 @@ class Serving:
         self.until_all_requests_succeed()
 
     def until_all_requests_succeed(self) -> None:
-        self.job.until("a second without a failed request", lambda: self.failed_requests(time.time(), time.time() + 1)[0] == 0)
+        self.job.until(
+            "a second without a failed request", lambda: self.failed_requests(time.time(), time.time() + 1)[0] == 0
+        )
 
     def failed_requests(self, since: float, until: float) -> tuple[int, int]:
         """Waits for the requests that began in that time. Returns how many have failed, and how many there were."""

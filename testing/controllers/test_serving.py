@@ -100,7 +100,9 @@ class TestServing:
         job = bench.job("lws")
         script, labels = f"echo runs; {STAY}", {GROUP: "serving", RUN: "plain"}
         pods = {"size": 2, "workerTemplate": template(script, labels)}
-        leader = manifest(job.sample.api, job.sample.kind, "leader", startupPolicy="LeaderReady", leaderWorkerTemplate=pods)
+        leader = manifest(
+            job.sample.api, job.sample.kind, "leader", startupPolicy="LeaderReady", leaderWorkerTemplate=pods
+        )
         hidden = pair_of("StatefulSet", "hidden", script, labels, podManagementPolicy="Parallel", serviceName="hidden")
         job.apply([leader, pair_of("StatefulSet", "ordered", script, labels), headless_service("hidden"), hidden])
         job.until("all programs", lambda: len({line.pod for line in job.logs.lines() if line.text == "runs"}) == 6)
