@@ -1,8 +1,3 @@
-{{/* Not empty unless the labels fusebox.dev/group and fusebox.dev/run are off. Reused values may lack the key. */}}
-{{- define "fusebox.obeysGroupLabels" -}}
-{{- if ne (toString (.Values.groupsByLabel).enabled) "false" }}true{{ end }}
-{{- end }}
-
 {{/* The version of the agent's image; empty for a digest without a tag. */}}
 {{- define "fusebox.agentVersion" -}}
 {{- .Values.agentImage.tag | default (ternary .Chart.AppVersion "" (empty .Values.agentImage.digest)) }}

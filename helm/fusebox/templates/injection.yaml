@@ -15,7 +15,7 @@
 {{- $inbound := printf "'%d,7118'" (int .Values.agent.peerPort) }}
 {{- $outbound := printf "'%d,7443'" (int .Values.agent.peerPort) }}
 {{- $mount := dict "name" "fusebox-files" "mountPath" "/var/run/fusebox" "readOnly" true }}
-{{- $byGroup := include "fusebox.obeysGroupLabels" . }}
+{{- $byGroup := include "fusebox.groupsByLabel" . }}
 # Adds the agent to new pods that have one of the labels, or whose namespace has one, and wraps their command in the same
 # patch. If this fails, the pod starts unchanged.
 apiVersion: admissionregistration.k8s.io/v1
