@@ -18,7 +18,8 @@ final class ReadinessDeadlocks {
             WorkloadKind kind, JsonNode object, Optional<JsonNode> service, List<WorkloadPod> members) {
         return ofController(kind, object.path("spec"))
                 .or(() -> service.flatMap(ReadinessDeadlocks::ofService))
-                .or(() -> ofRollout(members));
+                .or(() -> ofRollout(members))
+                .or(() -> ofBrokenRevision(object.at("/status/updateRevision").asText(), members));
     }
 
     private static Optional<String> ofController(WorkloadKind kind, JsonNode spec) {
@@ -43,6 +44,16 @@ final class ReadinessDeadlocks {
                 : Optional.of("The governing Service " + service.at("/metadata/name").asText() + " hides unready pods,"
                         + " so they could not find each other. Set its publishNotReadyAddresses to true, and send"
                         + " requests through a second Service.");
+    }
+
+    /** A StatefulSet with a corrected template waits for its first new pod, while the group waits for the broken ones. */
+    private static Optional<String> ofBrokenRevision(String revision, List<WorkloadPod> members) {
+        return members.stream()
+                .filter(pod -> pod.down() && !revision.isEmpty())
+                .filter(pod -> !revision.equals(pod.labels().get("controller-revision-hash")))
+                .findFirst()
+                .map(pod -> "The pod " + pod.name() + " of an earlier revision does not run, so the rolling update would"
+                        + " wait for ever. Let the update replace it.");
     }
 
     /** A rolling update that adds the agent waits for each new pod, while the group waits for the old ones. */

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  *
  * @param controller its direct controller, or the pod itself if it has none
  * @param injected whether it has an agent
+ * @param down whether it is a StatefulSet's pod whose containers have not started, or wait for a restart
  * @param statedSize the number in its annotation {@code fusebox.dev/size}; 0 if there is none
  * @param replicaSize the size of its LeaderWorkerSet replica; 0 if there is none
  * @param service the name of its governing Service; empty if it has none
@@ -27,6 +28,7 @@ public record WorkloadPod(
         Owner controller,
         boolean injected,
         boolean ending,
+        boolean down,
         int statedSize,
         int replicaSize,
         String service) {
@@ -50,6 +52,8 @@ public record WorkloadPod(
                 .map(owner -> new Owner(owner.getApiVersion(), owner.getKind(), owner.getName(), owner.getUid()))
                 .findFirst()
                 .orElseGet(() -> new Owner("v1", "Pod", fact.name(), fact.uid()));
+        boolean down = WorkloadKind.of(fact.owner()) == WorkloadKind.STATEFUL_SET
+                && (!fact.running() || fact.containers().comingBack().isPresent());
         return Optional.of(new WorkloadPod(
                         fact.uid(),
                         fact.name(),
@@ -57,6 +61,7 @@ public record WorkloadPod(
                         controller.equals(fact.owner()) ? fact.owner() : controller,
                         fact.injected(),
                         fact.ending(),
+                        down,
                         number(annotations.getOrDefault(SIZE, "")),
                         number(annotations.getOrDefault("leaderworkerset.sigs.k8s.io/size", "")),
                         Objects.requireNonNullElse(pod.getSpec().getSubdomain(), "").intern()))

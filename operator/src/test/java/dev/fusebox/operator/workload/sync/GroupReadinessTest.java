@@ -85,6 +85,15 @@ class GroupReadinessTest {
         assertThat(hasReadinessAfter(1)).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"Running, true", "Pending, false"})
+    void rollingUpdateKeepsReadinessUnlessAnOldPodDoesNotRun(String phase, boolean readiness) {
+        workloads.statefulSet("db", PARALLEL, SERVING + ", controller-revision-hash: new").start(2);
+        ml.edit("statefulsets", "db", "status: {updateRevision: new}");
+        ml.editPods("db-0", "{metadata: {labels: {controller-revision-hash: old}}, status: {phase: " + phase + "}}");
+        assertThat(hasReadinessAfter(10)).isEqualTo(readiness);
+    }
+
     @Test
     void lastPodOfAWorkloadThatIsScaledDownStaysReady() {
         workloads.statefulSet("db", PARALLEL, SERVING).start(2);
