@@ -93,8 +93,8 @@ spec:
         ports:
         - {name: fusebox-peers, containerPort: 7946}
         - {name: fusebox-health, containerPort: 7118}
-        # Checks the local state and API, not the operator or other members. There is no liveness or readiness probe,
-        # because this container must never decide whether the application runs or gets traffic.
+        # Checks the local state and API, not the operator or other members. There is no liveness probe, because this
+        # container must never decide whether the application runs. Only sidecar-serving.yaml has a readiness probe.
         startupProbe:
           exec: {command: [/fusebox/bin/probe, "7118"]}
           periodSeconds: 1
