@@ -51,7 +51,7 @@ spec:
   - name: namespaceLabels
     expression: "has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels : {}"
   - name: injectLabel
-    expression: "[variables.labels, variables.namespaceLabels].exists(labels, labels[?'fusebox.dev/inject'].orValue('') == 'true')"
+    expression: "variables.labels[?'fusebox.dev/inject'].orValue('') == 'true' || variables.namespaceLabels[?'fusebox.dev/inject'].orValue('') == 'true'"
   {{- if $byGroup }}
   - name: ownerKinds
     expression: "object.metadata.?ownerReferences.orValue([]).map(owner, owner.kind)"

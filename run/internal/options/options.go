@@ -61,7 +61,7 @@ in the next epoch.
   --group NAME       the group, if this pod is in several (also: FUSEBOX_GROUP)
   --torchrun         set RANK, WORLD_SIZE, MASTER_ADDR, MASTER_PORT too, and what torchrun itself reads
   --lightning        set NODE_RANK, MASTER_ADDR, MASTER_PORT too, for Lightning with several devices in a pod
-  --master-port N    the MASTER_PORT (29500; in a group by label, the controller's if it sets one)
+  --master-port N    the MASTER_PORT (29500); a group by label keeps the controller's by default
   --openmpi          set OMPI_COMM_WORLD_RANK, _SIZE and so on too
   --restarts N       how often to start the command again after it has failed itself (5)
   --give-up-after N  end the job with exit code 123 after N failures in a row with one exit code at one step (never)
