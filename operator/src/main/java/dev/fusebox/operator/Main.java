@@ -227,7 +227,12 @@ public final class Main implements Callable<Integer> {
                     trustDomain.isEmpty() ? "plain text" : insecure ? "TLS and plain text" : "TLS");
             LeaderHandover handover = new LeaderHandover(redirects, hub, agents, groups, events);
             ReplicaIdentity replica = ReplicaIdentity.of(System.getenv(), agents.port());
-            Thread workloads = workloadThread(client, pods, groups, events, () -> stop.getCount() > 0 && leadership.isLeader() && watches.areCurrent());
+            Thread workloads = workloadThread(
+                    client,
+                    pods,
+                    groups,
+                    events,
+                    () -> stop.getCount() > 0 && leadership.isLeader() && watches.areCurrent());
             try (ControllerManager running = new ControllerManager(client, Set.copyOf(watchNamespaces), groups)) {
                 cluster = Optional.of(running);
                 liveness.checkHub(hub::lagNanos);
@@ -241,7 +246,9 @@ public final class Main implements Callable<Integer> {
                 running.start();
                 running.awaitSynced();
                 workloads.start();
-                liveness.check(() -> workloads.isAlive() || stop.getCount() == 0 ? Optional.empty() : Optional.of("the thread that creates groups has ended"));
+                liveness.check(() -> workloads.isAlive() || stop.getCount() == 0
+                        ? Optional.empty()
+                        : Optional.of("the thread that creates groups has ended"));
                 if (noLeaderElection) {
                     handover.leading(leadership.term());
                 } else {
@@ -257,10 +264,18 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    private Thread workloadThread(KubernetesClient client, PodIndex pods, GroupReconciler groups, EventQueue events, BooleanSupplier mayWrite) {
+    private Thread workloadThread(
+            KubernetesClient client,
+            PodIndex pods,
+            GroupReconciler groups,
+            EventQueue events,
+            BooleanSupplier mayWrite) {
         GroupsByLabel.Environment environment = new GroupsByLabel.Environment(
                 !noGroupsByLabel, ApiRequests.of(client), events::offer, mayWrite, System::nanoTime, Math::random);
-        return Thread.ofPlatform().daemon().name("workloads").unstarted(new GroupsByLabel(pods, groups::cached, environment)::run);
+        return Thread.ofPlatform()
+                .daemon()
+                .name("workloads")
+                .unstarted(new GroupsByLabel(pods, groups::cached, environment)::run);
     }
 
     private Optional<String> unready() {

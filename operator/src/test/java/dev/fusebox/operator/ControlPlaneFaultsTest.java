@@ -47,7 +47,13 @@ class ControlPlaneFaultsTest {
                     (group, event) -> {},
                     (uid, reason) -> {}));
     private final GroupReconciler groups = new GroupReconciler(
-            this::leads, () -> hasTerm, hub, new PodIndex(), events, new DeniedPermissions(missing -> {}), Clock.systemUTC());
+            this::leads,
+            () -> hasTerm,
+            hub,
+            new PodIndex(),
+            events,
+            new DeniedPermissions(missing -> {}),
+            Clock.systemUTC());
     private final ControllerManager cluster = new ControllerManager(to.client, Set.of("shop"), groups);
 
     ControlPlaneFaultsTest() throws IOException {}

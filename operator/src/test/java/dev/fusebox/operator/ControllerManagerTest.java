@@ -75,7 +75,13 @@ class ControllerManagerTest {
                         (group, event) -> {},
                         (uid, reason) -> {}));
         groups = new GroupReconciler(
-                this::leads, () -> leads, hub, new PodIndex(), events, new DeniedPermissions(missing -> {}), Clock.systemUTC());
+                this::leads,
+                () -> leads,
+                hub,
+                new PodIndex(),
+                events,
+                new DeniedPermissions(missing -> {}),
+                Clock.systemUTC());
         reconciler = Optional.of(groups);
         cluster = new ControllerManager(client, Set.of("shop"), groups);
     }

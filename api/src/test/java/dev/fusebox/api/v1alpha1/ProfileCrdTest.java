@@ -18,8 +18,10 @@ class ProfileCrdTest {
     private static final String RULES = "x-kubernetes-validations";
 
     private static JsonNode generated() throws IOException {
-        JsonNode crd = Serialization.unmarshal(Files.readString(Path.of("src/test/resources/profile-crd.yaml")), JsonNode.class);
-        JsonNode group = Serialization.unmarshal(CrdDocument.text(), JsonNode.class).at(SPEC);
+        JsonNode crd = Serialization.unmarshal(
+                Files.readString(Path.of("src/test/resources/profile-crd.yaml")), JsonNode.class);
+        JsonNode group =
+                Serialization.unmarshal(CrdDocument.text(), JsonNode.class).at(SPEC);
         ObjectNode settings = group.withObjectProperty("properties");
         settings.remove("selector");
         settings.remove("minMembers");
@@ -47,6 +49,7 @@ class ProfileCrdTest {
     void profileHasOnlyTheFieldsThatTheOperatorReads() throws IOException {
         assertThat(generated().at(SPEC + "/properties").propertyStream().map(Map.Entry::getKey))
                 .as("add a new field to the operator's class Profile, and to docs/reference/profiles.md")
-                .containsExactlyInAnyOrder("groupBy", "size", "readiness", "detection", "onLeave", "fate", "reform", "remediation");
+                .containsExactlyInAnyOrder(
+                        "groupBy", "size", "readiness", "detection", "onLeave", "fate", "reform", "remediation");
     }
 }

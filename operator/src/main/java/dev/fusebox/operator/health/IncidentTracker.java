@@ -74,9 +74,8 @@ final class IncidentTracker {
 
     /** Withdraws the epoch's incident if the deletion of a pod caused it, and all other pods were deleted too. */
     void withdrawIfJobWasStopped(long epoch) {
-        boolean byDeletion = all(false).stream()
-                .filter(burn -> burn.epoch() == epoch)
-                .anyMatch(Incident::isByDeletion);
+        boolean byDeletion =
+                all(false).stream().filter(burn -> burn.epoch() == epoch).anyMatch(Incident::isByDeletion);
         if (byDeletion && evidenceOf(epoch).allWereDeleted()) {
             newest = newest.map(Incident::withdraw);
         }

@@ -44,7 +44,8 @@ final class ReadinessRules {
                     && agentStates.isAttached(uid)
                     && agentStates.knowsReadinessAndRanks(uid)) {
                 sent.put(uid, fullSize);
-                due.add(push(uid, ReadinessRule.newBuilder().setGroup(spec.key()).setFullSize(fullSize)));
+                due.add(push(
+                        uid, ReadinessRule.newBuilder().setGroup(spec.key()).setFullSize(fullSize)));
             }
         }
         return due;
@@ -64,6 +65,7 @@ final class ReadinessRules {
     }
 
     private static AgentPush push(String uid, ReadinessRule.Builder rule) {
-        return new AgentPush(uid, OperatorMessage.newBuilder().setReadiness(rule).build());
+        return new AgentPush(
+                uid, OperatorMessage.newBuilder().setReadiness(rule).build());
     }
 }

@@ -63,8 +63,10 @@ public final class LabelledNamespaces implements Supplier<Map<String, Long>> {
                     .flatMap(selector -> client.namespaces().withLabelSelector(selector).list().getItems().stream())
                     .map(Namespace::getMetadata)
                     .filter(metadata -> metadata.getDeletionTimestamp() == null)
-                    .collect(Collectors.toMap(ObjectMeta::getName, metadata ->
-                            (long) metadata.getUid().hashCode(), (first, second) -> second));
+                    .collect(Collectors.toMap(
+                            ObjectMeta::getName,
+                            metadata -> (long) metadata.getUid().hashCode(),
+                            (first, second) -> second));
             failing = false;
         } catch (KubernetesClientException refused) {
             if (!failing) {

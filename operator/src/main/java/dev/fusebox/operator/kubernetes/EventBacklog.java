@@ -91,11 +91,7 @@ final class EventBacklog {
         lane(entry)
                 .waiting
                 .addFirst(new Entry(
-                        entry.namespace(),
-                        entry.subject(),
-                        entry.event(),
-                        entry.at(),
-                        Optional.of(failedIn)));
+                        entry.namespace(), entry.subject(), entry.event(), entry.at(), Optional.of(failedIn)));
     }
 
     /**

@@ -114,8 +114,7 @@ public final class EventQueue implements AutoCloseable {
 
     /** Writes the entry's objects. Returns false after a failure that may be temporary. */
     private boolean write(EventBacklog.Entry entry) throws InterruptedException {
-        for (Event event :
-                EventDocuments.of(entry.namespace(), entry.subject(), entry.event(), instance, entry.at())) {
+        for (Event event : EventDocuments.of(entry.namespace(), entry.subject(), entry.event(), instance, entry.at())) {
             while (!leads.getAsBoolean()) {
                 TimeUnit.MILLISECONDS.sleep(FIRST_WAIT_MILLISECONDS);
             }

@@ -31,8 +31,11 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
     String name(String firstPodUid) {
         WorkloadKey key = workload.key();
         boolean mayReturn = key.kind() == WorkloadKind.LEADER_WORKER_SET || key.kind() == WorkloadKind.GROUP_BY;
-        String run = (mayReturn ? firstPodUid : owner.uid()) + membership.selector().text();
-        String hash = UUID.nameUUIDFromBytes(run.getBytes(StandardCharsets.UTF_8)).toString().substring(0, HASH_LENGTH);
+        String run =
+                (mayReturn ? firstPodUid : owner.uid()) + membership.selector().text();
+        String hash = UUID.nameUUIDFromBytes(run.getBytes(StandardCharsets.UTF_8))
+                .toString()
+                .substring(0, HASH_LENGTH);
         String replica = key.kind().isKnown() ? key.labels().getOrDefault(WorkloadKey.REPLICA_INDEX, "") : "";
         return dnsLabel(key.name() + "-" + replica, MAX_NAME_LENGTH - HASH_LENGTH - 1) + "-" + hash;
     }
@@ -47,7 +50,9 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
                 .put("fusebox.dev/workload", dnsLabel(workload.key().name(), MAX_NAME_LENGTH));
         ObjectNode annotations = annotations(spec).put(GroupSpec.RANKS, "controller");
         if (workload.key().kind() == WorkloadKind.GROUP_BY) {
-            annotations.put(ExistingGroup.GROUPED_BY, String.join(",", new TreeSet<>(workload.key().labels().keySet())));
+            annotations.put(
+                    ExistingGroup.GROUPED_BY,
+                    String.join(",", new TreeSet<>(workload.key().labels().keySet())));
         }
         metadata.set("annotations", annotations);
         spec.set("selector", membership.selector().json());
@@ -77,7 +82,11 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
 
     /** Returns the spec without its selector. An unknown profile or size leaves the applied one in place. */
     private ObjectNode settings(ObjectNode applied) {
-        ObjectNode spec = workload.profile().found().map(Profile::settings).orElse(applied).deepCopy();
+        ObjectNode spec = workload.profile()
+                .found()
+                .map(Profile::settings)
+                .orElse(applied)
+                .deepCopy();
         // Both blocks are always present, because a patch that removed one would also remove a person's changes in it.
         spec.withObjectProperty("detection");
         spec.withObjectProperty("remediation").remove("pauseRequests");
@@ -90,8 +99,9 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
     }
 
     private ObjectNode annotations(ObjectNode spec) {
-        ObjectNode annotations = object()
-                .put(ExistingGroup.OWNER, String.join(" ", owner.apiVersion(), owner.kind(), owner.name(), owner.uid()))
+        ObjectNode annotations = object().put(
+                        ExistingGroup.OWNER,
+                        String.join(" ", owner.apiVersion(), owner.kind(), owner.name(), owner.uid()))
                 .put(ExistingGroup.APPLIED, spec.toString());
         return readiness ? annotations.put(GroupSpec.READINESS, "group") : annotations;
     }
@@ -99,7 +109,8 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
     /** A damaged annotation counts as empty, so all settings are applied again. */
     private static ObjectNode applied(ExistingGroup group) {
         try {
-            JsonNode json = Serialization.jsonMapper().readTree(group.annotations().getOrDefault(ExistingGroup.APPLIED, ""));
+            JsonNode json =
+                    Serialization.jsonMapper().readTree(group.annotations().getOrDefault(ExistingGroup.APPLIED, ""));
             return json instanceof ObjectNode fields ? fields : object();
         } catch (JsonProcessingException damaged) {
             return object();
@@ -109,7 +120,10 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
     /** Returns the JSON merge patch (RFC 7386) between two objects. */
     private static ObjectNode difference(JsonNode before, JsonNode after) {
         ObjectNode patch = object();
-        before.propertyStream().map(Map.Entry::getKey).filter(name -> !after.has(name)).forEach(patch::putNull);
+        before.propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(name -> !after.has(name))
+                .forEach(patch::putNull);
         after.forEachEntry((name, value) -> {
             JsonNode old = before.path(name);
             if (!value.equals(old)) {
@@ -121,7 +135,8 @@ record DesiredGroup(Workload workload, Owner owner, Membership membership, boole
 
     private static String dnsLabel(String text, int maxLength) {
         String allowed = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
-        String label = allowed.substring(0, Math.min(maxLength, allowed.length())).replaceAll("^-+|-+$", "");
+        String label =
+                allowed.substring(0, Math.min(maxLength, allowed.length())).replaceAll("^-+|-+$", "");
         return label.isEmpty() ? "group" : label;
     }
 

@@ -47,8 +47,12 @@ public record ExistingGroup(
                 labels.getOrDefault(PROFILE, ""),
                 created ? new Owner(owner[0], owner[1], owner[2], owner[3]) : Owner.NONE,
                 annotations,
-                metadata.getOwnerReferences() != null && !metadata.getOwnerReferences().isEmpty(),
-                spec.map(s -> s.remediation).map(r -> r.pauseRequests).filter(all -> !all.isEmpty()).isPresent());
+                metadata.getOwnerReferences() != null
+                        && !metadata.getOwnerReferences().isEmpty(),
+                spec.map(s -> s.remediation)
+                        .map(r -> r.pauseRequests)
+                        .filter(all -> !all.isEmpty())
+                        .isPresent());
     }
 
     /** Returns whether the operator created the group. It never changes another one. */

@@ -27,17 +27,22 @@ final class JobSetRoles {
                 .filter(role -> anyAsks ? asksForGroup(role) : !optsOut(role))
                 .filter(role -> podsOfJob(role).isPresent() && !isInitializer(role))
                 .collect(Collectors.groupingBy(
-                        role -> inOrder ? Set.of(role.path("name")) : dependencies(role), LinkedHashMap::new, Collectors.toList()));
+                        role -> inOrder ? Set.of(role.path("name")) : dependencies(role),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
         List<JsonNode> chosen = stages.values().stream()
                 .reduce((earlier, later) -> size(earlier) > size(later) ? earlier : later)
                 .orElse(List.of());
-        List<String> names = chosen.stream().map(role -> role.path("name").asText()).toList();
-        return Membership.sized(chosen.size() == roles.size() ? allPods : allPods.and(ROLE, Operator.IN, names), size(chosen));
+        List<String> names =
+                chosen.stream().map(role -> role.path("name").asText()).toList();
+        return Membership.sized(
+                chosen.size() == roles.size() ? allPods : allPods.and(ROLE, Operator.IN, names), size(chosen));
     }
 
     private static long size(List<JsonNode> roles) {
         return roles.stream()
-                .mapToLong(role -> (long) Membership.replicas(role) * podsOfJob(role).orElse(0))
+                .mapToLong(role ->
+                        (long) Membership.replicas(role) * podsOfJob(role).orElse(0))
                 .sum();
     }
 
@@ -50,7 +55,10 @@ final class JobSetRoles {
     }
 
     private static boolean isInitializer(JsonNode role) {
-        return role.at("/template/metadata/labels").path(TRAIN_JOB_STEP).asText().endsWith("initializer");
+        return role.at("/template/metadata/labels")
+                .path(TRAIN_JOB_STEP)
+                .asText()
+                .endsWith("initializer");
     }
 
     private static boolean asksForGroup(JsonNode role) {

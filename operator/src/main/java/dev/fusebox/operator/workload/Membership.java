@@ -25,16 +25,25 @@ record Membership(Selector selector, int size, Optional<String> obstacle) {
             case JOB -> ofJob(spec);
             case JOB_SET -> JobSetRoles.membership(byKey, spec);
             case PYTORCH_JOB ->
-                sized(byKey, spec.path("pytorchReplicaSpecs").valueStream().mapToLong(Membership::replicas).sum());
+                sized(
+                        byKey,
+                        spec.path("pytorchReplicaSpecs")
+                                .valueStream()
+                                .mapToLong(Membership::replicas)
+                                .sum());
             // The added label keeps out the pods of a Deployment or Job with the same labels.
             case STATEFUL_SET ->
-                sized(ownSelector(spec).and("statefulset.kubernetes.io/pod-name", Operator.EXISTS, List.of()), replicas(spec));
+                sized(
+                        ownSelector(spec).and("statefulset.kubernetes.io/pod-name", Operator.EXISTS, List.of()),
+                        replicas(spec));
             // During a rolling update, only the pods know the size of their replica.
             case LEADER_WORKER_SET -> sized(byKey, workload.first().replicaSize());
             case GROUP_BY -> ofGroupBy(workload, byKey);
             case OTHER ->
-                impossible(Selector.NONE, "Fusebox does not know which pods of this kind run together. Use a"
-                        + " FailureGroupProfile with groupBy keys that the pods have, or write a FailureGroup.");
+                impossible(
+                        Selector.NONE,
+                        "Fusebox does not know which pods of this kind run together. Use a"
+                                + " FailureGroupProfile with groupBy keys that the pods have, or write a FailureGroup.");
         };
     }
 
@@ -44,8 +53,9 @@ record Membership(Selector selector, int size, Optional<String> obstacle) {
                 Math.clamp(size, 0, Integer.MAX_VALUE),
                 size >= 2 && size <= GroupSpec.MAX_MEMBERS
                         ? Optional.empty()
-                        : Optional.of("A group needs 2 to " + GroupSpec.MAX_MEMBERS + " pods that run together, and this"
-                                + " workload has " + size + ". Change its size, or remove Fusebox's labels from it."));
+                        : Optional.of("A group needs 2 to " + GroupSpec.MAX_MEMBERS
+                                + " pods that run together, and this" + " workload has " + size
+                                + ". Change its size, or remove Fusebox's labels from it."));
     }
 
     static int replicas(JsonNode spec) {
@@ -63,8 +73,10 @@ record Membership(Selector selector, int size, Optional<String> obstacle) {
         OptionalInt pods = podsOfJob(spec);
         return pods.isPresent()
                 ? sized(ownSelector(spec), pods.getAsInt())
-                : impossible(ownSelector(spec), "Its pods do not all run together, because it has more completions than"
-                        + " parallelism. Make both equal, or remove Fusebox's labels from it.");
+                : impossible(
+                        ownSelector(spec),
+                        "Its pods do not all run together, because it has more completions than"
+                                + " parallelism. Make both equal, or remove Fusebox's labels from it.");
     }
 
     private static Membership ofGroupBy(Workload workload, Selector byKey) {
@@ -72,12 +84,16 @@ record Membership(Selector selector, int size, Optional<String> obstacle) {
                 ? byKey
                 : byKey.and(WorkloadPod.GROUP, Operator.DOES_NOT_EXIST, List.of())
                         .and(WorkloadPod.INJECT, Operator.NOT_IN, List.of("false"));
-        return Stream.concat(workload.pods().stream().map(WorkloadPod::statedSize), workload.profile().found().map(Profile::size).stream())
+        return Stream.concat(
+                        workload.pods().stream().map(WorkloadPod::statedSize),
+                        workload.profile().found().map(Profile::size).stream())
                 .filter(size -> size > 0)
                 .findFirst()
                 .map(size -> sized(selector, size))
-                .orElseGet(() -> impossible(selector, "Its size is unknown. Put the number of pods into their annotation "
-                        + WorkloadPod.SIZE + ", or into spec.size of the profile " + workload.profileName() + "."));
+                .orElseGet(() -> impossible(
+                        selector,
+                        "Its size is unknown. Put the number of pods into their annotation " + WorkloadPod.SIZE
+                                + ", or into spec.size of the profile " + workload.profileName() + "."));
     }
 
     private static Membership impossible(Selector selector, String why) {

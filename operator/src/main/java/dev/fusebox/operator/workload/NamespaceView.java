@@ -19,15 +19,18 @@ public final class NamespaceView {
     public NamespaceView(List<WorkloadPod> pods, List<ExistingGroup> groups) {
         this.pods = pods;
         for (ExistingGroup group : groups) {
-            selectedBy(group.selector())
-                    .forEach(pod -> groupsByPod.computeIfAbsent(pod.name(), name -> new ArrayList<>(1)).add(group));
+            selectedBy(group.selector()).forEach(pod -> groupsByPod
+                    .computeIfAbsent(pod.name(), name -> new ArrayList<>(1))
+                    .add(group));
         }
     }
 
     /** Returns the pods that the selector selects. */
     public List<WorkloadPod> selectedBy(Selector selector) {
         return selector.labels().entrySet().stream()
-                .map(label -> podsByLabel.computeIfAbsent(label.getKey(), this::byValue).getOrDefault(label.getValue(), List.of()))
+                .map(label -> podsByLabel
+                        .computeIfAbsent(label.getKey(), this::byValue)
+                        .getOrDefault(label.getValue(), List.of()))
                 .min(Comparator.comparingInt(List::size))
                 .orElse(pods)
                 .stream()

@@ -21,7 +21,8 @@ public record Profile(List<String> groupBy, int size, boolean readiness, ObjectN
 
     /** Reads the spec of a FailureGroupProfile. */
     public static Profile of(JsonNode spec) {
-        ObjectNode settings = spec instanceof ObjectNode fields ? fields.deepCopy() : JsonNodeFactory.instance.objectNode();
+        ObjectNode settings =
+                spec instanceof ObjectNode fields ? fields.deepCopy() : JsonNodeFactory.instance.objectNode();
         settings.retain("detection", "onLeave", "fate", "reform", "remediation");
         return new Profile(
                 spec.path("groupBy").valueStream().map(JsonNode::asText).toList(),

@@ -23,11 +23,13 @@ final class ReadinessDeadlocks {
     }
 
     private static Optional<String> ofController(WorkloadKind kind, JsonNode spec) {
-        if (kind == WorkloadKind.LEADER_WORKER_SET && spec.path("startupPolicy").asText().equals("LeaderReady")) {
+        if (kind == WorkloadKind.LEADER_WORKER_SET
+                && spec.path("startupPolicy").asText().equals("LeaderReady")) {
             return Optional.of("With startupPolicy LeaderReady, workers are created only when the leader is ready."
                     + " Use LeaderCreated.");
         }
-        if (kind == WorkloadKind.STATEFUL_SET && !spec.path("podManagementPolicy").asText().equals("Parallel")) {
+        if (kind == WorkloadKind.STATEFUL_SET
+                && !spec.path("podManagementPolicy").asText().equals("Parallel")) {
             return Optional.of("With podManagementPolicy OrderedReady, a pod is created only when the one before it is"
                     + " ready. Use Parallel.");
         }
@@ -41,9 +43,10 @@ final class ReadinessDeadlocks {
     private static Optional<String> ofService(JsonNode service) {
         return service.at("/spec/publishNotReadyAddresses").asBoolean()
                 ? Optional.empty()
-                : Optional.of("The governing Service " + service.at("/metadata/name").asText() + " hides unready pods,"
-                        + " so they could not find each other. Set its publishNotReadyAddresses to true, and send"
-                        + " requests through a second Service.");
+                : Optional.of(
+                        "The governing Service " + service.at("/metadata/name").asText() + " hides unready pods,"
+                                + " so they could not find each other. Set its publishNotReadyAddresses to true, and send"
+                                + " requests through a second Service.");
     }
 
     /** A StatefulSet with a corrected template waits for its first new pod, while the group waits for the broken ones. */
@@ -52,8 +55,9 @@ final class ReadinessDeadlocks {
                 .filter(pod -> pod.down() && !revision.isEmpty())
                 .filter(pod -> !revision.equals(pod.labels().get("controller-revision-hash")))
                 .findFirst()
-                .map(pod -> "The pod " + pod.name() + " of an earlier revision does not run, so the rolling update would"
-                        + " wait for ever. Let the update replace it.");
+                .map(pod ->
+                        "The pod " + pod.name() + " of an earlier revision does not run, so the rolling update would"
+                                + " wait for ever. Let the update replace it.");
     }
 
     /** A rolling update that adds the agent waits for each new pod, while the group waits for the old ones. */

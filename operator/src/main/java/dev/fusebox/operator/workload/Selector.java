@@ -31,19 +31,23 @@ public record Selector(Map<String, String> labels, List<LabelRequirement> expres
 
     Selector and(String key, Operator operator, List<String> values) {
         LabelRequirement added = new LabelRequirement(key, operator, values);
-        return new Selector(labels, Stream.concat(expressions.stream(), Stream.of(added)).toList());
+        return new Selector(
+                labels, Stream.concat(expressions.stream(), Stream.of(added)).toList());
     }
 
     boolean selects(WorkloadPod pod) {
         return !equals(NONE)
-                && labels.entrySet().stream().allMatch(label -> label.getValue().equals(pod.labels().get(label.getKey())))
+                && labels.entrySet().stream()
+                        .allMatch(label -> label.getValue().equals(pod.labels().get(label.getKey())))
                 && expressions.stream().allMatch(each -> each.matches(pod.labels()));
     }
 
     /** Returns the selector in the notation of {@code kubectl --selector}. Equal selectors give the same text. */
     public String text() {
         return Stream.concat(
-                        labels.entrySet().stream().map(label -> label.getKey() + "=" + label.getValue()).sorted(),
+                        labels.entrySet().stream()
+                                .map(label -> label.getKey() + "=" + label.getValue())
+                                .sorted(),
                         expressions.stream().map(Selector::term))
                 .collect(Collectors.joining(","));
     }
@@ -54,7 +58,8 @@ public record Selector(Map<String, String> labels, List<LabelRequirement> expres
         for (LabelRequirement each : expressions) {
             ObjectNode expression = json.withArrayProperty("matchExpressions").addObject();
             expression.put("key", each.key()).put("operator", written(each.operator()));
-            each.values().forEach(value -> expression.withArrayProperty("values").add(value));
+            each.values()
+                    .forEach(value -> expression.withArrayProperty("values").add(value));
         }
         return json;
     }

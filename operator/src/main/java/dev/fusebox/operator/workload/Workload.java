@@ -27,9 +27,8 @@ public record Workload(
     }
 
     boolean wantsReadiness() {
-        return profile.found()
-                .map(Profile::readiness)
-                .orElseGet(() -> groups.stream().anyMatch(ExistingGroup::hasReadiness));
+        return profile.found().map(Profile::readiness).orElseGet(() -> groups.stream()
+                .anyMatch(ExistingGroup::hasReadiness));
     }
 
     boolean asksForGroup() {

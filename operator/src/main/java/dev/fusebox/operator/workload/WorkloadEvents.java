@@ -10,34 +10,49 @@ public final class WorkloadEvents {
 
     /** Returns the event for a new group. */
     public static GroupEvent created(String group, int size, String profile) {
-        return new GroupEvent(false, "GroupCreated",
+        return new GroupEvent(
+                false,
+                "GroupCreated",
                 "Created the FailureGroup " + group + " for " + size + " pods, with the profile " + profile + ".");
     }
 
     /** Returns the warning for a workload that gets no group. */
     public static GroupEvent notCreated(String why) {
-        return new GroupEvent(true, "GroupNotCreated", "No FailureGroup was created, so pods without one " + WITHOUT_GROUP + why);
+        return new GroupEvent(
+                true, "GroupNotCreated", "No FailureGroup was created, so pods without one " + WITHOUT_GROUP + why);
     }
 
     /** Returns the warning for a group that cannot follow its workload or profile. */
     public static GroupEvent notUpdated(String group, String why) {
-        return new GroupEvent(true, "GroupNotUpdated",
+        return new GroupEvent(
+                true,
+                "GroupNotUpdated",
                 "The FailureGroup " + group + " goes on with its earlier size or settings. " + why);
     }
 
     static GroupEvent readinessNotApplied(String why) {
-        return new GroupEvent(true, "ReadinessNotApplied",
+        return new GroupEvent(
+                true,
+                "ReadinessNotApplied",
                 "The agent's readiness probe passes even while the group is broken, to avoid a deadlock. " + why);
     }
 
     static GroupEvent leftOut(WorkloadPod pod) {
-        return new GroupEvent(true, "PodsLeftOut", "The pods of " + pod.controller().name() + " do not start together"
-                + " with the group's, and are left out. They " + WITHOUT_GROUP + "Remove Fusebox's labels from their template.");
+        return new GroupEvent(
+                true,
+                "PodsLeftOut",
+                "The pods of " + pod.controller().name() + " do not start together"
+                        + " with the group's, and are left out. They " + WITHOUT_GROUP
+                        + "Remove Fusebox's labels from their template.");
     }
 
     static GroupEvent overlap(ExistingGroup created, ExistingGroup other) {
-        return new GroupEvent(true, "GroupsOverlap", "The FailureGroup " + other.name() + " selects pods of the created"
-                + " group " + created.name() + ". Both stay, and fusebox-run cannot choose between them. Delete one of"
-                + " them, which ends the commands that run in it.");
+        return new GroupEvent(
+                true,
+                "GroupsOverlap",
+                "The FailureGroup " + other.name() + " selects pods of the created"
+                        + " group " + created.name()
+                        + ". Both stay, and fusebox-run cannot choose between them. Delete one of"
+                        + " them, which ends the commands that run in it.");
     }
 }

@@ -44,8 +44,11 @@ public record WorkloadFinder(
                 .distinct()
                 .sorted(Comparator.comparing(ExistingGroup::name))
                 .toList();
-        return pods.stream().filter(this::isCandidate).findFirst().map(first ->
-                new Workload(key, first, pods, groups, profileName(first).found().orElse(""), profile(first)));
+        return pods.stream()
+                .filter(this::isCandidate)
+                .findFirst()
+                .map(first -> new Workload(
+                        key, first, pods, groups, profileName(first).found().orElse(""), profile(first)));
     }
 
     private boolean isCandidate(WorkloadPod pod) {
@@ -68,7 +71,10 @@ public record WorkloadFinder(
         Read<String> inherited = pod.optsOut() ? new Read.Absent<>() : namespaceLabel.get();
         return inherited
                 .found()
-                .or(() -> view.groupsOf(pod).stream().filter(ExistingGroup::isCreated).map(ExistingGroup::profile).findFirst())
+                .or(() -> view.groupsOf(pod).stream()
+                        .filter(ExistingGroup::isCreated)
+                        .map(ExistingGroup::profile)
+                        .findFirst())
                 .<Read<String>>map(Read.Found::new)
                 .orElse(inherited);
     }
@@ -76,9 +82,11 @@ public record WorkloadFinder(
     private Read<Profile> profile(WorkloadPod pod) {
         return switch (profileName(pod)) {
             case Read.Found<String> name ->
-                Profile.builtIn(name.value()).<Read<Profile>>map(Read.Found::new).orElseGet(() -> custom(name.value()));
+                Profile.builtIn(name.value())
+                        .<Read<Profile>>map(Read.Found::new)
+                        .orElseGet(() -> custom(name.value()));
             case Read.Unknown<String> failed -> new Read.Unknown<>(failed.why());
-            case Read.Absent<String>() -> new Read.Absent<>();
+            case Read.Absent<String> none -> new Read.Absent<>();
         };
     }
 
@@ -89,9 +97,10 @@ public record WorkloadFinder(
                 Optional.ofNullable(all.value().get(name))
                         .<Read<Profile>>map(Read.Found::new)
                         .orElseGet(() -> new Read.Unknown<>(unknown + ". Create a FailureGroupProfile of that name in"
-                                + " this namespace, or set the label " + WorkloadPod.GROUP + " to training or serving."));
+                                + " this namespace, or set the label " + WorkloadPod.GROUP
+                                + " to training or serving."));
             case Read.Unknown<Map<String, Profile>> failed -> new Read.Unknown<>(failed.why());
-            case Read.Absent<Map<String, Profile>>() ->
+            case Read.Absent<Map<String, Profile>> none ->
                 new Read.Unknown<>(unknown + ", because the cluster lacks the CustomResourceDefinition of"
                         + " FailureGroupProfile. Apply the chart's definition, or use training or serving.");
         };

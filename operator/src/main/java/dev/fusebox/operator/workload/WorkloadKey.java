@@ -25,7 +25,8 @@ public record WorkloadKey(WorkloadKind kind, String name, Map<String, String> la
             return new WorkloadKey(
                     WorkloadKind.GROUP_BY,
                     groupBy.stream().map(key -> labels.getOrDefault(key, "")).collect(Collectors.joining("-")),
-                    pod.labelsOf(Stream.concat(groupBy.stream(), Stream.of(WorkloadPod.GROUP)).toList()));
+                    pod.labelsOf(Stream.concat(groupBy.stream(), Stream.of(WorkloadPod.GROUP))
+                            .toList()));
         }
         String set = labels.get(LEADER_WORKER_SET);
         if (set != null && labels.containsKey(REPLICA_INDEX)) {

@@ -45,7 +45,11 @@ public final class WorkloadPlanner {
         return object.at("/metadata/ownerReferences")
                 .valueStream()
                 .filter(parent -> parent.path("kind").asText().equals("TrainJob"))
-                .map(parent -> new Owner(parent.path("apiVersion").asText(), "TrainJob", parent.path("name").asText(), parent.path("uid").asText()))
+                .map(parent -> new Owner(
+                        parent.path("apiVersion").asText(),
+                        "TrainJob",
+                        parent.path("name").asText(),
+                        parent.path("uid").asText()))
                 .findFirst()
                 .orElse(owner);
     }
@@ -67,7 +71,11 @@ public final class WorkloadPlanner {
         if (workload.groups().isEmpty()) {
             return create(firstPodUid);
         }
-        return workload.groups().stream().filter(this::isOwn).findFirst().map(this::update).orElseGet(this::leaveToOtherGroup);
+        return workload.groups().stream()
+                .filter(this::isOwn)
+                .findFirst()
+                .map(this::update)
+                .orElseGet(this::leaveToOtherGroup);
     }
 
     private boolean exists() {
@@ -78,7 +86,8 @@ public final class WorkloadPlanner {
     private boolean isOwn(ExistingGroup group) {
         return group.isCreated()
                 && group.selector().equals(membership.selector())
-                && (group.kind() == WorkloadKind.GROUP_BY || group.owner().name().equals(owner.name()));
+                && (group.kind() == WorkloadKind.GROUP_BY
+                        || group.owner().name().equals(owner.name()));
     }
 
     private WorkloadPlan leaveToOtherGroup() {
@@ -87,8 +96,9 @@ public final class WorkloadPlanner {
         }
         // Orphaned pods are of no known kind, and keep their group.
         return workload.asksForGroup() && workload.key().kind() != WorkloadKind.OTHER
-                ? WorkloadPlan.warn(WorkloadEvents.notCreated("The FailureGroup " + workload.groups().getFirst().name()
-                        + " already selects pods of this workload. Change their labels, or delete that group."))
+                ? WorkloadPlan.warn(WorkloadEvents.notCreated(
+                        "The FailureGroup " + workload.groups().getFirst().name()
+                                + " already selects pods of this workload. Change their labels, or delete that group."))
                 : WorkloadPlan.NOTHING;
     }
 
@@ -114,7 +124,8 @@ public final class WorkloadPlanner {
         Optional<GroupEvent> problem = unknownSettings()
                 .map(why -> WorkloadEvents.notUpdated(group.name(), why))
                 .or(() -> workload.groups().stream()
-                        .filter(other -> !other.equals(group) && members.stream().anyMatch(other.selector()::selects))
+                        .filter(other ->
+                                !other.equals(group) && members.stream().anyMatch(other.selector()::selects))
                         .findFirst()
                         .map(other -> WorkloadEvents.overlap(group, other)))
                 .or(this::leftOut)
@@ -125,14 +136,18 @@ public final class WorkloadPlanner {
     }
 
     private DesiredGroup desired(boolean hasReadiness) {
-        boolean readiness = workload.wantsReadiness() && membership.obstacle().isEmpty() && readinessObstacle(hasReadiness).isEmpty();
+        boolean readiness = workload.wantsReadiness()
+                && membership.obstacle().isEmpty()
+                && readinessObstacle(hasReadiness).isEmpty();
         return new DesiredGroup(workload, owner, membership, readiness);
     }
 
     /** A Service that cannot be read leaves the earlier decision in place. */
     private Optional<String> readinessObstacle(boolean hasReadiness) {
         return ReadinessDeadlocks.find(workload.key().kind(), object, service.found(), members)
-                .or(() -> service instanceof Read.Unknown<JsonNode> failed && !hasReadiness ? Optional.of(failed.why()) : Optional.empty())
+                .or(() -> service instanceof Read.Unknown<JsonNode> failed && !hasReadiness
+                        ? Optional.of(failed.why())
+                        : Optional.empty())
                 .filter(why -> workload.wantsReadiness());
     }
 
@@ -144,7 +159,9 @@ public final class WorkloadPlanner {
     }
 
     private Optional<String> unknownSettings() {
-        return workload.profile() instanceof Read.Unknown<Profile> failed ? Optional.of(failed.why()) : membership.obstacle();
+        return workload.profile() instanceof Read.Unknown<Profile> failed
+                ? Optional.of(failed.why())
+                : membership.obstacle();
     }
 
     private Optional<String> foreignPod() {

@@ -41,11 +41,13 @@ public record WorkloadPod(
 
     /** Reads a pod, and shares the strings of its fact. Returns empty if it has finished or matters to no group. */
     public static Optional<WorkloadPod> of(Pod pod, PodFact fact) {
-        String phase = Optional.ofNullable(pod.getStatus()).map(PodStatus::getPhase).orElse("");
+        String phase =
+                Optional.ofNullable(pod.getStatus()).map(PodStatus::getPhase).orElse("");
         if (phase.equals("Succeeded") || phase.equals("Failed")) {
             return Optional.empty();
         }
-        Map<String, String> annotations = Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
+        Map<String, String> annotations =
+                Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
         Owner controller = Stream.ofNullable(pod.getMetadata().getOwnerReferences())
                 .flatMap(List::stream)
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()))
@@ -64,8 +66,10 @@ public record WorkloadPod(
                         down,
                         number(annotations.getOrDefault(SIZE, "")),
                         number(annotations.getOrDefault("leaderworkerset.sigs.k8s.io/size", "")),
-                        Objects.requireNonNullElse(pod.getSpec().getSubdomain(), "").intern()))
-                .filter(read -> read.mayNeedGroup() || WorkloadKind.of(controller).isKnown());
+                        Objects.requireNonNullElse(pod.getSpec().getSubdomain(), "")
+                                .intern()))
+                .filter(read ->
+                        read.mayNeedGroup() || WorkloadKind.of(controller).isKnown());
     }
 
     /** Returns the whole number in the text, or 0. */

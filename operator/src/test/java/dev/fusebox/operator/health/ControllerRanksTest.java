@@ -27,7 +27,8 @@ class ControllerRanksTest {
                 "app", "cart",
                 "jobset.sigs.k8s.io/job-global-index", job,
                 "batch.kubernetes.io/job-completion-index", completion);
-        cluster.pods.computeIfPresent(uid(number), (uid, pod) -> TestingPod.like(pod).labels(labels).fact());
+        cluster.pods.computeIfPresent(
+                uid(number), (uid, pod) -> TestingPod.like(pod).labels(labels).fact());
     }
 
     private static List<Long> orders(VirtualCluster cluster) {

@@ -43,7 +43,9 @@ class ReadinessRulesTest {
 
     @Test
     void epochFormsWhileNoPodIsReady() {
-        cluster.pods(3).pods.replaceAll((uid, pod) -> TestingPod.like(pod).ready(ConditionStatus.FALSE).fact());
+        cluster.pods(3).pods.replaceAll((uid, pod) -> TestingPod.like(pod)
+                .ready(ConditionStatus.FALSE)
+                .fact());
         assertThat(cluster.formed().state().fuse()).isEqualTo(Fuse.INTACT);
     }
 
@@ -60,7 +62,8 @@ class ReadinessRulesTest {
     @Test
     void ruleIsWithdrawnFromAnUnselectedPodButNotFromATerminatingOne() {
         cluster.pods(3).formed().pod(0, true, true);
-        cluster.pods.computeIfPresent(uid(1), (uid, pod) -> TestingPod.like(pod).labels(Map.of()).fact());
+        cluster.pods.computeIfPresent(
+                uid(1), (uid, pod) -> TestingPod.like(pod).labels(Map.of()).fact());
         cluster.run(100);
         cluster.run(100);
         assertThat(sizes(0)).containsExactly(3);

@@ -81,8 +81,10 @@ final class VirtualCluster {
     }
 
     void attach(int number, GroupReport... known) {
-        AgentHello.Builder hello =
-                AgentHello.newBuilder().setMember(uid(number)).setNamespace("shop").setReadinessAndRanks(agentsKnowReadinessAndRanks);
+        AgentHello.Builder hello = AgentHello.newBuilder()
+                .setMember(uid(number))
+                .setNamespace("shop")
+                .setReadinessAndRanks(agentsKnowReadinessAndRanks);
         for (GroupReport report : known) {
             hello.addGroups(report);
         }

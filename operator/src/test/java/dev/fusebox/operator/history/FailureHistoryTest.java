@@ -190,7 +190,15 @@ class FailureHistoryTest {
 
     private void explain(String cause, boolean withdrawn, String... subjects) {
         incidents = List.of(new Incident(
-                epoch, cause, List.of(subjects), 1, Optional.empty(), now().wall(), false, Optional.empty(), withdrawn));
+                epoch,
+                cause,
+                List.of(subjects),
+                1,
+                Optional.empty(),
+                now().wall(),
+                false,
+                Optional.empty(),
+                withdrawn));
         run(0);
     }
 

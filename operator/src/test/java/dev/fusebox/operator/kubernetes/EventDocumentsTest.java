@@ -15,7 +15,12 @@ class EventDocumentsTest {
     private static final GroupEvent BURNT = new GroupEvent(true, "FuseBurnt", "Unreachable cart-1");
 
     private static List<Event> of(GroupEvent event, Instant at) {
-        return EventDocuments.of("shop", new Owner("fusebox.dev/v1alpha1", "FailureGroup", "cart", "uid-of-cart"), event, "operator-0", at);
+        return EventDocuments.of(
+                "shop",
+                new Owner("fusebox.dev/v1alpha1", "FailureGroup", "cart", "uid-of-cart"),
+                event,
+                "operator-0",
+                at);
     }
 
     private static Event touching(String kind, String name) {

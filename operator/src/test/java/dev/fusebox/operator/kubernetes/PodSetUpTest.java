@@ -85,12 +85,18 @@ class PodSetUpTest {
     void servingPodWhoseAgentHasNoReadinessProbeGetsADiagnosis() {
         String label = ", labels: {fusebox.dev/group: serving}";
         String probed = ", initContainers: [{name: fusebox-agent, readinessProbe: {periodSeconds: 1}}]";
-        assertThat(pod(label, APP + AGENT, "").diagnosis(Kind.NO_READINESS_PROBE)).isPresent();
+        assertThat(pod(label, APP + AGENT, "").diagnosis(Kind.NO_READINESS_PROBE))
+                .isPresent();
         assertThat(pod(label, APP + probed, "").diagnoses()).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"true, false, true, TRUE", "true, false, false, FALSE", "false, false, true, FALSE", "true, true, true, FALSE"})
+    @CsvSource({
+        "true, false, true, TRUE",
+        "true, false, false, FALSE",
+        "false, false, true, FALSE",
+        "true, true, true, FALSE"
+    })
     void failingReadinessProbeOfARunningAgentIsNoEvidenceAgainstItsPod(
             boolean agentStarted, boolean agentReady, boolean applicationReady, ConditionStatus expected) {
         String status = "conditions: [{type: Ready, status: 'False'}], containerStatuses: [{name: app, ready: "

@@ -186,7 +186,8 @@ class SpecReaderTest {
     void ranksAndReadinessFollowTheirAnnotationsOnlyWithTheKnownValues() {
         FailureGroup group = group(spec -> {});
         group.getMetadata().setAnnotations(Map.of("fusebox.dev/ranks", "controller", "fusebox.dev/readiness", "x"));
-        assertThat(SpecReader.spec(group).withoutRemediation().controllerRanks()).isTrue();
+        assertThat(SpecReader.spec(group).withoutRemediation().controllerRanks())
+                .isTrue();
         assertThat(SpecReader.spec(group).groupReadiness()).isFalse();
         group.getMetadata().setAnnotations(Map.of("fusebox.dev/ranks", "x", "fusebox.dev/readiness", "group"));
         assertThat(SpecReader.spec(group).controllerRanks()).isFalse();

@@ -93,7 +93,13 @@ final class EarlierRelease implements AutoCloseable {
         Stream.of(HOLDER_NAMESPACE, SPENDER_NAMESPACE)
                 .forEach(name -> new SampleWorkload(access.client(), before, name).delete());
         access.chart().uninstall();
-        access.kubectl("delete", "customresourcedefinition", DEFINITION, PROFILES, "--ignore-not-found", "--timeout=60s")
+        access.kubectl(
+                        "delete",
+                        "customresourcedefinition",
+                        DEFINITION,
+                        PROFILES,
+                        "--ignore-not-found",
+                        "--timeout=60s")
                 .run(KUBECTL);
         access.kubectl("--namespace", Chart.NAMESPACE, "delete", "configmap", "fusebox-ledger", "--ignore-not-found")
                 .run(KUBECTL);

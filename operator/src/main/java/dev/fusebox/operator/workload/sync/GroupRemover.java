@@ -31,7 +31,8 @@ record GroupRemover(NamespaceApi api, boolean enabled) {
             return Outcome.SETTLED;
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        ObjectNode metadata = patch.putObject("metadata").put("uid", group.uid()).putNull("ownerReferences");
+        ObjectNode metadata =
+                patch.putObject("metadata").put("uid", group.uid()).putNull("ownerReferences");
         if (dropsReadiness) {
             metadata.putObject("annotations").putNull(GroupSpec.READINESS);
         }
@@ -44,8 +45,9 @@ record GroupRemover(NamespaceApi api, boolean enabled) {
      * @param version the group's resource version. A new pod changes its status, so a late request is refused
      */
     Outcome release(ExistingGroup group, String version, long idleNanos) {
-        boolean mayDelete = enabled && (group.kind() == WorkloadKind.LEADER_WORKER_SET
-                || (group.kind() == WorkloadKind.GROUP_BY && !group.paused()));
+        boolean mayDelete = enabled
+                && (group.kind() == WorkloadKind.LEADER_WORKER_SET
+                        || (group.kind() == WorkloadKind.GROUP_BY && !group.paused()));
         // The owner reference comes first, so that a group that cannot be deleted still goes with its workload.
         if (group.collectable() && !(mayDelete && isSurplus(group, idleNanos))) {
             return mayDelete ? Outcome.RETRY : Outcome.SETTLED;
@@ -61,7 +63,10 @@ record GroupRemover(NamespaceApi api, boolean enabled) {
     private boolean isSurplus(ExistingGroup group, long idleNanos) {
         return group.kind() == WorkloadKind.GROUP_BY
                 ? idleNanos >= GROUP_BY_IDLE_NANOS
-                : api.workload(group.kind(), group.owner().name()).found().filter(group::isSurplusIn).isPresent();
+                : api.workload(group.kind(), group.owner().name())
+                        .found()
+                        .filter(group::isSurplusIn)
+                        .isPresent();
     }
 
     private static ObjectNode ownerPatch(Owner owner, String version) {
@@ -80,6 +85,9 @@ record GroupRemover(NamespaceApi api, boolean enabled) {
     private static Outcome outcome(ExistingGroup group, String action, Reply reply) {
         return reply.good()
                 ? Outcome.SETTLED
-                : Outcome.failed(reply, group.owner(), WorkloadEvents.notUpdated(group.name(), NamespaceApi.failure(action, reply)));
+                : Outcome.failed(
+                        reply,
+                        group.owner(),
+                        WorkloadEvents.notUpdated(group.name(), NamespaceApi.failure(action, reply)));
     }
 }

@@ -29,7 +29,8 @@ record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events) {
             case WorkloadPlan.Create create -> {
                 Reply reply = api.create(create.document());
                 if (!reply.good()) {
-                    yield Outcome.failed(reply, subject, WorkloadEvents.notCreated(NamespaceApi.failure("create it", reply)));
+                    yield Outcome.failed(
+                            reply, subject, WorkloadEvents.notCreated(NamespaceApi.failure("create it", reply)));
                 }
                 events.accept(subject, WorkloadEvents.created(create.name(), create.size(), workload.profileName()));
                 yield planned;
@@ -38,7 +39,10 @@ record GroupWriter(NamespaceApi api, BiConsumer<Owner, GroupEvent> events) {
                 Reply reply = api.patch(update.name(), update.patch());
                 yield reply.good()
                         ? planned
-                        : Outcome.failed(reply, subject, WorkloadEvents.notUpdated(update.name(), NamespaceApi.failure("change it", reply)));
+                        : Outcome.failed(
+                                reply,
+                                subject,
+                                WorkloadEvents.notUpdated(update.name(), NamespaceApi.failure("change it", reply)));
             }
         };
     }

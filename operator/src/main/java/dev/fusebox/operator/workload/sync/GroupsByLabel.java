@@ -46,7 +46,12 @@ public final class GroupsByLabel {
      * @param jitter random numbers from 0 to 1
      */
     public record Environment(
-            boolean enabled, ApiRequests requests, Events events, BooleanSupplier mayWrite, LongSupplier clock, DoubleSupplier jitter) {}
+            boolean enabled,
+            ApiRequests requests,
+            Events events,
+            BooleanSupplier mayWrite,
+            LongSupplier clock,
+            DoubleSupplier jitter) {}
 
     /** Creates the loop. {@code groups} returns the cached FailureGroups of all watched namespaces. */
     public GroupsByLabel(PodIndex pods, Supplier<Stream<FailureGroup>> groups, Environment environment) {
@@ -97,7 +102,9 @@ public final class GroupsByLabel {
 
     /** Returns the number of namespaces, workloads and groups about which anything is kept. */
     int trackedCount() {
-        return namespaces.values().stream().mapToInt(sync -> 1 + sync.scheduleCount()).sum();
+        return namespaces.values().stream()
+                .mapToInt(sync -> 1 + sync.scheduleCount())
+                .sum();
     }
 
     private void pass(String namespace, List<FailureGroup> itsGroups, boolean podsChanged) {
@@ -107,7 +114,10 @@ public final class GroupsByLabel {
                 unfinished.add(namespace);
             }
         } catch (RuntimeException defect) {
-            LOG.error("internal error: the workloads of namespace {} are tried again; please report this", namespace, defect);
+            LOG.error(
+                    "internal error: the workloads of namespace {} are tried again; please report this",
+                    namespace,
+                    defect);
         }
     }
 }

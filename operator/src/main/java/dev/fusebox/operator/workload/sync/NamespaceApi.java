@@ -35,22 +35,32 @@ record NamespaceApi(ApiRequests requests, String namespace) {
 
     /** Returns the profile that the namespace's label names. */
     Read<String> label() {
-        return read("/api/v1/namespaces/" + namespace, "read the namespace's labels",
-                json -> Optional.ofNullable(json.at("/metadata/labels").path(WorkloadPod.GROUP).textValue()));
+        return read(
+                "/api/v1/namespaces/" + namespace,
+                "read the namespace's labels",
+                json -> Optional.ofNullable(
+                        json.at("/metadata/labels").path(WorkloadPod.GROUP).textValue()));
     }
 
     Read<Map<String, Profile>> profiles() {
-        return read(path("failuregroupprofiles?limit=" + MAX_PROFILES), "list FailureGroupProfiles",
-                json -> Optional.of(json.path("items").valueStream().collect(Collectors.toMap(
-                        item -> item.at("/metadata/name").asText(), item -> Profile.of(item.path("spec"))))));
+        return read(
+                path("failuregroupprofiles?limit=" + MAX_PROFILES),
+                "list FailureGroupProfiles",
+                json -> Optional.of(json.path("items")
+                        .valueStream()
+                        .collect(Collectors.toMap(
+                                item -> item.at("/metadata/name").asText(), item -> Profile.of(item.path("spec"))))));
     }
 
     /** Returns true only if the API server confirms that all selected pods have finished or are gone. */
     boolean confirmsNoPodRuns(Selector selector) {
-        Reply reply = requests.get("/api/v1/namespaces/" + namespace + "/pods?limit=1&labelSelector=" + encode(selector.text())
-                + "&fieldSelector=" + encode("status.phase!=Succeeded,status.phase!=Failed"));
+        Reply reply = requests.get("/api/v1/namespaces/" + namespace + "/pods?limit=1&labelSelector="
+                + encode(selector.text()) + "&fieldSelector=" + encode("status.phase!=Succeeded,status.phase!=Failed"));
         JsonNode list = reply.body();
-        return reply.good() && list.has("items") && list.path("items").isEmpty() && list.at("/metadata/continue").asText().isEmpty();
+        return reply.good()
+                && list.has("items")
+                && list.path("items").isEmpty()
+                && list.at("/metadata/continue").asText().isEmpty();
     }
 
     Reply create(JsonNode group) {
@@ -58,11 +68,16 @@ record NamespaceApi(ApiRequests requests, String namespace) {
     }
 
     Reply patch(String group, JsonNode patch) {
-        return requests.send("PATCH", path("failuregroups/" + group + "?fieldManager=fusebox-profile"), ApiRequests.MERGE_PATCH, patch.toString());
+        return requests.send(
+                "PATCH",
+                path("failuregroups/" + group + "?fieldManager=fusebox-profile"),
+                ApiRequests.MERGE_PATCH,
+                patch.toString());
     }
 
     Reply delete(ExistingGroup group, String version) {
-        return requests.delete(path("failuregroups/" + group.name()),
+        return requests.delete(
+                path("failuregroups/" + group.name()),
                 Map.of("preconditions", Map.of("uid", group.uid(), "resourceVersion", version)));
     }
 
@@ -73,9 +88,13 @@ record NamespaceApi(ApiRequests requests, String namespace) {
 
     /** Returns the sentences for a failed request. */
     static String failure(String action, Reply reply) {
-        String answer = reply.code() == 0 ? "the API server does not answer" : reply.code() + " " + reply.body().path("message").asText();
+        String answer = reply.code() == 0
+                ? "the API server does not answer"
+                : reply.code() + " " + reply.body().path("message").asText();
         return "The operator cannot " + action + ", and keeps trying: " + answer + "."
-                + (reply.code() == HttpURLConnection.HTTP_FORBIDDEN ? " If it lacks a right, upgrade the chart with groupsByLabel.enabled=true." : "");
+                + (reply.code() == HttpURLConnection.HTTP_FORBIDDEN
+                        ? " If it lacks a right, upgrade the chart with groupsByLabel.enabled=true."
+                        : "");
     }
 
     private Read<JsonNode> named(String collection, String name, String action) {
@@ -87,7 +106,9 @@ record NamespaceApi(ApiRequests requests, String namespace) {
         if (reply.good() && reply.body().isObject()) {
             return extract.apply(reply.body()).<Read<T>>map(Read.Found::new).orElseGet(Read.Absent::new);
         }
-        return reply.code() == HttpURLConnection.HTTP_NOT_FOUND ? new Read.Absent<>() : new Read.Unknown<>(failure(action, reply));
+        return reply.code() == HttpURLConnection.HTTP_NOT_FOUND
+                ? new Read.Absent<>()
+                : new Read.Unknown<>(failure(action, reply));
     }
 
     private String path(String resource) {

@@ -75,10 +75,13 @@ final class NamespaceSync {
         long beganNanos = nowNanos();
         boolean complete = true;
         for (Task task : tasks) {
-            Attempts attempts = Objects.requireNonNullElseGet(schedules.get(task.key()), () -> new Attempts(beganNanos + task.delayNanos()));
+            Attempts attempts = Objects.requireNonNullElseGet(
+                    schedules.get(task.key()), () -> new Attempts(beganNanos + task.delayNanos()));
             kept.put(task.key(), attempts);
             if (attempts.isDue(task.input(), beganNanos)) {
-                complete = complete && nowNanos() - beganNanos < PASS_NANOS && environment.mayWrite().getAsBoolean();
+                complete = complete
+                        && nowNanos() - beganNanos < PASS_NANOS
+                        && environment.mayWrite().getAsBoolean();
                 if (complete) {
                     Outcome outcome = attempt(task, attempts);
                     attempts.record(outcome, nowNanos(), environment.jitter().getAsDouble())
@@ -104,7 +107,10 @@ final class NamespaceSync {
             ExistingGroup group = groups.get(i);
             String version = objects.get(i).getMetadata().getResourceVersion();
             if (group.isCreated() && view.selectedBy(group.selector()).isEmpty()) {
-                idle.add(new Task("idle " + group.uid(), group, IDLE_DELAY_NANOS,
+                idle.add(new Task(
+                        "idle " + group.uid(),
+                        group,
+                        IDLE_DELAY_NANOS,
                         attempts -> remover.release(group, version, attempts.nanosSinceFirstDue(nowNanos()))));
             } else if (group.isCreated()) {
                 tasks.add(new Task(group.uid(), group, 0, attempts -> remover.protect(group)));
@@ -123,10 +129,12 @@ final class NamespaceSync {
         Map<WorkloadKey, String> kept = new HashMap<>();
         List<Task> tasks = new ArrayList<>();
         for (Workload workload : workloads) {
-            String firstPodUid = firstPodUids.getOrDefault(workload.key(), workload.first().uid());
+            String firstPodUid =
+                    firstPodUids.getOrDefault(workload.key(), workload.first().uid());
             kept.put(workload.key(), firstPodUid);
             long delayNanos = workload.groups().isEmpty() ? CREATE_DELAY_NANOS : 0;
-            tasks.add(new Task(workload.key(), workload, delayNanos, attempts -> writer.sync(workload, firstPodUid, view)));
+            tasks.add(new Task(
+                    workload.key(), workload, delayNanos, attempts -> writer.sync(workload, firstPodUid, view)));
         }
         firstPodUids = kept;
         return tasks;
@@ -136,13 +144,23 @@ final class NamespaceSync {
         try {
             return task.attempt().apply(attempts);
         } catch (RuntimeException defect) {
-            LOG.error("internal error: {} in namespace {} is tried again; please report this", task.key(), namespace, defect);
+            LOG.error(
+                    "internal error: {} in namespace {} is tried again; please report this",
+                    task.key(),
+                    namespace,
+                    defect);
             return Outcome.RETRY;
         }
     }
 
     private void report(Owner subject, GroupEvent event) {
-        LOG.info("workload={}/{} kind={} {}: {}", namespace, subject.name(), subject.kind(), event.reason(), event.message());
+        LOG.info(
+                "workload={}/{} kind={} {}: {}",
+                namespace,
+                subject.name(),
+                subject.kind(),
+                event.reason(),
+                event.message());
         environment.events().offer(namespace, subject, event);
     }
 

@@ -20,7 +20,8 @@ public final class PodIndex implements PodListener {
     @Override
     public void changed(Pod pod, PodFact fact) {
         WorkloadPod.of(pod, fact)
-                .ifPresentOrElse(read -> put(fact.namespace(), fact.uid(), read), () -> deleted(fact.namespace(), fact.uid()));
+                .ifPresentOrElse(
+                        read -> put(fact.namespace(), fact.uid(), read), () -> deleted(fact.namespace(), fact.uid()));
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.fusebox.operator.workload.sync;
 
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.CUSTOM;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.SERVING;
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.TERMINATING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.UNLABELLED;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.WITHOUT_AGENT;
@@ -21,13 +20,16 @@ class GroupCreationTest {
     private final TestingWorkloads workloads = new TestingWorkloads(ml);
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"parallelism: 4, completions: 4 | 4", "parallelism: 8, completions: 3 | 3", "parallelism: 5 | 5"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"parallelism: 4, completions: 4 | 4", "parallelism: 8, completions: 3 | 3", "parallelism: 5 | 5"})
     void jobGetsAGroupOfItsFullSizeFromItsFirstPod(String spec, int size) {
         workloads.job("train", spec, TRAINING).start(1);
         ml.run(3);
         assertThat(ml.group().getSpec().minMembers).isEqualTo(size);
         assertThat(ml.members(ml.group())).containsExactly("train-0");
-        assertThat(ml.group().getMetadata().getLabels()).isEqualTo(Map.of("fusebox.dev/profile", "training", "fusebox.dev/workload", "train"));
+        assertThat(ml.group().getMetadata().getLabels())
+                .isEqualTo(Map.of("fusebox.dev/profile", "training", "fusebox.dev/workload", "train"));
         assertThat(ml.group().getMetadata().getAnnotations()).containsEntry("fusebox.dev/ranks", "controller");
         assertThat(ml.events).singleElement().asString().startsWith("GroupCreated Job/train");
     }
@@ -44,7 +46,9 @@ class GroupCreationTest {
         workloads.job("a.".repeat(31) + "b", "parallelism: 2", TRAINING).start(2);
         workloads.job("a.".repeat(31) + "c", "parallelism: 2", TRAINING).start(2);
         ml.run(3);
-        assertThat(ml.groups()).hasSize(2).allMatch(group -> group.getMetadata().getName().matches("[a-z0-9-]{1,63}"));
+        assertThat(ml.groups())
+                .hasSize(2)
+                .allMatch(group -> group.getMetadata().getName().matches("[a-z0-9-]{1,63}"));
     }
 
     @Test
@@ -52,7 +56,9 @@ class GroupCreationTest {
         ml.label(TRAINING);
         workloads.job("single", "", UNLABELLED).start(1);
         workloads.job("queue", "parallelism: 2, completions: 9", UNLABELLED).start(2);
-        workloads.job("private", "parallelism: 2", "fusebox.dev/inject: 'false'").start(2);
+        workloads
+                .job("private", "parallelism: 2", "fusebox.dev/inject: 'false'")
+                .start(2);
         workloads.job("older", "parallelism: 2", UNLABELLED).start(2);
         ml.editPods("older", WITHOUT_AGENT);
         workloads.foreign("mpi", UNLABELLED).start(3);
@@ -92,7 +98,13 @@ class GroupCreationTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"parallelism: 1 | has 1.", "parallelism: 1001 | has 1001.", "parallelism: 2, completions: 3 | more completions"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "parallelism: 1 | has 1.",
+                "parallelism: 1001 | has 1001.",
+                "parallelism: 2, completions: 3 | more completions"
+            })
     void wrappedJobThatCannotBeAGroupGetsAWarningEveryHalfHour(String spec, String why) {
         ml.label(TRAINING);
         workloads.job("train", spec, "fusebox.dev/run: plain").start(1);
@@ -216,13 +228,17 @@ class GroupCreationTest {
         ml.run(10);
         ml.restartOperator(true);
         ml.run(600);
-        assertThat(ml.requests).filteredOn(request -> !request.startsWith("GET")).containsExactly("POST failuregroups");
+        assertThat(ml.requests)
+                .filteredOn(request -> !request.startsWith("GET"))
+                .containsExactly("POST failuregroups");
         assertThat(ml.requests).hasSizeLessThan(12);
     }
 
     @Test
     void passEndsEarlyWhenRequestsAreSlowAndTheNextOnesGoOn() {
-        IntStream.range(0, 5).forEach(i -> workloads.job("job" + i, "parallelism: 2", TRAINING).start(2));
+        IntStream.range(0, 5)
+                .forEach(i ->
+                        workloads.job("job" + i, "parallelism: 2", TRAINING).start(2));
         ml.requestNanos = TimeUnit.SECONDS.toNanos(1);
         ml.run(3);
         assertThat(ml.groups()).hasSize(1);

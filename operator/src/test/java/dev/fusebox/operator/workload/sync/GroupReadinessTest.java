@@ -1,10 +1,7 @@
 package dev.fusebox.operator.workload.sync;
 
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.CUSTOM;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.SERVING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TERMINATING;
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.UNLABELLED;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.WITHOUT_AGENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,12 +34,16 @@ class GroupReadinessTest {
         ml.put("leaderworkersets", "serve", "spec: {replicas: 1, startupPolicy: LeaderReady}");
         workloads.replica(0, 3).start(1);
         assertThat(hasReadinessAfter(10)).isFalse();
-        assertThat(ml.warning()).startsWith("ReadinessNotApplied LeaderWorkerSet/serve").contains("LeaderReady");
+        assertThat(ml.warning())
+                .startsWith("ReadinessNotApplied LeaderWorkerSet/serve")
+                .contains("LeaderReady");
     }
 
     @Test
     void orderedReadyGetsAGroupWithoutReadiness() {
-        workloads.statefulSet("db", "replicas: 2, podManagementPolicy: OrderedReady", SERVING).start(1);
+        workloads
+                .statefulSet("db", "replicas: 2, podManagementPolicy: OrderedReady", SERVING)
+                .start(1);
         assertThat(hasReadinessAfter(10)).isFalse();
         assertThat(ml.warning()).contains("OrderedReady");
     }
@@ -77,7 +78,8 @@ class GroupReadinessTest {
 
     @Test
     void rollingUpdateThatAddsTheLabelGetsReadinessWithItsLastPod() {
-        TestingWorkloads.Template updated = workloads.statefulSet("db", PARALLEL, SERVING).start(2);
+        TestingWorkloads.Template updated =
+                workloads.statefulSet("db", PARALLEL, SERVING).start(2);
         ml.editPods("db-0", WITHOUT_AGENT + "\nmetadata: {labels: {fusebox.dev/group: null}}");
         assertThat(hasReadinessAfter(10)).isFalse();
         ml.remove("pods", "db-0");
@@ -88,7 +90,9 @@ class GroupReadinessTest {
     @ParameterizedTest
     @CsvSource({"Running, true", "Pending, false"})
     void rollingUpdateKeepsReadinessUnlessAnOldPodDoesNotRun(String phase, boolean readiness) {
-        workloads.statefulSet("db", PARALLEL, SERVING + ", controller-revision-hash: new").start(2);
+        workloads
+                .statefulSet("db", PARALLEL, SERVING + ", controller-revision-hash: new")
+                .start(2);
         ml.edit("statefulsets", "db", "status: {updateRevision: new}");
         ml.editPods("db-0", "{metadata: {labels: {controller-revision-hash: old}}, status: {phase: " + phase + "}}");
         assertThat(hasReadinessAfter(10)).isEqualTo(readiness);

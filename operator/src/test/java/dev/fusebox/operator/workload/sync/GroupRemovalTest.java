@@ -1,11 +1,8 @@
 package dev.fusebox.operator.workload.sync;
 
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.CUSTOM;
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.SERVING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TERMINATING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.UNLABELLED;
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.WITHOUT_AGENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.operator.roster.Owner;
@@ -84,7 +81,10 @@ class GroupRemovalTest {
         workloads.statefulSet("db", "replicas: 2", TRAINING).start(2);
         String uid = groupUidAfter(3);
         Owner second = workloads.statefulSet("db", "replicas: 3", TRAINING).owner();
-        ml.editPods("db", "metadata: {ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, controller: true, uid: " + second.uid() + "}]}");
+        ml.editPods(
+                "db",
+                "metadata: {ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, controller: true, uid: "
+                        + second.uid() + "}]}");
         ml.run(3);
         ml.remove("pods", "db");
         assertThat(groupUidAfter(60)).isEqualTo(uid);
@@ -169,7 +169,9 @@ class GroupRemovalTest {
         workloads.train(TRAINING);
         ml.run(10);
         int before = ml.operator.trackedCount();
-        IntStream.range(0, 1_000).forEach(i -> workloads.job("job" + i, "parallelism: 2", TRAINING).start(2));
+        IntStream.range(0, 1_000)
+                .forEach(i ->
+                        workloads.job("job" + i, "parallelism: 2", TRAINING).start(2));
         ml.run(3);
         assertThat(ml.groups()).hasSize(1_001);
         ml.remove("jobs", "job");

@@ -1,11 +1,8 @@
 package dev.fusebox.operator.workload.sync;
 
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.CUSTOM;
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.SERVING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TERMINATING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.UNLABELLED;
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.WITHOUT_AGENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -16,7 +13,8 @@ class JobSetGroupTest {
     private final TestingWorkloads workloads = new TestingWorkloads(ml);
 
     private static String role(String name, int parallelism, String labels, String fields) {
-        return "{name: %s, template: {spec: {parallelism: %d, template: {metadata: {labels: {%s}}}}}, %s}".formatted(name, parallelism, labels, fields);
+        return "{name: %s, template: {spec: {parallelism: %d, template: {metadata: {labels: {%s}}}}}, %s}"
+                .formatted(name, parallelism, labels, fields);
     }
 
     private String jobSet(String... roles) {
@@ -25,7 +23,10 @@ class JobSetGroupTest {
 
     @Test
     void jobSetHasOneGroupForAllPodsOfItsLabelledRoles() {
-        String uid = jobSet(role("server", 1, TRAINING, ""), role("client", 4, TRAINING, "replicas: 2"), role("board", 1, UNLABELLED, ""));
+        String uid = jobSet(
+                role("server", 1, TRAINING, ""),
+                role("client", 4, TRAINING, "replicas: 2"),
+                role("board", 1, UNLABELLED, ""));
         workloads.role(uid, "server", TRAINING).start(1);
         workloads.role(uid, "client", TRAINING).start(1);
         workloads.role(uid, "board", UNLABELLED).start(1);
@@ -72,7 +73,11 @@ class JobSetGroupTest {
         ml.edit("jobsets", "train", "metadata: {ownerReferences: [{kind: TrainJob, name: train, uid: t}]}");
         workloads.role(uid, "node", UNLABELLED).start(3);
         ml.run(10);
-        assertThat(ml.events).singleElement().asString().startsWith("GroupCreated TrainJob/train").contains("3 pods");
+        assertThat(ml.events)
+                .singleElement()
+                .asString()
+                .startsWith("GroupCreated TrainJob/train")
+                .contains("3 pods");
     }
 
     @Test

@@ -1,11 +1,9 @@
 package dev.fusebox.operator.workload.sync;
 
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.CUSTOM;
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.SERVING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TERMINATING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.TRAINING;
 import static dev.fusebox.operator.workload.sync.TestingWorkloads.UNLABELLED;
-import static dev.fusebox.operator.workload.sync.TestingWorkloads.WITHOUT_AGENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupSpec;
@@ -115,7 +113,8 @@ class ProfileTest {
         workloads.foreign("b", CUSTOM + ", run: b").start(2);
         ml.editPods("b", "metadata: {annotations: {fusebox.dev/size: '3'}}");
         ml.run(10);
-        assertThat(ml.groups().stream().map(group -> group.getSpec().minMembers)).containsExactly(4, 3);
+        assertThat(ml.groups().stream().map(group -> group.getSpec().minMembers))
+                .containsExactly(4, 3);
         assertThat(ml.members(ml.groups().getFirst())).containsExactly("a-0", "a-1");
         assertThat(ml.warnings()).isEmpty();
     }

@@ -61,13 +61,17 @@ final class TestingNamespace implements ApiRequests {
     }
 
     private GroupsByLabel newOperator(boolean enabled) {
-        return new GroupsByLabel(index, () -> groupWatchWorks ? groups().stream() : Stream.empty(), new GroupsByLabel.Environment(
-                enabled,
-                this,
-                (namespace, subject, event) -> events.add(event.reason() + " " + subject.kind() + "/" + subject.name() + ": " + event.message()),
-                () -> leads,
-                () -> nowNanos,
-                () -> 0.5));
+        return new GroupsByLabel(
+                index,
+                () -> groupWatchWorks ? groups().stream() : Stream.empty(),
+                new GroupsByLabel.Environment(
+                        enabled,
+                        this,
+                        (namespace, subject, event) -> events.add(
+                                event.reason() + " " + subject.kind() + "/" + subject.name() + ": " + event.message()),
+                        () -> leads,
+                        () -> nowNanos,
+                        () -> 0.5));
     }
 
     void run(int seconds) {
@@ -140,7 +144,9 @@ final class TestingNamespace implements ApiRequests {
     }
 
     List<String> warnings() {
-        return events.stream().filter(event -> !event.startsWith("GroupCreated")).toList();
+        return events.stream()
+                .filter(event -> !event.startsWith("GroupCreated"))
+                .toList();
     }
 
     String warning() {
@@ -150,7 +156,9 @@ final class TestingNamespace implements ApiRequests {
 
     @Override
     public Reply send(String method, String path, String type, String body) {
-        String[] parts = path.replaceFirst("\\?.*", "").replaceFirst("^.*/namespaces/ml/|^/api/v1/", "").split("/", -1);
+        String[] parts = path.replaceFirst("\\?.*", "")
+                .replaceFirst("^.*/namespaces/ml/|^/api/v1/", "")
+                .split("/", -1);
         String resource = parts[0];
         requests.add(method + " " + resource);
         nowNanos += requestNanos;
@@ -184,15 +192,21 @@ final class TestingNamespace implements ApiRequests {
     /** Leaves out finished pods. Of a label selector, only the terms KEY=VALUE are understood. */
     private Reply list(String resource, String path) {
         String selector = path.contains("labelSelector") ? path.replaceAll(".*labelSelector=|&.*", "") : "";
-        List<String[]> terms = Stream.of(URLDecoder.decode(selector, StandardCharsets.UTF_8).split(",", -1))
+        List<String[]> terms = Stream.of(
+                        URLDecoder.decode(selector, StandardCharsets.UTF_8).split(",", -1))
                 .map(term -> term.split("=", -1))
                 .filter(term -> term.length == 2)
                 .toList();
         ObjectNode list = JsonNodeFactory.instance.objectNode();
-        list.putArray("items").addAll(all(resource).values().stream()
-                .filter(item -> !List.of("Succeeded", "Failed").contains(item.at("/status/phase").asText()))
-                .filter(item -> terms.stream().allMatch(term -> item.at("/metadata/labels").path(term[0]).asText().equals(term[1])))
-                .toList());
+        list.putArray("items")
+                .addAll(all(resource).values().stream()
+                        .filter(item -> !List.of("Succeeded", "Failed")
+                                .contains(item.at("/status/phase").asText()))
+                        .filter(item -> terms.stream().allMatch(term -> item.at("/metadata/labels")
+                                .path(term[0])
+                                .asText()
+                                .equals(term[1])))
+                        .toList());
         return new Reply(200, list);
     }
 
@@ -220,7 +234,9 @@ final class TestingNamespace implements ApiRequests {
     }
 
     private List<String> names(String resource, String prefix) {
-        return all(resource).keySet().stream().filter(name -> name.startsWith(prefix)).toList();
+        return all(resource).keySet().stream()
+                .filter(name -> name.startsWith(prefix))
+                .toList();
     }
 
     private Map<String, ObjectNode> all(String resource) {

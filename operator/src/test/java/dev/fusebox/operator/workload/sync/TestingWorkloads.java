@@ -26,7 +26,8 @@ record TestingWorkloads(TestingNamespace ml) {
                       annotations: {%s}
                       ownerReferences: [{apiVersion: %s, kind: %s, name: '%s', uid: %s, controller: true}]
                     spec: {subdomain: peers, initContainers: [{name: fusebox-agent}], containers: [{name: main}]}
-                    """.formatted(labels, annotations, owner.apiVersion(), owner.kind(), owner.name(), owner.uid()));
+                    """.formatted(
+                            labels, annotations, owner.apiVersion(), owner.kind(), owner.name(), owner.uid()));
         }
     }
 
@@ -44,31 +45,46 @@ record TestingWorkloads(TestingNamespace ml) {
 
     Template statefulSet(String name, String spec, String labels) {
         String uid = ml.put("statefulsets", name, "spec: {selector: {matchLabels: {app: db}}, " + spec + "}");
-        return new Template(ml, new Owner("apps/v1", "StatefulSet", name, uid), "app: db, statefulset.kubernetes.io/pod-name: any, " + labels, "");
+        return new Template(
+                ml,
+                new Owner("apps/v1", "StatefulSet", name, uid),
+                "app: db, statefulset.kubernetes.io/pod-name: any, " + labels,
+                "");
     }
 
     Template pyTorchJob(String labels) {
         String uid = ml.put("pytorchjobs", "train", "spec: {pytorchReplicaSpecs: {Master: {}, Worker: {replicas: 3}}}");
-        return new Template(ml, new Owner("kubeflow.org/v1", "PyTorchJob", "train", uid), "training.kubeflow.org/job-name: train, " + labels, "");
+        return new Template(
+                ml,
+                new Owner("kubeflow.org/v1", "PyTorchJob", "train", uid),
+                "training.kubeflow.org/job-name: train, " + labels,
+                "");
     }
 
     /** Returns the template of a replica of the LeaderWorkerSet serve. */
     Template replica(int index, int size) {
-        return new Template(ml, new Owner("apps/v1", "StatefulSet", "serve-" + index, "uid-of-replica"),
-                "leaderworkerset.sigs.k8s.io/name: serve, leaderworkerset.sigs.k8s.io/group-index: '" + index + "', " + SERVING,
+        return new Template(
+                ml,
+                new Owner("apps/v1", "StatefulSet", "serve-" + index, "uid-of-replica"),
+                "leaderworkerset.sigs.k8s.io/name: serve, leaderworkerset.sigs.k8s.io/group-index: '" + index + "', "
+                        + SERVING,
                 "leaderworkerset.sigs.k8s.io/size: '" + size + "'");
     }
 
     /** Returns the template of a replicated job of the JobSet train. */
     Template role(String jobSetUid, String role, String labels) {
-        return new Template(ml, new Owner("batch/v1", "Job", role, "uid-of-" + role),
+        return new Template(
+                ml,
+                new Owner("batch/v1", "Job", role, "uid-of-" + role),
                 "jobset.sigs.k8s.io/jobset-name: train, jobset.sigs.k8s.io/jobset-uid: " + jobSetUid
-                        + ", jobset.sigs.k8s.io/replicatedjob-name: " + role + ", " + labels, "");
+                        + ", jobset.sigs.k8s.io/replicatedjob-name: " + role + ", " + labels,
+                "");
     }
 
     /** Returns the template of an unknown controller, whose kind is also named Job. */
     Template foreign(String name, String labels) {
-        return new Template(ml, new Owner("example.com/v1", "Job", name, ml.put("others", name, "spec: {}")), labels, "");
+        return new Template(
+                ml, new Owner("example.com/v1", "Job", name, ml.put("others", name, "spec: {}")), labels, "");
     }
 
     void customProfile(String spec) {
