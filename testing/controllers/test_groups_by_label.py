@@ -9,7 +9,7 @@ import pytest
 from created_groups import CreatedGroups
 from samples import GROUP, PODS, RUN, SAMPLES, pod_templates
 from serving import Serving
-from workloads import batch_job, job_set
+from workloads import STAY, batch_job, job_set, pair_of
 
 WRAPPED = {GROUP: "training", RUN: "torchrun"}
 JOBS = 50
@@ -116,3 +116,26 @@ class TestGroupsByLabel:
         bench.each([bench.job("jobset"), bench.job("jobset", fusebox=False)], scenario)
         assert output[True] == output[False]
         assert output[True].count(("mpi", "answered")) == 2
+
+    def test_group_of_a_deleted_job_stays_while_its_programs_save(self, bench):
+        job = bench.job("jobset")
+        groups = CreatedGroups(bench, job)
+        script = "trap 'sleep 20; echo rank $RANK has saved; exit' TERM; echo rank $RANK runs; sleep 3600 & wait"
+        job.apply([batch_job("saves", 2, script, WRAPPED)])
+        job.until("both programs", lambda: len(printed(job)) == 2)
+        job.kubectl("delete", "job", "saves")
+        job.until("the group to go", lambda: not job.groups())
+        assert len(printed(job)) == 4, job.describe()
+        groups.assert_no_failure()
+
+    def test_pods_run_under_an_unknown_profile_and_get_their_group_when_it_is_defined(self, bench, root):
+        job, labels = bench.job("jobset"), {GROUP: "by-run", "example.com/run": "first"}
+        workload = pair_of("Deployment", "own", STAY, labels)
+        workload["spec"]["template"]["metadata"]["annotations"] = {"fusebox.dev/size": "2"}
+        job.apply([workload])
+        job.until("ready pods", lambda: job.items("apps/v1", "deployments")[0]["status"].get("readyReplicas") == 2)
+        job.until("a warning", lambda: any('"by-run" is unknown' in e["message"] for e in job.items("v1", "events")))
+        page = (root / "docs/reference/profiles.md").read_text(encoding="utf-8")
+        job.kubectl("apply", "-f-", stdin="---\n".join(re.findall(r"```yaml\n(apiVersion.*?)```", page, re.DOTALL)))
+        job.until("a ready group", lambda: job.group_is("Ready"))
+        job.delete_workloads("deployments")
