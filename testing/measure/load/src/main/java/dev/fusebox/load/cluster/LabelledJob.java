@@ -41,7 +41,8 @@ public record LabelledJob(Job job, List<Member> pods) {
         String name = job.getMetadata().getName();
         OwnerReference owner = new OwnerReference(
                 "batch/v1", true, true, "Job", name, job.getMetadata().getUid());
-        ObjectMetaBuilder metadata = new ObjectMetaBuilder(job.getSpec().getTemplate().getMetadata())
+        ObjectMetaBuilder metadata = new ObjectMetaBuilder(
+                        job.getSpec().getTemplate().getMetadata())
                 .withNamespace(namespace)
                 .withGenerateName(name + "-")
                 .addToOwnerReferences(owner);

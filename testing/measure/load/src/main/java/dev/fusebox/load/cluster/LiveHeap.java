@@ -36,7 +36,8 @@ public record LiveHeap(Map<String, Long> bytesByClass) {
     /** Names the classes that have grown most. */
     public String growthSince(LiveHeap before) {
         return bytesByClass.entrySet().stream()
-                .map(row -> Map.entry(row.getKey(), row.getValue() - before.bytesByClass.getOrDefault(row.getKey(), 0L)))
+                .map(row ->
+                        Map.entry(row.getKey(), row.getValue() - before.bytesByClass.getOrDefault(row.getKey(), 0L)))
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .limit(NAMED_CLASSES)
                 .map(row -> row.getKey() + " " + row.getValue() / 1024 + " KiB")

@@ -131,7 +131,10 @@ public final class Population {
 
     /** Makes one running pod. */
     public Member pod(int group, int member) {
-        return pod(group, member, new ObjectMetaBuilder()
+        return pod(
+                group,
+                member,
+                new ObjectMetaBuilder()
                         .withNamespace(layout.namespace(group))
                         .withName(layout.pod(group, member))
                         .addToLabels("app", layout.group(group))

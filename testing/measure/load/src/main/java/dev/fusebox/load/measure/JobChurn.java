@@ -43,7 +43,8 @@ public record JobChurn(KubernetesClient client, Population population, Swarm swa
 
     /** Runs that many Jobs, after one wave in which the operators load their classes and size their tables. */
     public List<Bound> measure(int jobs, List<OperatorReplica> replicas, Lines lines) {
-        replicas.forEach(replica -> lines.say(replica.name() + " before any Job: " + Memory.of(replica).text()));
+        replicas.forEach(replica -> lines.say(
+                replica.name() + " before any Job: " + Memory.of(replica).text()));
         wave(layout.groups(), WAVE);
         Pause.sleep(SETTLE);
         List<Memory> before = replicas.stream().map(Memory::of).toList();
@@ -86,7 +87,9 @@ public record JobChurn(KubernetesClient client, Population population, Swarm swa
     }
 
     private static void forEach(List<LabelledJob> jobs, Consumer<LabelledJob> step) {
-        Population.inParallel(jobs.stream().map(job -> Executors.callable(() -> step.accept(job))).toList());
+        Population.inParallel(jobs.stream()
+                .map(job -> Executors.callable(() -> step.accept(job)))
+                .toList());
     }
 
     private void remove(LabelledJob job) {
@@ -100,7 +103,8 @@ public record JobChurn(KubernetesClient client, Population population, Swarm swa
 
     private void collectGroup(LabelledJob job) {
         GenericKubernetesResource group = groupOf(job);
-        Poll.until("owned by its Job: " + key(group), STEP_LIMIT, POLL, () -> groupOf(job).hasOwnerReferenceFor(job.uid()));
+        Poll.until("owned by its Job: " + key(group), STEP_LIMIT, POLL, () -> groupOf(job)
+                .hasOwnerReferenceFor(job.uid()));
         client.genericKubernetesResources(GroupWatch.FAILURE_GROUPS)
                 .inNamespace(group.getMetadata().getNamespace())
                 .withName(group.getMetadata().getName())
