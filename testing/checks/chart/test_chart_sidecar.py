@@ -141,7 +141,13 @@ def test_serving_snippet_adds_only_the_readiness_probe(render):
 
 @pytest.mark.parametrize(
     ("value", "probed"),
-    [("tag=0.3.0-corp", True), ("tag=0.10.0", True), ("tag=0.2.0", False), ("tag=dev", False), (f"digest={DIGEST}", False)],
+    [
+        ("tag=0.3.0-corp", True),
+        ("tag=0.10.0", True),
+        ("tag=0.2.0", False),
+        ("tag=dev", False),
+        (f"digest={DIGEST}", False),
+    ],
 )
 def test_injection_adds_the_readiness_probe_only_to_an_agent_that_is_known_to_answer_it(render, value, probed):
     assert ("readinessProbe" in render(f"--set=agentImage.{value}").injection) == probed

@@ -120,7 +120,9 @@ def test_server_is_wrapped_with_a_grace_of_at_most_a_day(admit: Admission, perio
 
 
 @pytest.mark.parametrize(("default", "wrapped"), [("b", [False, True]), ("unknown", [True, False])])
-def test_only_the_default_or_else_the_first_container_is_wrapped(admit: Admission, default: str, wrapped: list[bool]) -> None:
+def test_only_the_default_or_else_the_first_container_is_wrapped(
+    admit: Admission, default: str, wrapped: list[bool]
+) -> None:
     two = "containers: [{name: a, command: [ship]}, {name: b, command: [work]}]"
     pod = admit(WRAP, two, f"annotations: {{kubectl.kubernetes.io/default-container: {default}}}")
     assert [command.startswith(RUN) for command in commands(pod)] == wrapped
@@ -148,7 +150,9 @@ def test_pod_that_runs_fusebox_run_itself_is_not_wrapped_again(admit: Admission,
         ("", "command: [work], volumeMounts: [{name: v, mountPath: /var/run/fusebox}]", "cannot get the mount"),
     ],
 )
-def test_pod_that_cannot_be_wrapped_is_watched_and_says_why(admit: Admission, labels: str, container: str, reason: str) -> None:
+def test_pod_that_cannot_be_wrapped_is_watched_and_says_why(
+    admit: Admission, labels: str, container: str, reason: str
+) -> None:
     pod = admit(f"{WRAP}, {labels}", f"containers: [{{name: app, {container}}}], volumes: [{{name: v}}]")
     assert agent(pod)
     assert RUN not in commands(pod)[0]
@@ -165,7 +169,9 @@ def test_pod_that_cannot_be_wrapped_is_watched_and_says_why(admit: Admission, la
         ("fusebox.dev/group: serving, fusebox.dev/run: plain", "/readyz?awaitGroup=always", 2),
     ],
 )
-def test_readiness_probe_is_strict_only_where_the_labels_ask_for_it(admit: Admission, labels: str, path: str, timeout: int) -> None:
+def test_readiness_probe_is_strict_only_where_the_labels_ask_for_it(
+    admit: Admission, labels: str, path: str, timeout: int
+) -> None:
     probe = agent(admit(labels, namespace="custom"))["readinessProbe"]
     assert (probe["httpGet"]["path"], probe["timeoutSeconds"]) == (path, timeout)
     assert (probe["periodSeconds"], probe["failureThreshold"]) == (1, 1)

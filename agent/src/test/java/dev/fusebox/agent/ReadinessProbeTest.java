@@ -53,7 +53,8 @@ class ReadinessProbeTest {
                 .build());
         down.onNext(OperatorMessage.newBuilder()
                 .setRoster(Roster.newBuilder()
-                        .setGroupEpoch(GroupEpoch.newBuilder().setGroup("team/g").setEpoch(1))
+                        .setGroupEpoch(
+                                GroupEpoch.newBuilder().setGroup("team/g").setEpoch(1))
                         .setRevision(1)
                         .setFate(Fate.NOTIFY)
                         .addMembers(RosterMember.newBuilder()

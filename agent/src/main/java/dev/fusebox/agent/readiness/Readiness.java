@@ -119,7 +119,8 @@ public final class Readiness {
     private static boolean isPresent(MemberView member) {
         return switch (member.state()) {
             case HEALTHY, SUSPECTED -> true;
-            // Every founder of an intact epoch has joined it, but an agent that has restarted may not have heard it yet.
+            // Every founder of an intact epoch has joined it, but an agent that has restarted may not have heard it
+            // yet.
             case FORMING -> member.member().isFounder();
             case MISSING, FAILED, LEFT -> false;
         };

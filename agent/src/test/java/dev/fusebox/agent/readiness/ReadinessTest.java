@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReadinessTest {
     private static final long ALWAYS = Long.MAX_VALUE;
     private static final GroupEpoch EPOCH = new GroupEpoch("ml/serve", 1);
-    private static final Roster ROSTER = new Roster(EPOCH, 1, List.of(), DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
+    private static final Roster ROSTER =
+            new Roster(EPOCH, 1, List.of(), DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
 
     private final Path folder;
     private Optional<GroupView> view = Optional.empty();
@@ -47,7 +48,10 @@ class ReadinessTest {
 
     private Readiness withRule(int fullSize) {
         Readiness readiness = start();
-        readiness.apply(ReadinessRule.newBuilder().setGroup(EPOCH.group()).setFullSize(fullSize).build());
+        readiness.apply(ReadinessRule.newBuilder()
+                .setGroup(EPOCH.group())
+                .setFullSize(fullSize)
+                .build());
         return readiness;
     }
 
@@ -123,7 +127,8 @@ class ReadinessTest {
     void everyGroupThatAsksMustBeWholeUntilItsRuleIsWithdrawn() {
         Readiness readiness = withRule(2);
         pair(FuseState.INTACT, MemberState.HEALTHY, 1);
-        readiness.apply(ReadinessRule.newBuilder().setGroup("ml/other").setFullSize(2).build());
+        readiness.apply(
+                ReadinessRule.newBuilder().setGroup("ml/other").setFullSize(2).build());
         assertThat(readiness.whyNotReady(0)).isPresent();
         readiness.apply(ReadinessRule.newBuilder().setGroup("ml/other").build());
         assertThat(readiness.whyNotReady(0)).isEmpty();

@@ -16,8 +16,8 @@ class TlsPinningTest {
     /** Members a, b, ... at these addresses. */
     private static Roster roster(long revision, String... addresses) {
         List<RosterMember> members = Stream.iterate(0, i -> i < addresses.length, i -> i + 1)
-                .map(i ->
-                        new RosterMember(new MemberId("" + (char) ('a' + i)), "pod-" + i, addresses[i], "n" + i, "", 1, 7))
+                .map(i -> new RosterMember(
+                        new MemberId("" + (char) ('a' + i)), "pod-" + i, addresses[i], "n" + i, "", 1, 7))
                 .toList();
         return new Roster(new GroupEpoch("g", 1), revision, members, DetectionSettings.DEFAULTS, Fate.NOTIFY, false);
     }
