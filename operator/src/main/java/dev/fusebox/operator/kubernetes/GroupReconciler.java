@@ -8,6 +8,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -30,6 +31,8 @@ import org.slf4j.LoggerFactory;
 @ControllerConfiguration(
         name = "failuregroup",
         fieldManager = "fusebox-operator",
+        // By default each reconciliation leaves a timer task for ten hours, also if its group is deleted.
+        maxReconciliationInterval = @MaxReconciliationInterval(interval = 0),
         // Annotations raise no generation, and one of them resumes a group.
         generationAwareEventProcessing = false)
 public final class GroupReconciler implements Reconciler<FailureGroup> {
