@@ -79,7 +79,9 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "dev.fusebox.operator.hub..",
                     "dev.fusebox.operator.health..",
+                    "dev.fusebox.operator.history..",
                     "dev.fusebox.operator.repair..",
+                    "dev.fusebox.operator.workload",
                     "dev.fusebox.operator.rules..")
             .should()
             .dependOnClassesThat()

@@ -61,6 +61,18 @@ public final class StatusWatch implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns the number of groups. */
+    public int groups() {
+        return newest.size();
+    }
+
+    /** Returns the groups that the operator has created for the workload of that name. */
+    public List<GenericKubernetesResource> createdFor(String workload) {
+        return informer.getStore().list().stream()
+                .filter(group -> workload.equals(group.getMetadata().getLabels().get("fusebox.dev/workload")))
+                .toList();
+    }
+
     /** Epochs that were seen burnt. */
     public int burnt() {
         return burntAtNanos.size();
