@@ -105,7 +105,7 @@ spec:
       containers:
       - name: train
         image: pytorch/pytorch:2.7.1-cuda12.6-cudnn9-runtime
-        command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --, python, /train/train.py]
+        command: [/var/run/fusebox/bin/fusebox-run, --torchrun, --watch-ranks, --, python, /train/train.py]
         env:
         - {name: OMP_NUM_THREADS, value: "1"}
         # PyTorch looks up the user's name, and the image has none for the user ID below.

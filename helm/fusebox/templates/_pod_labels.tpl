@@ -71,7 +71,7 @@ timeoutSeconds: {{ ternary 2 60 . }}
 # wait for a free node must not fail it.
 - name: wrapper
   expression: >-
-    ['/var/run/fusebox/bin/fusebox-run'] + (variables.labels['fusebox.dev/run'] == 'torchrun' ? ['--torchrun'] : []) +
+    ['/var/run/fusebox/bin/fusebox-run'] + (variables.labels['fusebox.dev/run'] == 'torchrun' ? ['--torchrun', '--watch-ranks'] : []) +
     ['--restarts=3', '--grace=' + string([0, [int(object.spec.?terminationGracePeriodSeconds.orValue(30)), 86400].min()].max()) + 's'] +
     (object.spec.?restartPolicy.orValue('Always') == 'Always' ? [] : ['--wait-for-all', '--wait=24h']) + ['--']
 {{- end }}

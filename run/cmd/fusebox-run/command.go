@@ -10,6 +10,7 @@ import (
 
 	"fusebox.dev/run/internal/process"
 	"fusebox.dev/run/internal/ranks"
+	"fusebox.dev/run/internal/rankwatch"
 	"fusebox.dev/run/internal/warm"
 )
 
@@ -25,6 +26,18 @@ type command struct {
 	// warm and checkWarm are nil without --warm.
 	warm      *warm.Folder
 	checkWarm func()
+	// probes is nil without --watch-ranks.
+	probes *rankwatch.Probes
+}
+
+// watchRanks gives the command's PyTorch processes a probe.
+func (c *command) watchRanks() {
+	probes, err := rankwatch.Listen(log)
+	if err != nil {
+		log(fmt.Sprintf("--watch-ranks has no effect, so the command starts as without it: %v", err))
+		return
+	}
+	c.probes, c.environment = probes, probes.Environment(c.environment)
 }
 
 // keepWarm gives the command's Python programs successors.
@@ -46,10 +59,13 @@ func (c *command) keepWarm(moreLibraries []string) {
 	})
 }
 
-// close removes the folder of --warm. It may be called twice.
+// close removes the folders of --warm and --watch-ranks. It may be called twice.
 func (c *command) close() {
 	if c.warm != nil {
 		c.warm.Remove()
+	}
+	if c.probes != nil {
+		c.probes.Close()
 	}
 }
 

@@ -128,6 +128,10 @@ func newCommand(o options.Options, file string) *command {
 		Host: host, file: file, words: o.Command, conventions: o.Conventions,
 		environment: withTorchrunGrace(os.Environ(), o.LongestGrace()),
 	}
+	// In this order, the probe is loaded before a successor is forked.
+	if o.WatchRanks {
+		cmd.watchRanks()
+	}
 	if o.Warm {
 		cmd.keepWarm(o.WarmImports)
 	}
@@ -141,6 +145,11 @@ func superviseCommand(
 ) int {
 	defer cmd.close()
 	local.Client.OnHang = (&diagnose.Reporter{Client: local.Client, Host: cmd.Host, OnHang: o.OnHang, Log: log}).Report
+	if cmd.probes != nil {
+		ctx, cancel := context.WithCancel(context.Background())
+		defer cancel()
+		go cmd.probes.Forward(ctx, local.Client.ReportRanks)
+	}
 	supervisor := &supervise.Supervisor{
 		Group:       group,
 		Command:     cmd,

@@ -18,8 +18,9 @@ const terminatingTimeout = 5 * time.Second
 
 // Client calls the agent at one address. Each call has its own deadline and connection.
 type Client struct {
-	// OnHang, if set, runs in a goroutine of its own when a watched group waits for this member.
-	OnHang func(context.Context, Hang)
+	// OnHang, if set, runs in a goroutine of its own when a watched group waits for this member. pid is the hung
+	// process, or 0 if that is unknown.
+	OnHang func(ctx context.Context, hang Hang, pid int)
 	// OnLeave, if set, gets the id of each member that leaves a watched epoch. It must not block.
 	OnLeave func(id string)
 

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"fmt"
 	"slices"
 )
 
@@ -16,6 +17,41 @@ const (
 type Hang struct {
 	Seconds float64  `json:"seconds"`
 	Members []Member `json:"members"`
+	// Because is the agent's explanation, in whole sentences.
+	Because string `json:"because"`
+	// Processes is empty unless the probes of --watch-ranks have found the hang.
+	Processes []HungProcess `json:"processes"`
+}
+
+// HungProcess is a rank that the others wait for.
+type HungProcess struct {
+	Member Member `json:"member"`
+	PID    int    `json:"pid"`
+}
+
+// processOf returns the first hung process of that member, or 0.
+func (h Hang) processOf(id string) int {
+	for _, process := range h.Processes {
+		if process.Member.ID == id {
+			return process.PID
+		}
+	}
+	return 0
+}
+
+// hangLog writes each hang of one epoch to the log once.
+type hangLog struct {
+	log func(string)
+	// last is the explanation of the current hang, which the snapshot of each new stream repeats.
+	last string
+}
+
+func (l *hangLog) note(event string, hang Hang) {
+	if hang.Because != "" && (event != "snapshot" || hang.Because != l.last) {
+		// A full pipe must not delay the news of a burn.
+		go l.log(fmt.Sprintf("hang: No progress for %d s. %s", int(hang.Seconds), hang.Because))
+	}
+	l.last = hang.Because
 }
 
 func (h Hang) waitsFor(id string) bool {

@@ -38,8 +38,9 @@ type EpochEnd struct {
 func (c Client) Watch(ctx context.Context, group string, epoch int64, log func(string)) EpochEnd {
 	pause := reconnectBackoff()
 	disconnected := false
+	hangs := &hangLog{log: log}
 	for {
-		end, err := c.readEvents(ctx, group, epoch, func() {
+		end, err := c.readEvents(ctx, group, epoch, hangs, func() {
 			pause.Reset()
 			if disconnected {
 				disconnected = false
@@ -60,7 +61,9 @@ func (c Client) Watch(ctx context.Context, group string, epoch int64, log func(s
 }
 
 // readEvents reads one event stream until the epoch is over or the stream ends.
-func (c Client) readEvents(ctx context.Context, group string, epoch int64, onEvent func()) (EpochEnd, error) {
+func (c Client) readEvents(
+	ctx context.Context, group string, epoch int64, hangs *hangLog, onEvent func(),
+) (EpochEnd, error) {
 	resp, err := c.send(ctx, "GET", "/v1/events", "", c.timeout)
 	if err != nil {
 		return EpochEnd{}, err
@@ -89,8 +92,11 @@ func (c Client) readEvents(ctx context.Context, group string, epoch int64, onEve
 			}
 			self = cmp.Or(state.Self.ID, self)
 			for _, current := range state.Groups {
+				if current.Name == group && epoch != UntilPodDeleted {
+					hangs.note(name, current.Hang)
+				}
 				if current.Name == group && current.Hang.waitsFor(self) && c.OnHang != nil {
-					go c.OnHang(ctx, current.Hang)
+					go c.OnHang(ctx, current.Hang, current.Hang.processOf(self))
 				}
 			}
 		}
@@ -136,7 +142,7 @@ func parseEvent(event, data string) Groups {
 	case "group-removed":
 		groups.Removed = make([]Removal, 1)
 		json.Unmarshal([]byte(data), &groups.Removed[0])
-	case "fuse-burnt", "fuse-intact", "hang-detected":
+	case "fuse-burnt", "fuse-intact", "hang-detected", "job-waits":
 		json.Unmarshal([]byte(data), &group)
 		groups.Groups = []Group{group}
 		if event == "fuse-burnt" {

@@ -2,6 +2,7 @@
 package diagnose
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"strconv"
@@ -32,33 +33,46 @@ var waitReasons = [][2]string{
 	{"unix_stream", "blocked on a socket"},
 }
 
-// Inspect finds the process that does the command's work: the one with the most processor time, since launchers and
-// shells use little.
-// The activity of its main thread completes "It is ...", and is empty if /proc does not show it.
+// Inspect chooses the process to look at: a stopped one, or else the one with the most processor time, since launchers
+// and shells use little. Among several that is a guess, because waiting ranks often spin, and the activity says so.
+// The activity completes "It is ...", and is empty if /proc does not show it.
 func Inspect(pids []int) (worker int, activity string) {
-	maxTicks := int64(-1)
+	maxTicks, candidates := int64(-1), 0
 	for _, pid := range pids {
 		state, ticks := stat(pid)
 		if state == "T" || state == "t" {
 			return pid, "stopped by a signal or a debugger"
 		}
-		if state != "" && ticks > maxTicks && (len(pids) == 1 || waitReason(pid) != waitsForChild) {
+		if state == "" || (len(pids) > 1 && waitReason(pid) == waitsForChild) {
+			continue
+		}
+		if candidates++; ticks > maxTicks {
 			worker, maxTicks = pid, ticks
 		}
 	}
 	if worker == 0 {
 		return 0, ""
 	}
+	activity = activityOf(worker, maxTicks)
+	if candidates > 1 {
+		activity = fmt.Sprintf("hung in an unknown one of %d processes; the busiest is %s",
+			candidates, cmp.Or(activity, "process "+strconv.Itoa(worker)))
+	}
+	return worker, activity
+}
+
+// activityOf says what the main thread of a process does, which has used ticksBefore so far.
+func activityOf(pid int, ticksBefore int64) string {
 	begun := time.Now()
 	time.Sleep(cpuSampleTime)
-	switch state, ticks := stat(worker); state {
+	switch state, ticks := stat(pid); state {
 	case "R":
 		// A tick is a hundredth of a second, so ticks per second are percent.
-		return worker, fmt.Sprintf("running at %.0f %% CPU", float64(ticks-maxTicks)/time.Since(begun).Seconds())
+		return fmt.Sprintf("running at %.0f %% CPU", float64(ticks-ticksBefore)/time.Since(begun).Seconds())
 	case "D":
-		return worker, "blocked in the kernel, as by a disk, a network file system or a driver"
+		return "blocked in the kernel, as by a disk, a network file system or a driver"
 	default:
-		return worker, waitReason(worker)
+		return waitReason(pid)
 	}
 }
 

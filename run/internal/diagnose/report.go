@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -26,13 +27,17 @@ type Reporter struct {
 	running sync.Mutex
 }
 
-// Report diagnoses the command, unless an earlier diagnosis is still running.
-func (r *Reporter) Report(ctx context.Context, hang agent.Hang) {
+// Report diagnoses the command, unless an earlier diagnosis is still running. pid is the hung process, or 0.
+func (r *Reporter) Report(ctx context.Context, hang agent.Hang, pid int) {
 	if !r.running.TryLock() {
 		return
 	}
 	defer r.running.Unlock()
-	worker, activity := Inspect(r.Host.Processes())
+	candidates := r.Host.Processes()
+	if slices.Contains(candidates, pid) {
+		candidates = []int{pid}
+	}
+	worker, activity := Inspect(candidates)
 	found := agent.Diagnosis{Activity: activity, ErrorLines: r.Host.ErrorLines()}
 	r.send(ctx, found)
 	line := fmt.Sprintf("the group has waited for this pod for %.0f s", hang.Seconds)

@@ -32,6 +32,7 @@ type Options struct {
 	AgentOptional  bool
 	Warm           bool
 	WarmImports    []string
+	WatchRanks     bool
 	OnHang         string
 	ErrorLines     int
 	// PreStop is whether to tell the agent that the pod terminates, and to run no command.
@@ -74,6 +75,7 @@ in the next epoch.
   --warm             keep a second Python process with the same libraries imported, which takes over after a burn
   --warm-import LIST further packages for --warm to import ahead, besides well-known libraries such as torch
   --on-join WHAT     when a member joins late: burn starts all again with it (default), continue leaves them running
+  --watch-ranks      load a probe into each PyTorch process, so that a hang names the rank, whatever the transport
   --on-hang COMMAND  run this shell command when the group waits for this pod; $FUSEBOX_PID is the process that hangs
   --error-lines N    how many last lines of standard error go into the report of a hang or failure (10, at most 1 KiB)
   --agent-wait TIME  how long to wait for the agent's first answer (5s)
@@ -123,6 +125,7 @@ func Parse(words []string, environment func(string) string, out io.Writer) (Opti
 	flags.BoolVar(&o.AgentOptional, "agent-optional", false, "")
 	flags.BoolVar(&o.Warm, "warm", false, "")
 	flags.Func("warm-import", "", o.addWarmImports)
+	flags.BoolVar(&o.WatchRanks, "watch-ranks", false, "")
 	flags.StringVar(&o.OnHang, "on-hang", "", "")
 	flags.IntVar(&o.ErrorLines, "error-lines", 10, "")
 	flags.BoolVar(&o.PreStop, "prestop", false, "")

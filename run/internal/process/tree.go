@@ -20,6 +20,13 @@ type descendant struct {
 	parent, group int
 	name          string
 	ended         bool
+	stopped       bool
+}
+
+// State returns whether the process lives, and whether a signal or a debugger has stopped it.
+func State(pid int) (alive, stopped bool) {
+	process, found := readProcess(pid)
+	return found && !process.ended, process.stopped
 }
 
 // descendants returns the living descendants of root, except the preexisting ones and their descendants.
@@ -94,5 +101,6 @@ func readProcess(pid int) (process descendant, found bool) {
 	// A process whose first thread has ended looks like a zombie while the others go on.
 	threads, _ := strconv.Atoi(fields[17])
 	process.ended = (fields[0] == "Z" || fields[0] == "X") && threads <= 1
+	process.stopped = fields[0] == "T" || fields[0] == "t"
 	return process, true
 }

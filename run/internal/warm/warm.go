@@ -7,19 +7,14 @@ import (
 	"bufio"
 	"embed"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"syscall"
-)
 
-const (
-	// maxParentBytes leaves room for the sockets' names in the 108 bytes of an address.
-	maxParentBytes = 48
-	writable       = 2
+	"fusebox.dev/run/internal/pyfolder"
 )
 
 //go:embed python/*.py python/fusebox_warm/*.py
@@ -35,19 +30,14 @@ type Folder struct {
 	logPipe *os.File
 }
 
-// Create makes a private folder in TMPDIR, or in /dev/shm if that is read-only or too long. Successors import the
-// well-known libraries and moreLibraries. Their lines go to log.
+// Create makes the folder. Successors import the well-known libraries and moreLibraries. Their lines go to log.
 func Create(moreLibraries []string, log func(string)) (*Folder, error) {
-	parent := os.TempDir()
-	if len(parent) > maxParentBytes || syscall.Access(parent, writable) != nil {
-		parent = "/dev/shm"
-	}
-	path, err := os.MkdirTemp(parent, "fusebox-warm")
+	path, err := pyfolder.Create("fusebox-warm", sources)
 	if err != nil {
-		return nil, fmt.Errorf("%w; set TMPDIR to a writable folder with a short name", err)
+		return nil, err
 	}
 	f := &Folder{path: path, libraries: slices.Concat(libraries, moreLibraries), log: log}
-	if err := f.fill(); err != nil {
+	if err := f.openLog(); err != nil {
 		f.Remove()
 		return nil, err
 	}
@@ -59,14 +49,7 @@ func Create(moreLibraries []string, log func(string)) (*Folder, error) {
 	return f, nil
 }
 
-func (f *Folder) fill() error {
-	python, err := fs.Sub(sources, "python")
-	if err != nil {
-		return err
-	}
-	if err := os.CopyFS(f.path, python); err != nil {
-		return err
-	}
+func (f *Folder) openLog() (err error) {
 	pipe := filepath.Join(f.path, "log")
 	if err := syscall.Mkfifo(pipe, 0o600); err != nil {
 		return err
@@ -76,18 +59,7 @@ func (f *Folder) fill() error {
 }
 
 // Environment returns the given one with the folder first in PYTHONPATH.
-func (f *Folder) Environment(given []string) []string {
-	const prefix = "PYTHONPATH="
-	path := f.path
-	others := slices.DeleteFunc(slices.Clone(given), func(variable string) bool {
-		value, found := strings.CutPrefix(variable, prefix)
-		if found && value != "" {
-			path += ":" + value
-		}
-		return found
-	})
-	return append(others, prefix+path)
-}
+func (f *Folder) Environment(given []string) []string { return pyfolder.Environment(f.path, given) }
 
 // BeginRun tells the Python code that the command starts. Only successors of earlier runs take over.
 func (f *Folder) BeginRun() {

@@ -1,0 +1,47 @@
+package rankwatch
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"fusebox.dev/run/internal/agent"
+)
+
+const (
+	period = time.Second
+	// shortestPeriod spaces out the reports while processes change their states.
+	shortestPeriod = 250 * time.Millisecond
+	// refusedPeriod follows a refusal, as by an older agent.
+	refusedPeriod = 30 * time.Second
+	// maxProcesses is the agent's limit.
+	maxProcesses = 32
+)
+
+// Forward sends the state of all processes until the context ends. It rests while no process has a probe.
+func (t *table) Forward(ctx context.Context, send func(context.Context, []agent.Rank) error) {
+	var due <-chan time.Time
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-t.changed:
+		case <-due:
+		}
+		ranks, pause := t.ranks(time.Now()), shortestPeriod
+		if due = nil; len(ranks) > 0 {
+			due = time.After(period)
+		}
+		if len(ranks) > maxProcesses {
+			t.logOnce(fmt.Sprintf("--watch-ranks names no rank, because this pod has more than %d", maxProcesses))
+		} else if err := send(ctx, ranks); agent.IsFinal(err) {
+			t.logOnce(fmt.Sprintf("--watch-ranks names no rank while the agent refuses its reports (%v); "+
+				"the command goes on; upgrade the agent if it is older than fusebox-run", err))
+			pause = refusedPeriod
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(pause):
+		}
+	}
+}

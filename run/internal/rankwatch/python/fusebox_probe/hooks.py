@@ -1,0 +1,147 @@
+"""Starts and stops the reporter. This is the only code of the probe that runs in the program's own threads."""
+
+from __future__ import annotations
+
+import os
+import sys
+import time
+
+from .rank import Rank
+from .recorder import Recorder
+from .reporter import Reporter
+from .stack import MainThread
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from typing import Any
+
+    from .reporter import Sampler
+
+
+def install(address: str) -> None:
+    """Waits for PyTorch's import. Reports go to the Unix socket at that address."""
+    hooks = _Hooks(address)
+    patches: dict[str, Callable[[Any], None]] = {
+        "torch.distributed.distributed_c10d": hooks.patch_process_groups,
+        "torch.distributed.elastic.agent.server.api": hooks.patch_torchrun,
+    }
+    sys.meta_path.insert(0, _Finder(patches))
+
+
+class _Finder:
+    """Lets the other finders find a module, and patches it when it has run."""
+
+    def __init__(self, patches: dict[str, Callable[[Any], None]]) -> None:
+        self._patches = patches
+
+    def find_spec(self, name: str, path: object, target: object = None) -> Any:
+        # Without its patch, this finder passes in the search below.
+        patch = self._patches.pop(name, None)
+        if patch is None:
+            return None
+        try:
+            finders: list[Any] = [finder for finder in sys.meta_path if hasattr(finder, "find_spec")]
+            spec = next(filter(None, (finder.find_spec(name, path, target) for finder in finders)), None)
+        finally:
+            self._patches[name] = patch
+        if spec is not None and hasattr(spec.loader, "exec_module"):
+            spec.loader = _Loader(spec.loader, patch)
+        return spec
+
+    def invalidate_caches(self) -> None:
+        """Some programs call this on every finder."""
+
+
+class _Loader:
+    def __init__(self, original: Any, patch: Callable[[Any], None]) -> None:
+        self._original, self._patch = original, patch
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._original, name)
+
+    def exec_module(self, module: Any) -> None:
+        module.__loader__ = module.__spec__.loader = self._original
+        self._original.exec_module(module)
+        self._patch(module)
+
+
+class _Hooks:
+    """Leaves all that can fail to the reporter's thread. A catch here would swallow errors of signal handlers."""
+
+    def __init__(self, address: str) -> None:
+        self._address = address
+        self._reporter: Reporter | None = None
+        self._has_started = False
+
+    def patch_process_groups(self, c10d: Any) -> None:
+        original = getattr(c10d, "_update_default_pg", None)
+        if original is None:
+            self._report_during(c10d, "init_process_group", _unsupported)
+            return
+
+        def update_default_group(*arguments: object, **keywords: object) -> object:
+            # The thread must not keep a group alive that the program destroys.
+            self._stop()
+            result = original(*arguments, **keywords)
+            if any(group is not None for group in (*arguments, *keywords.values())):
+                made_at = time.time_ns()
+                self._start(lambda: Rank(Recorder(c10d, made_at), MainThread()).sample)
+            return result
+
+        c10d._update_default_pg = update_default_group
+        self._report_during(c10d, "init_process_group", _joining)
+
+    def patch_torchrun(self, api: Any) -> None:
+        self._report_during(getattr(api, "SimpleElasticAgent", None), "_rendezvous", _joining)
+
+    def _report_during(self, owner: object, name: str, make_sampler: Callable[[], Sampler]) -> None:
+        import functools
+
+        original = getattr(owner, name, None)
+        if original is None:
+            return
+
+        @functools.wraps(original)
+        def rendezvous(*arguments: object, **keywords: object) -> object:
+            # A second init_process_group fails, and the first group stays.
+            started = None if self._reporter else self._start(make_sampler)
+            try:
+                return original(*arguments, **keywords)
+            finally:
+                if self._reporter is started:
+                    self._stop()
+
+        setattr(owner, name, rendezvous)
+
+    def _start(self, make_sampler: Callable[[], Sampler]) -> Reporter:
+        if not self._has_started:
+            import atexit
+
+            self._has_started = True
+            # A thread that returns from PyTorch while the interpreter ends would abort the process.
+            atexit.register(self._stop)
+            os.register_at_fork(after_in_child=self._forget)
+        self._reporter = reporter = Reporter(self._address, make_sampler)
+        reporter.start()
+        return reporter
+
+    def _stop(self) -> None:
+        reporter, self._reporter = self._reporter, None
+        if reporter:
+            reporter.stop()
+
+    def _forget(self) -> None:
+        """A forked child, such as a loader's worker, has no thread and is no rank."""
+        reporter, self._reporter = self._reporter, None
+        if reporter:
+            reporter.disconnect()
+
+
+def _joining() -> Sampler:
+    began = time.monotonic()
+    return lambda now: {"state": "joining", "mainStillMilliseconds": int(1000 * (now - began))}
+
+
+def _unsupported() -> Sampler:
+    raise LookupError("this PyTorch has no _update_default_pg")

@@ -1,0 +1,134 @@
+"""Turns samples into this rank's report, as the agent's POST /v1/ranks describes it.
+
+Each sample reads only counters. The recorder's entries are read once in an unusual pause. A *side group* is one that
+only another thread uses, as for heartbeats. Its traffic does not end a pause of the main thread's groups.
+"""
+
+from __future__ import annotations
+
+from . import history
+from .pauses import SHORTEST_SECONDS, Pauses
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from .history import Entry
+    from .recorder import Recorder
+    from .stack import MainThread
+
+_MAX_GROUPS = 12
+
+
+class _Reading:
+    """What the entries said at one time."""
+
+    def __init__(self, at: float, entries: list[Entry], counts: dict[str, int], side_groups: set[str]) -> None:
+        main = [entry for entry in entries if entry.group not in side_groups]
+        self.at = at
+        self.open = history.oldest_open(main)
+        self.open_in_any_group = self.open or history.oldest_open(entries)
+        self.skipped = history.skipped(main, counts)
+        # Otherwise the recorder is off, or a side group has pushed the other entries out.
+        self.is_reliable = bool(main) or not any(counts.values())
+
+
+class Rank:
+    def __init__(self, recorder: Recorder, main_thread: MainThread) -> None:
+        self._recorder, self._main_thread = recorder, main_thread
+        self._counts: dict[str, int] = {}
+        self._statuses: dict[str, object] = {}
+        self._moved_at: dict[str, float] = {}
+        # Only entries tell which group a status belongs to, and which thread uses a group.
+        self._group_of_source: dict[str, str] = {}
+        self._classified: set[str] = set()
+        self._side_groups: set[str] = set()
+        self._all_pauses, self._main_pauses = Pauses(), Pauses()
+        self._position: object = None
+        self._position_since = 0.0
+        self._reading = _Reading(float("-inf"), [], {}, set())
+
+    def sample(self, now: float) -> dict[str, object]:
+        self._note_movement(now)
+        if self._may_have_new_side_group(now):
+            self._read(now)
+        main_moved_at = (at for group, at in self._moved_at.items() if group not in self._side_groups)
+        self._main_pauses.note_movement(max(main_moved_at, default=now))
+        self._all_pauses.note_movement(max(self._moved_at.values(), default=now))
+        # Every sample of a healthy job may find the main thread in the same slow call.
+        main_still = now - max(self._position_since, self._main_pauses.began)
+        state = self._state(now, main_still)
+        first = self._reading.open_in_any_group
+        groups = sorted(self._moved_at, key=lambda name: (not first or name != first.group, -self._moved_at[name]))
+        return {
+            "rank": self._recorder.rank,
+            "worldSize": self._recorder.world_size,
+            "groups": [
+                {"name": name, "stillMilliseconds": int(1000 * (now - self._moved_at[name]))}
+                for name in groups[:_MAX_GROUPS]
+            ],
+            "mainStillMilliseconds": int(1000 * main_still),
+            **state,
+        }
+
+    def _note_movement(self, now: float) -> None:
+        statuses, counts = self._recorder.statuses(), self._recorder.counts()
+        moved = {group for group, count in counts.items() if count != self._counts.get(group)}
+        # A status of an unknown group counts for the default group, unless a count explains its change.
+        unknown = "" if moved else self._recorder.default_group
+        for source, status in statuses.items():
+            if status != self._statuses.get(source):
+                moved.add(self._group_of_source.get(source, unknown))
+        self._statuses, self._counts = statuses, counts
+        self._moved_at = {group: now if group in moved else self._moved_at[group] for group in counts}
+        position = self._main_thread.position()
+        if position is None or position != self._position:
+            self._position, self._position_since = position, now
+
+    def _may_have_new_side_group(self, now: float) -> bool:
+        """Returns whether a group moves while the main thread and another group stand. That holds once per group."""
+        return now - max(self._position_since, min(self._moved_at.values(), default=now)) >= SHORTEST_SECONDS and any(
+            at == now and self._counts[group] and group not in self._classified for group, at in self._moved_at.items()
+        )
+
+    def _read(self, now: float) -> None:
+        entries = [entry for entry in self._recorder.entries() if entry.group in self._counts]
+        self._group_of_source.update((entry.source, entry.group) for entry in entries)
+        # The main thread may have tried a side group out before it handed it over.
+        last_user = {entry.group: entry.thread for entry in entries}
+        main = ("", str(self._main_thread.identity))
+        self._side_groups = {group for group, thread in last_user.items() if thread not in main}
+        self._side_groups.discard(self._recorder.default_group)
+        self._classified = {group for group, count in self._counts.items() if count}
+        self._reading = _Reading(now, entries, self._counts, self._side_groups)
+
+    def _state(self, now: float, main_still: float) -> dict[str, object]:
+        pause = next((each for each in (self._all_pauses, self._main_pauses) if each.is_unusual(now)), None)
+        if pause is None:
+            return {"state": "moving"}
+        if self._reading.at <= pause.began:
+            self._read(now)
+        reading, place = self._reading, self._main_thread.place()
+        entry = reading.open_in_any_group if pause is self._all_pauses else reading.open
+        state: dict[str, object] = {"state": "waiting", "location": place.location}
+        if entry:
+            state["operation"] = self._describe(entry)
+            if place.is_elsewhere and main_still:
+                state["state"] = "elsewhere"
+        elif place.waits_in and main_still:
+            state["operation"] = {"name": place.waits_in}
+        else:
+            is_certain = reading.is_reliable and self._recorder.is_complete and not place.waits_in
+            return state | {"state": "working" if is_certain else "moving"}
+        if reading.skipped:
+            state["usual"] = {"name": reading.skipped.name, "group": reading.skipped.group}
+        return state
+
+    def _describe(self, entry: Entry) -> dict[str, object]:
+        if not entry.is_collective:
+            return {"name": entry.name}
+        return {
+            "name": entry.name,
+            "group": entry.group,
+            "groupSize": self._recorder.size_of(entry.group),
+            "sequence": entry.sequence,
+            "shape": entry.shape[:48],
+        }

@@ -1,0 +1,98 @@
+"""Reads PyTorch's process groups and flight recorders. All of that is private, so each feature is looked for."""
+
+from __future__ import annotations
+
+import os
+import sys
+
+from .history import Entry
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from typing import Any
+
+# Reading an entry holds the interpreter's lock for some microseconds, and takes some kilobytes.
+_MAX_ENTRIES = 20_000
+
+
+class Recorder:
+    """The recorders of all backends in use. It keeps no reference to a process group."""
+
+    def __init__(self, c10d: Any, made_at_nanos: int) -> None:
+        """Entries from before `made_at_nanos` belong to an earlier default group, whose names are used again."""
+        self._c10d, self._made_at_nanos = c10d, made_at_nanos
+        self._native = sys.modules["torch._C._distributed_c10d"]
+        if not hasattr(self._native, "_dump_fr_trace_json") and not hasattr(self._native, "_dump_nccl_trace_json"):
+            raise LookupError("this PyTorch has no flight recorder that the probe can read")
+        size = int(os.environ.get("TORCH_FR_BUFFER_SIZE") or os.environ.get("TORCH_NCCL_TRACE_BUFFER_SIZE") or 2000)
+        if not 0 < size <= _MAX_ENTRIES:
+            raise ValueError(f"the flight recorder's size is {size}; set TORCH_FR_BUFFER_SIZE to 1 to {_MAX_ENTRIES}")
+        self.rank: int = c10d.get_rank()
+        self.world_size: int = c10d.get_world_size()
+        self.default_group: str = c10d._world.pg_names[c10d._world.default_pg]
+        # Whether every backend in use has a recorder.
+        self.is_complete = False
+        self._configurations: set[str] = set()
+        self._dumps: dict[str, Callable[[bool], bytes]] = {}
+        self._uncounted: set[str] = set()
+
+    def counts(self) -> dict[str, int]:
+        """Returns, by group, how many operations this rank has issued. Some backends leave out sends, or say 0."""
+        counts = {}
+        for group, name in self._c10d._world.pg_names.copy().items():
+            try:
+                counts[name] = 0 if name in self._uncounted else group._get_sequence_number_for_group()
+            except (AttributeError, RuntimeError):
+                counts[name] = 0
+                self._uncounted.add(name)
+        return counts
+
+    def statuses(self) -> dict[str, object]:
+        """Returns, by `Entry.source`, a value that changes when an operation is issued or ends."""
+        import json
+
+        self._find_dumps()
+        return {
+            f"{backend} {number}": status
+            for backend, dump in self._dumps.items()
+            for number, status in (json.loads(dump(False)).get("pg_status") or {}).items()
+        }
+
+    def entries(self) -> list[Entry]:
+        """Returns the recorded operations, the oldest first. This takes tens of milliseconds."""
+        found = [entry for backend in self._dumps for entry in self._entries_of(backend)]
+        return sorted((each for each in found if each.nanos >= self._made_at_nanos), key=lambda each: each.nanos)
+
+    def size_of(self, name: str) -> int:
+        return next((group.size() for group, its in self._c10d._world.pg_names.copy().items() if its == name), 0)
+
+    def _entries_of(self, backend: str) -> list[Entry]:
+        import json
+
+        def condense(fields: dict[str, Any]) -> object:
+            return Entry(backend, fields) if "profiling_name" in fields else fields
+
+        return json.loads(self._dumps[backend](True), object_hook=condense).get("entries") or []
+
+    def _find_dumps(self) -> None:
+        # A configuration is like "cpu:gloo,cuda:nccl".
+        configurations = set(self._c10d._world.pg_backend_config.copy().values())
+        if configurations != self._configurations:
+            found = [self._dumps_of(part.rpartition(":")[2]) for each in configurations for part in each.split(",")]
+            self._configurations, self.is_complete = configurations, all(found)
+            self._dumps = {name: dump for dumps in found for name, dump in dumps.items()}
+
+    def _dumps_of(self, backend: str) -> dict[str, Callable[[bool], bytes]]:
+        """A dump's argument is whether to include the entries. None of these functions collects stack traces."""
+        generic = getattr(self._native, "_dump_fr_trace_json", None)
+        legacy = getattr(self._native, "_dump_nccl_trace_json", None)
+        dumps: dict[str, Callable[[bool], bytes]] = {}
+        if backend == "gloo" and generic:
+            dumps["gloo"] = lambda entries: generic(entries, False)
+        if backend.startswith("nccl") and legacy and getattr(self._c10d, "_NCCL_LEGACY_AVAILABLE", True):
+            dumps["nccl"] = lambda entries: legacy(entries, False)
+        if backend.startswith("nccl") and generic and "backend:" in (generic.__doc__ or ""):
+            dumps["nccl2"] = lambda entries: generic(entries, False, "nccl2")
+            dumps["nccl-lazy"] = lambda entries: generic(entries, False, "nccl-lazy")
+        return dumps

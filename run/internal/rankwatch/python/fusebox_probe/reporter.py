@@ -1,0 +1,99 @@
+"""The probe's thread. It sends each sample to fusebox-run, and ends at its first error."""
+
+from __future__ import annotations
+
+import os
+import time
+
+# The module threading does not list such a thread, and a later patch by gevent does not reach these names.
+from _thread import allocate_lock, start_new_thread
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from typing import Any
+
+    # Takes the monotonic time, and returns a report.
+    Sampler = Callable[[float], dict[str, object]]
+
+_PERIOD_SECONDS = 0.35
+# A sample costs more in a large job. The period then grows, but stays well below fusebox-run's limit for silence.
+_LONGEST_PERIOD_SECONDS = 0.8
+_SHARE_OF_CORE = 0.0025
+_STOP_SECONDS = 5
+
+
+class Reporter:
+    """One thread and its connection. fusebox-run forgets the process when the connection closes."""
+
+    def __init__(self, address: str, make_sampler: Callable[[], Sampler]) -> None:
+        self._address, self._make_sampler = address, make_sampler
+        self._socket: Any = None
+        self._may_run, self._running = allocate_lock(), allocate_lock()
+        self._may_run.acquire()
+
+    def start(self) -> None:
+        self._running.acquire()
+        try:
+            start_new_thread(self._run, ())
+        except RuntimeError as error:
+            self._running.release()
+            self._log(error)
+
+    def stop(self) -> None:
+        """Waits for the thread's end. Call it once."""
+        self._may_run.release()
+        self._running.acquire(timeout=_STOP_SECONDS)
+
+    def disconnect(self) -> None:
+        try:
+            if self._socket is not None:
+                self._socket.close()
+        except OSError:
+            pass
+
+    def _run(self) -> None:
+        try:
+            self._report()
+        except BaseException as error:
+            self._log(error)
+        finally:
+            self.disconnect()
+            self._running.release()
+
+    def _report(self) -> None:
+        import _socket
+        import signal
+
+        # A signal that this thread took would not interrupt the program's system calls.
+        signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())
+        self._socket = _socket.socket(_socket.AF_UNIX, _socket.SOCK_SEQPACKET)
+        self._socket.setblocking(False)
+        self._socket.connect(self._address)
+        sample, period = self._make_sampler(), _PERIOD_SECONDS
+        while not self._may_run.acquire(timeout=period):
+            before = time.thread_time()
+            self._send(sample(time.monotonic()))
+            period = min(max(_PERIOD_SECONDS, (time.thread_time() - before) / _SHARE_OF_CORE), _LONGEST_PERIOD_SECONDS)
+
+    def _send(self, report: dict[str, object]) -> None:
+        import _socket
+        import json
+
+        try:
+            self._socket.send(json.dumps({"pid": os.getpid(), **report}).encode(), _socket.MSG_NOSIGNAL)
+        except BlockingIOError:
+            # fusebox-run is behind. The next report replaces this one.
+            return
+
+    def _log(self, error: BaseException) -> None:
+        """Prefers fusebox-run's log, because standard error may be closed or full, and is searched for errors."""
+        reason = " ".join(ascii(error).split())[:200]
+        line = f"--watch-ranks has stopped watching a process, so no rank can be named; the program goes on: {reason}"
+        try:
+            self._send({"log": line})
+        except Exception:
+            try:
+                os.write(2, f"fusebox-run: {line}\n".encode())
+            except OSError:
+                return

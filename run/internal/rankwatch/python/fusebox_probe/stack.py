@@ -1,0 +1,125 @@
+"""Reads where the main thread is. It opens no source file, because a lost file server may be the cause of the hang."""
+
+from __future__ import annotations
+
+import os
+import sys
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from types import CodeType, FrameType
+    from typing import Any
+
+_STANDARD_LIBRARY = os.path.dirname(getattr(os, "__file__", "<frozen>/os")) + "/"
+# No recorder covers the store, and some leave out sends and receives.
+_WAITING_FILES = ("/torch/distributed/distributed_c10d.py", "/torch/distributed/elastic/utils/store.py")
+_LOCAL_WAITS = tuple(_STANDARD_LIBRARY + name for name in ("threading", "queue", "selectors", "multiprocessing/"))
+_MAX_FRAMES = 200
+
+
+class Place:
+    """What a stack says about its thread."""
+
+    def __init__(self, location: str = "", waits_in: str = "", is_elsewhere: bool = False) -> None:
+        # Like "data.py:88".
+        self.location = location
+        # The function in which the thread waits for a peer, if it does.
+        self.waits_in = waits_in
+        # Whether it waits for something other than a peer.
+        self.is_elsewhere = is_elsewhere
+
+
+class MainThread:
+    """Keeps no frame beyond a call, because a frame keeps its tensors alive."""
+
+    def __init__(self) -> None:
+        import functools
+        import threading
+
+        if not getattr(sys, "_is_gil_enabled", lambda: True)():
+            raise RuntimeError("a Python without the GIL cannot read another thread's stack safely")
+        self.identity = threading.main_thread().ident
+        self._names_on_line = functools.lru_cache(64)(_names_on_line)
+
+    def position(self) -> object:
+        """Returns a value that changes when the thread is at another instruction."""
+        frame = self._frame()
+        return frame and (id(frame.f_code), frame.f_lasti)
+
+    def place(self) -> Place:
+        calls = self._calls()
+        if not calls:
+            return Place()
+        own, line, _ = min(calls, key=lambda call: _distance_from_program(call[0].co_filename))
+        location = f"{os.path.basename(own.co_filename)[-80:]}:{line}"
+        code, _, offset = calls[0]
+        if code.co_filename.endswith(_WAITING_FILES):
+            return Place(location, waits_in=code.co_name)
+        if code.co_filename.startswith(_LOCAL_WAITS):
+            return Place(location, is_elsewhere=True)
+        # The innermost frame calls native code. A native wait() is that of an operation, a future or a store.
+        names = self._names_on_line(code, offset)
+        if "wait" in names or "is_completed" in code.co_names or ("get" in names and names & {"store", "_store"}):
+            return Place(location, waits_in="wait")
+        return Place(location, is_elsewhere=bool(names & {"sleep", "acquire"}) and "query" not in code.co_names)
+
+    def _frame(self) -> FrameType | None:
+        frame: FrameType | None = _without_collection(sys._current_frames).get(self.identity)
+        return frame
+
+    def _calls(self) -> list[tuple[CodeType, int, int]]:
+        """Returns the code, line and instruction of each frame, the innermost first."""
+        from functools import partial
+
+        calls: list[tuple[CodeType, int, int]] = []
+        frame = self._frame()
+        while frame is not None and len(calls) < _MAX_FRAMES:
+            calls.append((frame.f_code, frame.f_lineno or 0, frame.f_lasti))
+            frame = _without_collection(partial(getattr, frame, "f_back"))
+        return calls
+
+
+def _distance_from_program(file: str) -> int:
+    if "/torch/" in file or "/fusebox_probe/" in file:
+        return 2
+    if "-packages/" in file:
+        return 1
+    return 3 if file.startswith((_STANDARD_LIBRARY, "<frozen")) else 0
+
+
+def _names_on_line(code: CodeType, offset: int) -> set[str]:
+    """Returns the names that the line has used up to the instruction at that offset."""
+    import dis
+
+    starts, line = dict(dis.findlinestarts(code)), None
+    by_line: dict[int | None, set[str]] = {}
+    for instruction in dis.get_instructions(code):
+        if instruction.offset > offset:
+            break
+        line = starts.get(instruction.offset, line)
+        if isinstance(instruction.argval, str) and instruction.opcode not in dis.hasconst:
+            by_line.setdefault(line, set()).add(instruction.argval)
+    return by_line.get(line, set())
+
+
+def _without_collection(read: Callable[[], Any]) -> Any:
+    """Calls a native function that returns frames of another thread.
+
+    Python 3.11 makes such frames on demand, and may collect garbage in the middle of that. A finalizer can then
+    deadlock the process, or let the other thread leave the frame. The calls below are chained in native code, so the
+    program cannot run between them, and never finds its collector switched off or on.
+    """
+    if sys.version_info[:2] != (3, 11):
+        return read()
+    import gc
+    from itertools import chain
+    from operator import call
+
+    plans: dict[bool, list[Any]] = {True: [gc.disable, read, gc.enable], False: [gc.isenabled, read]}
+    results = map(call, chain.from_iterable(map(plans.__getitem__, map(call, [gc.isenabled]))))
+    try:
+        return list(results)[1]
+    finally:
+        # If an audit hook has refused the read, the last call is still to be made.
+        list(results)
