@@ -14,6 +14,7 @@ ROOT = Path(__file__).resolve().parents[2]
 TYPED_SOURCES = {
     "embedded cluster": ["testing/cluster/embedded"],
     "warm start": ["run/internal/warm/python"],
+    "probe": ["run/internal/rankwatch/python"],
     "test runner": ["tools/test"],
     "release": ["tools/release"],
     "tools": ["tools/image/join", "tools/image/parts", "tools/mutation", "tools/record-demo"],

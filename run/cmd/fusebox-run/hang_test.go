@@ -5,7 +5,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 
 	"fusebox.dev/run/internal/agent"
@@ -59,6 +61,29 @@ func hangWith(t *testing.T, options ...string) *agenttest.Agent {
 func TestHangDiagnosisHoldsTheLastErrorLinesAndTheOutputOfOnHang(t *testing.T) {
 	fake := hangWith(t, "--error-lines=2", `--on-hang=kill -0 "$FUSEBOX_PID" && echo stack >&2`)
 	fake.AwaitCall(t, `diagnosis "two\nthree" "stack"`)
+}
+
+func TestDiagnosisAmongEightProcessesTakesTheNamedOneOrSaysThatItIsUnknown(t *testing.T) {
+	for _, isNamed := range []bool{true, false} {
+		fake, pids := agenttest.Start(t, agenttest.GroupOfThree(1)), filepath.Join(t.TempDir(), "pids")
+		r := prepare(t, fake.Endpoint, "--on-hang=echo $FUSEBOX_PID >>"+pids, "--", "sh", "-c",
+			`for i in $(seq 8); do sleep 600 & echo $! >>"$0"; done; wait`, pids).start(t)
+		fifth := awaitLines(t, pids, 8)[4]
+		hang := agent.Hang{Members: []agent.Member{{ID: "b"}}, Seconds: 3, Because: "It hangs."}
+		if pid, _ := strconv.Atoi(fifth); isNamed {
+			hang.Processes = []agent.HungProcess{{Member: agent.Member{ID: "a"}, PID: 1}, {Member: hang.Members[0], PID: pid}}
+		}
+		fake.SetHang(hang)
+		if got := awaitLines(t, pids, 9)[8]; isNamed && got != fifth {
+			t.Errorf("FUSEBOX_PID is %s, not %s", got, fifth)
+		}
+		r.Process.Signal(syscall.SIGTERM)
+		r.exitCode(t)
+		if log := r.err.String(); strings.Contains(log, "an unknown one of") == isNamed ||
+			strings.Count(log, "fusebox-run: hang: No progress for 3 s. It hangs.\n") != 1 {
+			t.Errorf("named: %v; the log is wrong", isNamed)
+		}
+	}
 }
 
 func TestHangDiagnosisHasNoErrorLinesWithErrorLines0(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -46,6 +47,8 @@ type warmSetup struct {
 	library, before, later string
 	// listed is the value of --warm-import; the default is library.
 	listed string
+	// options are further options of fusebox-run.
+	options []string
 	// words are the command; the default runs job.py.
 	words []string
 	// files are further files, by their paths below the working directory.
@@ -65,12 +68,7 @@ func startWarm(t *testing.T, setup warmSetup) *warmJob {
 	t.Cleanup(func() { os.RemoveAll(folder) })
 	j := &warmJob{t: t, fake: agenttest.Start(t, agenttest.GroupOfThree(4)), folder: folder}
 	j.fake.AutoAdvanceEpochs(t)
-	write := func(name, text string) {
-		os.MkdirAll(filepath.Dir(filepath.Join(j.folder, name)), 0o755)
-		if err := os.WriteFile(filepath.Join(j.folder, name), []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
+	write := func(name, text string) { writeBelow(t, j.folder, name, text) }
 	write("site-packages/sitecustomize.py", impatient)
 	write("site-packages/library.py", setup.library)
 	write("job.py", strings.NewReplacer("%BEFORE%", setup.before, "%LATER%", setup.later+"\n    pass").Replace(job))
@@ -81,7 +79,7 @@ func startWarm(t *testing.T, setup warmSetup) *warmJob {
 		setup.words = []string{"python3", "job.py"}
 	}
 	options := []string{"--warm", "--warm-import", cmp.Or(setup.listed, "library"), "--restarts", "0", "--"}
-	j.invocation = prepare(t, j.fake.Endpoint, append(options, setup.words...)...)
+	j.invocation = prepare(t, j.fake.Endpoint, slices.Concat(setup.options, options, setup.words)...)
 	if setup.early {
 		j.beforeAgent()
 	}

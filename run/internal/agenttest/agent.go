@@ -28,6 +28,7 @@ type Agent struct {
 	calls    []string
 	leaves   []string
 	old      atomic.Bool
+	ranks    atomic.Value
 	first    agent.FirstError
 	// barrier is what the operator says about the next epoch.
 	barrier agent.Answer
@@ -80,12 +81,7 @@ func (a *Agent) MemberLeaves(id string) {
 }
 
 // Hang makes the group wait for this member.
-func (a *Agent) Hang() {
-	a.change("", func() {
-		a.groups.Self = agent.Member{ID: "b"}
-		a.groups.Groups[0].Hang.Members = []agent.Member{a.groups.Self}
-	})
-}
+func (a *Agent) Hang() { a.SetHang(agent.Hang{Members: []agent.Member{{ID: "b"}}}) }
 
 // Downgrade makes the agent behave like a release without /v1/restarting, /v1/restarted and /v1/supervisor.
 func (a *Agent) Downgrade() { a.old.Store(true) }
@@ -173,6 +169,7 @@ func (a *Agent) handler() http.Handler {
 	routes.HandleFunc("GET /v1/groups/{name}/await", a.await)
 	routes.HandleFunc("GET /v1/events", a.events)
 	routes.HandleFunc("POST /v1/supervisor", a.supervisor)
+	routes.HandleFunc("POST /v1/ranks", a.takeRanks)
 	routes.HandleFunc("GET /v1/lifeline", func(w http.ResponseWriter, r *http.Request) {
 		a.change("lifeline opened", func() {})
 		fmt.Fprintln(w, "held")

@@ -41,6 +41,7 @@ func (t *table) Forward(ctx context.Context, send func(context.Context, []agent.
 		}
 		select {
 		case <-ctx.Done():
+			return
 		case <-time.After(pause):
 		}
 	}

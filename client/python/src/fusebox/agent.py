@@ -83,8 +83,9 @@ class Agent:
     def progress(self, step: int | None = None) -> None:
         """Report that the application is making progress, and the step that it has reached, from 0.
 
-        If the job stops, a member whose step is behind is named as hung. This call never waits for the agent, and
-        raises only for a wrong argument. An agent that is slow or away gets the latest step as soon as it answers.
+        Each process has its own step, and the lowest in a pod counts. If the job stops, a member whose step is behind
+        is named as hung. This call never waits for the agent, and raises only for a wrong argument. An agent that is
+        slow or away gets the latest step as soon as it answers.
         """
         if step is not None and step < 0:
             raise ValueError(f"step must be at least 0, not {step}")

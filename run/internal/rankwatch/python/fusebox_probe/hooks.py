@@ -72,7 +72,7 @@ class _Hooks:
     def __init__(self, address: str) -> None:
         self._address = address
         self._reporter: Reporter | None = None
-        self._has_started = False
+        self._has_started = self._has_failed = False
 
     def patch_process_groups(self, c10d: Any) -> None:
         original = getattr(c10d, "_update_default_pg", None)
@@ -114,7 +114,9 @@ class _Hooks:
 
         setattr(owner, name, rendezvous)
 
-    def _start(self, make_sampler: Callable[[], Sampler]) -> Reporter:
+    def _start(self, make_sampler: Callable[[], Sampler]) -> Reporter | None:
+        if self._has_failed:
+            return None
         if not self._has_started:
             import atexit
 
@@ -130,6 +132,7 @@ class _Hooks:
         reporter, self._reporter = self._reporter, None
         if reporter:
             reporter.stop()
+            self._has_failed = reporter.has_failed
 
     def _forget(self) -> None:
         """A forked child, such as a loader's worker, has no thread and is no rank."""

@@ -29,6 +29,7 @@ class Reporter:
     def __init__(self, address: str, make_sampler: Callable[[], Sampler]) -> None:
         self._address, self._make_sampler = address, make_sampler
         self._socket: Any = None
+        self.has_failed = False
         self._may_run, self._running = allocate_lock(), allocate_lock()
         self._may_run.acquire()
 
@@ -88,6 +89,7 @@ class Reporter:
 
     def _log(self, error: BaseException) -> None:
         """Prefers fusebox-run's log, because standard error may be closed or full, and is searched for errors."""
+        self.has_failed = True
         reason = " ".join(ascii(error).split())[:200]
         line = f"--watch-ranks has stopped watching a process, so no rank can be named; the program goes on: {reason}"
         try:

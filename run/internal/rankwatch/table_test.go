@@ -1,0 +1,70 @@
+package rankwatch
+
+import (
+	"context"
+	"errors"
+	"reflect"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"fusebox.dev/run/internal/agent"
+)
+
+func rank(state, location string, stillMilliseconds int64) []agent.Rank {
+	groups := []agent.ProcessGroup{{Name: "0", StillMilliseconds: stillMilliseconds}}
+	return []agent.Rank{{Rank: 3, WorldSize: 4, PID: 9, State: state, Location: location, Groups: groups}}
+}
+
+func TestProcessWithoutNewReportsAgesAndThenIsSilentStoppedOrForgotten(t *testing.T) {
+	for _, c := range []struct {
+		age            time.Duration
+		alive, stopped bool
+		wanted         []agent.Rank
+	}{
+		{time.Second, true, false, rank("waiting", "a.py:1", 1100)},
+		{2 * time.Second, true, false, rank("silent", "", 2100)},
+		{2 * time.Second, true, true, rank("stopped", "", 2100)},
+		{2 * time.Second, false, false, nil},
+	} {
+		table, at := newTable(func(int) (bool, bool) { return c.alive, c.stopped }, nil), time.Unix(0, 0)
+		table.put(1, rank("waiting", "a.py:1", 100)[0], at)
+		for range 2 {
+			if got := table.ranks(at.Add(c.age)); !reflect.DeepEqual(got, c.wanted) {
+				t.Errorf("%+v: got %+v", c, got)
+			}
+		}
+	}
+}
+
+func TestReportsAndLogLinesInAMinuteDependOnTheProcessesAndTheAgent(t *testing.T) {
+	for name, c := range map[string]struct {
+		processes      int
+		answer         error
+		reports, lines int32
+	}{
+		"no probe":           {0, nil, 0, 0},
+		"eight probes":       {8, nil, 60, 0},
+		"absent agent":       {8, errors.New("connection refused"), 60, 0},
+		"older agent":        {8, agent.StatusError{Status: 404}, 2, 1},
+		"too many processes": {33, nil, 0, 1},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			var reports, lines atomic.Int32
+			table := newTable(func(int) (bool, bool) { return true, false }, func(string) { lines.Add(1) })
+			for id := range c.processes {
+				table.put(id, agent.Rank{State: "moving"}, time.Now())
+			}
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute-time.Millisecond)
+			defer cancel()
+			table.Forward(ctx, func(ctx context.Context, _ []agent.Rank) error {
+				reports.Add(1)
+				return c.answer
+			})
+			if reports.Load() != c.reports || lines.Load() != c.lines {
+				t.Errorf("%s: %d reports and %d lines", name, reports.Load(), lines.Load())
+			}
+		})
+	}
+}

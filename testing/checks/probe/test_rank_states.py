@@ -1,0 +1,169 @@
+"""The probe's reports in virtual time. The dumps are written from PyTorch's source; none was recorded on a GPU."""
+
+import json
+import sys
+from types import SimpleNamespace
+
+import pytest
+from fusebox_probe.rank import Rank
+from fusebox_probe.recorder import Recorder
+from fusebox_probe.stack import Place
+
+MAIN, OTHER_THREAD = 1, 2
+
+
+class Group:
+    count = 0
+
+    def _get_sequence_number_for_group(self):
+        return self.count
+
+    def size(self):
+        return 4
+
+
+class Process:
+    """Stands for PyTorch and for the main thread, which never leaves its instruction."""
+
+    identity = MAIN
+
+    def __init__(self, native, backend="gloo", recorder="gloo"):
+        self.groups = {"0": Group(), "1": Group()}
+        self.entries, self.statuses, self.readings, self.now, self.at = [], {}, 0, 0, Place("train.py:8")
+
+        def generic(entries, only_active, backend="gloo"):
+            """_dump_fr_trace_json(includeCollectives: bool, onlyActive: bool, backend: str = 'gloo')"""
+            return self._dump(entries) if backend == recorder else "{}"
+
+        native._dump_fr_trace_json = generic
+        if recorder == "legacy":
+            native._dump_nccl_trace_json = lambda entries, _: self._dump(entries)
+        names = {group: name for name, group in self.groups.items()}
+        world = SimpleNamespace(pg_names=names, default_pg=self.groups["0"], pg_backend_config={0: f"cuda:{backend}"})
+        c10d = SimpleNamespace(_world=world, get_rank=lambda: 2, get_world_size=lambda: 4)
+        self._rank = Rank(Recorder(c10d, made_at_nanos=100), self)
+
+    def _dump(self, entries):
+        self.readings += entries
+        return json.dumps({"pg_status": self.statuses, "entries": self.entries if entries else [], "unknown": {}})
+
+    def position(self):
+        return 1
+
+    def place(self):
+        return self.at
+
+    def call(self, name, group="0", **fields):
+        self.groups[group].count += 1
+        count = self.statuses[group] = self.groups[group].count
+        entry = {"pg_id": group, "process_group": [group, ""], "profiling_name": f"any:{name}", "is_p2p": False}
+        entry |= {"collective_seq_id": count, "p2p_seq_id": 0, "op_id": count, "thread_id": str(MAIN)}
+        self.entries.append(entry | {"retired": True, "state": "scheduled", "time_created_ns": 100} | fields)
+
+    def after(self, seconds, meanwhile=lambda: None):
+        for _ in range(int(2 * seconds)):
+            meanwhile()
+            self.now += 0.5
+            report = self._rank.sample(self.now)
+        return report
+
+
+@pytest.fixture
+def native(monkeypatch):
+    monkeypatch.setenv("TORCH_FR_BUFFER_SIZE", "2000")
+    monkeypatch.setitem(sys.modules, "torch._C._distributed_c10d", SimpleNamespace())
+    return sys.modules["torch._C._distributed_c10d"]
+
+
+@pytest.fixture
+def process(native):
+    return Process(native)
+
+
+@pytest.mark.parametrize("kind", [("gloo", "gloo"), ("nccl", "legacy"), ("nccl", "nccl2"), ("nccl-lazy", "nccl-lazy")])
+def test_rank_waits_in_its_oldest_open_collective_after_one_reading(native, kind):
+    process = Process(native, *kind)
+    process.call("recv 0<-1", is_p2p=True, retired=False)
+    process.call("all_reduce", retired=False, input_sizes=[[8]])
+    process.call("barrier", retired=False)
+    assert process.after(1)["state"] == "moving"
+    report = process.after(60)
+    assert (report["state"], process.readings) == ("waiting", 1)
+    assert report["operation"] == {"name": "all_reduce", "group": "0", "groupSize": 4, "sequence": 2, "shape": "[[8]]"}
+
+
+def test_rank_works_despite_parts_of_an_ended_batch_and_entries_of_destroyed_groups(process):
+    batch = {"is_p2p": True, "collective_seq_id": 0, "p2p_seq_id": 1}
+    process.call("barrier", retired=False, time_created_ns=99)
+    process.call("barrier", retired=False, process_group=["destroyed", ""])
+    process.call("send 0->1", retired=False, **batch)
+    process.call("coalesced", retired=False, state="completed", **batch)
+    assert process.after(2)["state"] == "working"
+
+
+def test_end_of_an_operation_on_the_device_is_movement(process):
+    process.call("all_reduce", retired=False)
+    assert process.after(2)["state"] == "waiting"
+    process.entries[0]["retired"], process.statuses["0"] = True, "ended"
+    assert process.after(0.5)["state"] == "moving"
+    assert process.after(1)["state"] == "working"
+
+
+def test_rank_is_never_called_working_if_its_backend_has_no_recorder(native):
+    assert Process(native, "mpi").after(9)["state"] == "moving"
+
+
+def test_rank_is_never_called_working_if_its_operations_are_not_recorded(process):
+    process.groups["0"].count = 5
+    assert process.after(9)["state"] == "moving"
+
+
+@pytest.mark.parametrize("size", ["0", "1000000"])
+def test_probe_refuses_a_recorder_that_is_off_or_too_large_to_read(native, monkeypatch, size):
+    monkeypatch.setenv("TORCH_FR_BUFFER_SIZE", size)
+    with pytest.raises(ValueError, match="set TORCH_FR_BUFFER_SIZE"):
+        Process(native)
+
+
+def test_rank_that_sleeps_with_an_open_operation_is_elsewhere(process):
+    process.call("all_reduce", retired=False)
+    process.at = Place(is_elsewhere=True)
+    assert process.after(2)["state"] == "elsewhere"
+
+
+def test_traffic_of_another_thread_hides_no_pause_and_is_no_wait(process):
+    process.call("barrier")
+    report = process.after(60, lambda: process.call("all_reduce", "1", thread_id=OTHER_THREAD, retired=False))
+    assert (report["state"], report["mainStillMilliseconds"], process.readings) == ("working", 59_500, 1)
+
+
+@pytest.mark.parametrize("thread", [{}, {"thread_id": OTHER_THREAD, "thread_name": "pt_autograd_0"}])
+def test_main_thread_that_trains_in_another_group_moves_although_it_is_always_seen_in_one_call(process, thread):
+    process.call("barrier", retired=False)
+    report = process.after(60, lambda: process.call("all_reduce", "1", **thread))
+    assert (report["state"], report["mainStillMilliseconds"], process.readings) == ("moving", 0, 1)
+
+
+def test_slow_steps_soon_cost_no_reading_but_a_longer_pause_does(process):
+    for _ in range(200):
+        process.call("all_reduce")
+        process.after(4)
+    assert process.readings <= 6
+    assert process.after(3)["state"] == "working"
+
+
+@pytest.mark.parametrize("gathers, usual", [(1, None), (2, {"name": "barrier", "group": "0"})])
+def test_history_tells_which_collective_a_rank_has_left_out(process, gathers, usual):
+    for call in 3 * [("all_gather", "1"), ("all_gather", "1"), ("barrier", "0")] + gathers * [("all_gather", "1")]:
+        process.call(*call)
+    process.call("all_gather", "1", retired=False)
+    assert process.after(2).get("usual") == usual
+
+
+@pytest.mark.parametrize("sends, usual", [(4, None), (5, {"name": "barrier", "group": "0"})])
+def test_count_of_unrecorded_sends_tells_which_collective_a_rank_has_left_out(process, sends, usual):
+    for following in (4, 4, sends):
+        process.call("barrier")
+        process.groups["0"].count += following
+    process.at = Place(waits_in="recv")
+    assert process.after(2).get("usual") == usual
