@@ -30,6 +30,7 @@ spec:
     hang:
       reportAfterSeconds: 2
       # burnAfterSeconds: 600                # no default; without it, hangs are only reported
+      # burnWhenAllWaitAfterSeconds: 900     # no default; for a stuck kernel or link
   onLeave: Continue                          # Continue | Burn
   fate: Notify                               # None | Notify | RestartContainers | RestartPods
   reform: Automatic                          # Automatic | Manual

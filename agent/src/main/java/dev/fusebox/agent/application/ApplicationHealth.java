@@ -1,5 +1,8 @@
 package dev.fusebox.agent.application;
 
+import java.util.function.LongFunction;
+import dev.fusebox.core.hang.RankSample;
+import dev.fusebox.core.hang.ProcessSteps;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
 import dev.fusebox.core.hang.Sample;
@@ -19,11 +22,11 @@ public final class ApplicationHealth implements NoticeListener {
 
     private final Environment environment;
     private final Lifelines lifelines = new Lifelines();
-    private final PlannedExits exits;
+    private final PlannedExits exits; private final ProcessSteps steps = new ProcessSteps();
 
     private Optional<Leave> latestLeave = Optional.empty();
     private long progress;
-    private Optional<Sample.Step> step = Optional.empty();
+    private RankSample ranks = RankSample.NONE;
     private boolean checkFailed;
     private boolean everHeld;
     private boolean left;
@@ -112,24 +115,23 @@ public final class ApplicationHealth implements NoticeListener {
         progress++;
     }
 
-    /** Records progress with the application's step number. */
-    public void progressed(long number) {
-        progressed();
-        step = Optional.of(new Sample.Step(number, environment.nowNanos()));
-    }
+    /** Records progress with the step number of one process. */
+public void progressed(String process, long number) { progressed(); steps.record(process, number, environment.nowNanos()); }
 
-    /** Returns the latest step, if one was reported since the previous call. */
-    public Optional<Sample.Step> takeStep() {
-        Optional<Sample.Step> taken = step;
-        step = Optional.empty();
-        return taken;
-    }
+/** Returns the lowest step of the live processes, if one has reported since the previous call. */
+public Optional<Sample.Step> takeStep() { return steps.take(); }
+
+/** Stores the report about the ranks that the function makes for the current time. */
+public void ranksReported(LongFunction<RankSample> report) { ranks = report.apply(environment.nowNanos()); }
+
+/** Returns the latest report about the ranks, however old. */
+public RankSample ranks() { return ranks; }
 
     /** Handles a new lifeline, and returns the action to run when it closes. */
     public Runnable lifelineOpened(Caller holder) {
         Lifelines.Lifeline lifeline = lifelines.reconnect(holder).orElseGet(() -> open(holder));
         return () -> {
-            if (lifeline.disconnect()) {
+            if (lifeline.disconnect()) { steps.forget(holder.process());
                 closed(lifeline);
             }
         };
@@ -288,7 +290,8 @@ public final class ApplicationHealth implements NoticeListener {
     }
 
     private void beginLife(Caller caller, boolean restarted) {
-        if (left || restarted) {
+        if (left || restarted) { steps.clear();
+
             // Misses during a leave are no failure, and progress needs an epoch first.
             environment.resetChecks(!left);
             starting = true;

@@ -49,7 +49,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
     }
 
-    @Override
+    /** Returns the longest body that any path takes. */
+int maxBodyBytes() { return handler.bodyLimits().values().stream().reduce(Request.MAX_BODY_BYTES, Math::max); }
+
+@Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest message) {
         if (!isIdle()) {
             // The previous response is streaming or deferred, so this request cannot be answered.
@@ -61,8 +64,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             answer.error(400, "the request is not valid HTTP/1.1, or uses a feature that the agent lacks");
             return;
         }
-        if (message.content().readableBytes() > Request.MAX_BODY_BYTES) {
-            answer.error(413, "the body must have at most " + Request.MAX_BODY_BYTES + " bytes");
+        int maxBytes = handler.bodyLimits().getOrDefault(message.uri(), Request.MAX_BODY_BYTES); if (message.content().readableBytes() > maxBytes) {
+            answer.error(413, "the body must have at most " + maxBytes + " bytes");
             return;
         }
         Optional<List<String>> path = path(message.uri());

@@ -86,15 +86,14 @@ public final class HttpEndpoint {
             new HttpServerCodec(new HttpDecoderConfig()
                     .setMaxInitialLineLength(MAX_LINE_BYTES)
                     .setMaxHeaderSize(MAX_HEADER_BYTES)),
-            new BodyAggregator(),
+            new BodyAggregator(connection.maxBodyBytes()),
             connection
         };
     }
 
     /** Closes the connection if a body is too long, because draining the body would be unbounded work. */
     private static final class BodyAggregator extends HttpObjectAggregator {
-        BodyAggregator() {
-            super(2 * Request.MAX_BODY_BYTES);
+        BodyAggregator(int maxBodyBytes) { super(maxBodyBytes + Request.MAX_BODY_BYTES);
         }
 
         @Override

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param path segments, decoded
  * @param query decoded parameters; if a name is repeated, the last value wins
  * @param headers by their names in lower case; several values of one name are joined by commas
- * @param body at most {@value #MAX_BODY_BYTES} bytes
+ * @param body at most {@value #MAX_BODY_BYTES} bytes, unless the handler allows more
  */
 public record Request(
         String method, List<String> path, Map<String, String> query, Map<String, String> headers, String body) {

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.local;
 
+import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.application.ApplicationHealth;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.http.Request;
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Reads {@code POST /v1/progress}. A report without a usable step is still a sign of life. On the loop's thread. */
+/** Reads reports of steps and ranks. One without a usable step is still a sign of life. On the loop's thread. */
 final class ProgressReports {
     /** The names of the step, in the order of preference. */
     static final List<String> STEP_NAMES = List.of("step", "global_step", "globalStep");
@@ -25,14 +26,18 @@ final class ProgressReports {
     void report(Request request) {
         OptionalLong step = step(request);
         if (step.isPresent()) {
-            application.progressed(step.getAsLong());
+            application.progressed(request.header("fusebox-process").orElse(""), step.getAsLong());
             lastStep = step;
         } else {
             application.progressed();
         }
     }
 
-    /** Returns the latest step that was reported. */
+    void reportRanks(Request request, HttpResponder responder) {
+try { application.ranksReported(nowNanos -> RankReportReader.read(request.body(), nowNanos)); responder.answer(204, "text/plain", ""); }
+catch (IllegalArgumentException invalid) { responder.error(400, String.valueOf(invalid.getMessage())); } }
+
+/** Returns the latest step that was reported. */
     OptionalLong lastStep() {
         return lastStep;
     }

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.sensor;
 
+import dev.fusebox.core.hang.RankSample;
 import dev.fusebox.agent.loop.ProtocolLoop;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.Input;
@@ -26,7 +27,7 @@ public final class ApplicationSampler {
     private final ConnectionSensor sensor;
     private final EventLoop eventLoop;
     private final ProtocolLoop loop;
-    private final Supplier<Optional<Sample.Step>> newStep;
+    private final Supplier<Optional<Sample.Step>> newStep; private final Supplier<RankSample> ranks;
     private final RandomGenerator random;
     private volatile List<Roster> rosters = List.of();
     /** Whether a sample waits for the loop. No further one is taken until then. */
@@ -38,18 +39,19 @@ public final class ApplicationSampler {
      * Creates a sampler that uses the program in the system property {@code fusebox.sensor}, if there is one.
      *
      * @param newStep returns the step that was reported since its previous call; called on the loop's thread
+     * @param ranks returns the latest report about the ranks; called on the loop's thread
      */
     public ApplicationSampler(
             MemberId self,
             EventLoop eventLoop,
             ProtocolLoop loop,
-            Supplier<Optional<Sample.Step>> newStep,
+            Supplier<Optional<Sample.Step>> newStep, Supplier<RankSample> ranks,
             RandomGenerator random) {
         this.sensor = new ConnectionSensor(
                 self, Optional.ofNullable(System.getProperty("fusebox.sensor")).map(Path::of), random);
         this.eventLoop = eventLoop;
         this.loop = loop;
-        this.newStep = newStep;
+        this.newStep = newStep; this.ranks = ranks;
         this.random = random;
     }
 
@@ -93,7 +95,7 @@ public final class ApplicationSampler {
         sampled = true;
         rosters = loop.rosters();
         loop.accept(new Input.ApplicationSampled(
-                new Sample(atNanos, reading.connections(), reading.obstacle(), newStep.get())));
+                new Sample(atNanos, reading.connections(), reading.obstacle(), newStep.get(), ranks.get())));
     }
 
     private void enforceDeadline() {

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.local;
 
+import dev.fusebox.agent.application.Caller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.application.ApplicationHealth;
@@ -120,4 +121,15 @@ class ParametersTest {
     void wholeNumberIsEmptyForOtherTextOrOutsideItsRange(String text) {
         assertThat(WholeNumber.parse(text, 0, 40)).isEmpty();
     }
+
+@Test void lowestStepOfThePodsProcessesCountsUntilItsLifelineCloses() {
+Runnable close = application.lifelineOpened(new Caller("hung", false));
+reportSteps("hung", "1", "2"); reportSteps("healthy", "1", "2", "3");
+assertThat(application.takeStep().map(Sample.Step::number)).hasValue(2L);
+
+close.run(); reportSteps("healthy", "4");
+assertThat(application.takeStep().map(Sample.Step::number)).hasValue(4L); }
+
+private void reportSteps(String process, String... steps) { for (String step : steps) {
+progress.report(new Request("POST", List.of("v1", "progress"), Map.of("step", step), Map.of("fusebox-process", process), "")); } }
 }

@@ -1,5 +1,6 @@
 package dev.fusebox.agent.wire;
 
+import dev.fusebox.core.hang.RankActivity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -74,7 +75,7 @@ class PeerCodecTest {
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty(), List.of(G)),
                 new Message.ProbeReply(-1, 3, PROOF, List.of(G)),
                 new Message.Ack(0),
-                new Message.ProgressStatus(G, A, 1, Progress.UNKNOWN, PauseHistory.Pause.NONE),
+                new Message.ProgressStatus(G, A, 1, Progress.UNKNOWN, PauseHistory.Pause.NONE, List.of()),
                 new Message.ProgressStatus(
                         G,
                         A,
@@ -86,9 +87,10 @@ class PeerCodecTest {
                                         42,
                                         List.of(B),
                                         "why",
-                                        new Diagnosis("x", List.of("a", "b", ""), List.of("c".repeat(3_000))))),
+                                        new Diagnosis("x", List.of("a", "b", ""), List.of("c".repeat(3_000))), List.of(new Hang.HungProcess(B, 19, 412, "data.py:88")))),
                                 Optional.of(A)),
-                        new PauseHistory.Pause(List.of(A), 9)),
+                        new PauseHistory.Pause(List.of(A), 9), List.of("side")),
+new Message.ProgressStatus(G, A, 3, new Progress(Progress.State.NO_MEMBER_NAMED, OptionalLong.empty(), Optional.of(new Hang(42, List.of(), "All wait.", Diagnosis.NONE)), Optional.empty()), PauseHistory.Pause.NONE, List.of()),
                 new Message.ActivityReports(
                         G,
                         List.of(new Activity(
@@ -102,7 +104,7 @@ class PeerCodecTest {
                                 OptionalLong.of(4),
                                 5,
                                 new PauseHistory(6, 7),
-                                new Diagnosis("x", List.of(), List.of())))),
+                                new Diagnosis("x", List.of(), List.of()), 8, true, RankActivity.NONE))),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty()),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.of(0)),
                 new Message.ProbeReply(-1, 3, PROOF),

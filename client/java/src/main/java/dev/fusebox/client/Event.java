@@ -5,7 +5,8 @@ import java.util.Optional;
 /**
  * An event of a group: {@code fuse-intact}, {@code fuse-burnt}, {@code member-suspected}, {@code member-refuted},
  * {@code member-failed}, {@code member-left}, {@code member-recovered}, {@code members-reported},
- * {@code link-degraded}, {@code hang-detected}, {@code hang-ended}, {@code group-removed};
+ * {@code link-degraded}, {@code hang-detected}, {@code hang-ended}, {@code job-waits}, {@code job-wait-ended},
+ * {@code group-removed};
  * or {@code snapshot}, the group's state at the start of a stream.
  *
  * @param data the event's full payload

@@ -11,6 +11,8 @@ import java.util.OptionalLong;
  * @param sentAgoMillis time since the application last sent data or reported a new step
  * @param unread whether received data waits for the application
  * @param blockingSamples in how many of the last 64 samples with progress the role was {@link Role#BLOCKS}
+ * @param stepBeforeReset the last step before the counter last started again; 0 if it has only risen
+ * @param onlyStartTraffic whether all that was seen so far could be the distribution of data at a job's start
  */
 public record Activity(
         MemberId member,
@@ -23,9 +25,9 @@ public record Activity(
         OptionalLong step,
         int blockingSamples,
         PauseHistory pauses,
-        Diagnosis diagnosis) {
+        Diagnosis diagnosis, long stepBeforeReset, boolean onlyStartTraffic, RankActivity ranks) {
 
-    /** How much there is to judge the member by. */
+    /** How much traffic and how many steps there are to judge the member by. */
     public enum Signal {
         /** Neither traffic nor steps. */
         NONE,
@@ -57,11 +59,13 @@ public record Activity(
                 step,
                 blockingSamples,
                 pauses,
-                diagnosis);
+                diagnosis, stepBeforeReset, onlyStartTraffic, ranks);
     }
 
     /** Returns whether the application takes part in the job, and made no progress since the previous sample. */
     public boolean isIdle() {
-        return signal != Signal.NONE && idleMillis > 0;
+        return takesPart() && idleMillis > 0;
     }
+
+boolean takesPart() { return signal != Signal.NONE || ranks.count() > 0; }
 }

@@ -70,13 +70,17 @@ record Blockers(List<TimedActivity> members, boolean clear) {
         return standsOut ? new Blockers(where(idle, first::contains), false) : NONE;
     }
 
-    /** Returns the members with the lowest step; none unless all report steps. */
+    /** Returns the members with the lowest step; none unless all report steps of the same pass over the data. */
     private static List<TimedActivity> behind(List<TimedActivity> idle) {
         long lowest = idle.stream()
                 .mapToLong(m -> m.activity().step().orElse(-1))
                 .min()
                 .orElse(-1);
-        return where(idle, m -> m.activity().step().equals(OptionalLong.of(lowest)));
+        List<TimedActivity> behind = where(idle, m -> m.activity().step().equals(OptionalLong.of(lowest)));
+long spread = idle.stream().mapToLong(m -> m.activity().step().orElse(0)).max().orElse(0) - lowest;
+// A member whose counter has just started again is ahead of one at the end of the previous pass.
+boolean mayBeAhead = behind.stream().mapToLong(m -> m.activity().stepBeforeReset()).anyMatch(last -> last > 0 && 2 * spread >= last);
+return mayBeAhead ? List.of() : behind;
     }
 
     private static boolean othersWentOn(TimedActivity member, List<TimedActivity> idle) {

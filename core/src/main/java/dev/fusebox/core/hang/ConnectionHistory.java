@@ -12,7 +12,7 @@ final class ConnectionHistory {
     private static final long DIRECTION_DIVISOR = 4;
 
     private Sample.Connection latest;
-    private boolean moved;
+    private boolean moved; private long sent; private long received;
     private long busySamples;
     private long busyBytes;
     private long sendingSamples;
@@ -29,8 +29,8 @@ final class ConnectionHistory {
     }
 
     void update(Sample.Connection now) {
-        long sent = now.sentBytes() - latest.sentBytes();
-        long received = now.receivedBytes() - latest.receivedBytes();
+        sent = now.sentBytes() - latest.sentBytes();
+        received = now.receivedBytes() - latest.receivedBytes();
         moved = sent + received > 0;
         sendingSamples += sent > 0 ? 1 : 0;
         receivingSamples += received > 0 ? 1 : 0;
@@ -46,7 +46,13 @@ final class ConnectionHistory {
         return moved;
     }
 
-    /** Returns the mean size of a busy sample; 0 before the second, since one transfer is no steady work. */
+    /** Returns the bytes sent since the previous sample. */
+long sentBytes() { return sent; }
+
+/** Returns the bytes received since the previous sample. */
+long receivedBytes() { return received; }
+
+/** Returns the mean size of a busy sample; 0 before the second, since one transfer is no steady work. */
     long bytesPerSample() {
         return busySamples < 2 ? 0 : busyBytes / busySamples;
     }

@@ -22,7 +22,7 @@ public final class HangDetector {
     /** A member that has not reported for this long is unknown. */
     public static final long EXPIRY_MILLIS = 15_000;
 
-    private static final long SAMPLE_MILLIS = 1_000;
+    
     /** An older report does not show that a member is still idle. */
     private static final long FRESH_MILLIS = 4_000;
     /** A straggler blocks in a third of 64 samples, and three times as often as any other member. */
@@ -31,12 +31,11 @@ public final class HangDetector {
     private static final int STRAGGLER_FACTOR = 3;
 
     private final Map<MemberId, TimedActivity> reports = new TreeMap<>();
-    private PauseHistory.Pause currentRecord = PauseHistory.Pause.NONE;
+    private RankJudge rankJudge = new RankJudge();
     private PauseHistory.Pause lastRecord = PauseHistory.Pause.NONE;
-    private Progress.State state = Progress.State.NO_TRAFFIC;
-    private Optional<Hang> hang = Optional.empty();
+    private Judgement judgement = Judgement.of(Progress.State.NO_TRAFFIC);
     private Optional<MemberId> straggler = Optional.empty();
-    private boolean burnDue;
+    
 
     /** Stores a member's report. */
     public void record(Activity activity, long nowMillis) {
@@ -48,10 +47,14 @@ public final class HangDetector {
         return lastRecord;
     }
 
-    /** Returns whether, at the last evaluation, every member had confirmed a hang of {@code burnAfterSeconds}. */
+    /** Returns whether, at the last evaluation, every member had confirmed a hang that is long enough to burn. */
     public boolean isBurnDue() {
-        return burnDue;
-    }
+        return judgement.burnDue(); }
+
+/** Returns the process groups whose movement is no progress. Only members with a waiting rank can find them. */
+public List<String> sideGroups() {
+ return reports.values().stream().flatMap(m -> m.ranks().sideGroups().stream()).distinct().sorted().limit(RankActivity.MAX_SIDE_GROUPS).toList();
+}
 
     /** Evaluates the reports of the roster's members that have not left. */
     public Progress evaluate(Roster roster, Predicate<MemberId> hasLeft, long nowMillis) {
@@ -59,103 +62,87 @@ public final class HangDetector {
                 .removeIf(m -> nowMillis - m.sampledMillis() > EXPIRY_MILLIS
                         || !roster.contains(m.member())
                         || hasLeft.test(m.member()));
-        List<TimedActivity> working = new ArrayList<>();
-        List<TimedActivity> steady = new ArrayList<>();
-        long lowestStep = Long.MAX_VALUE;
-        boolean paused = true;
-        for (TimedActivity report : reports.values()) {
-            Activity activity = report.activity();
-            if (activity.signal() != Activity.Signal.NONE) {
-                working.add(report);
-                paused &= activity.isIdle();
-                lowestStep = Math.min(lowestStep, activity.step().orElse(Long.MAX_VALUE));
-            }
-            if (activity.signal() == Activity.Signal.STEADY) {
-                steady.add(report);
-            }
+        judgement = rendezvous(roster).orElseGet(() -> judge(roster, nowMillis));
+        findStraggler(steady());
+        OptionalLong lowestStep = reports.values().stream().flatMapToLong(m -> m.activity().step().stream()).min();
+        return new Progress(judgement.state(), lowestStep, judgement.hang(), straggler);
+    }
+
+    /** Reports a rendezvous that lasts too long. It names no member and never burns: a pod may still load its data. */
+    private Optional<Judgement> rendezvous(Roster roster) {
+        List<TimedActivity> joining = where(m -> m.ranks().joiningMillis() > 0);
+        long millis = JobPause.max(joining, m -> m.ranks().joiningMillis());
+        long limitMillis = Math.max(RankJudge.START_MILLIS, roster.detection().hang().reportAfterSeconds() * 1_000L);
+        // A spare member stays in the rendezvous while the job runs.
+        if (millis < limitMillis || !probed().isEmpty() || !where(m -> m.activity().idleMillis() < limitMillis).isEmpty()) {
+            return Optional.empty();
         }
-        boolean learning = !isEnough(steady, roster);
-        burnDue = false;
-        if (!isEnough(working, roster)) {
-            currentRecord = PauseHistory.Pause.NONE;
-            become(Progress.State.NO_TRAFFIC);
-        } else if (!paused) {
-            lastRecord = currentRecord.millis() > 0 ? currentRecord : lastRecord;
-            currentRecord = PauseHistory.Pause.NONE;
-            become(learning ? Progress.State.LEARNING : Progress.State.PROGRESSING);
-        } else if (working.stream().allMatch(m -> nowMillis - m.sampledMillis() <= FRESH_MILLIS)) {
-            evaluatePause(learning ? working : steady, learning, roster);
+        return Optional.of(Judgement.of(new HangComposer(roster).rendezvous(joining, millis), PauseHistory.Pause.NONE, false));
+    }
+
+    private Judgement judge(Roster roster, long nowMillis) {
+        List<TimedActivity> probed = probed();
+        List<TimedActivity> active = where(m -> m.activity().takesPart());
+        if (probed.isEmpty() && !isEnough(working(), roster)) {
+            rankJudge = new RankJudge();
+            return Judgement.of(Progress.State.NO_TRAFFIC);
         }
-        findStraggler(steady);
-        return new Progress(
-                state,
-                lowestStep == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(lowestStep),
-                hang,
-                straggler);
+        if (!active.stream().allMatch(m -> m.activity().isIdle())) {
+            rankJudge = new RankJudge();
+            lastRecord = judgement.record().millis() > 0 ? judgement.record() : lastRecord;
+            boolean started = isEnough(steady(), roster) || (!probed.isEmpty() && RankJudge.haveMoved(probed, RankActivity.STEADY_SAMPLES));
+            return Judgement.of(started ? Progress.State.PROGRESSING : Progress.State.LEARNING);
+        }
+        if (active.stream().anyMatch(m -> nowMillis - m.sampledMillis() > FRESH_MILLIS)) {
+            return judgement.withoutBurn();
+        }
+        if (probed.isEmpty()) { return byTrafficAndSteps(roster); }
+JobPause pause = new JobPause(probed);
+Judgement byRanks = rankJudge.judge(pause, roster);
+return rankJudge.isBlind(pause) && isEnough(steady(), roster) ? byTrafficAndSteps(roster) : byRanks;
+    }
+
+    private Judgement byTrafficAndSteps(Roster roster) {
+        boolean learning = !isEnough(steady(), roster);
+        JobPause pause = new JobPause(learning ? working() : steady());
+        Blockers blockers = Blockers.among(pause.members(), reports.size() == roster.size());
+        PauseHistory.Pause record = pause.asRecord(blockers);
+        HangSettings settings = roster.detection().hang();
+        long leadMillis = JobPause.max(blockers.members(), m -> pause.progressMillis() - m.sentMillis());
+        if (learning || pause.millis() < pause.limitMillis(blockers, leadMillis, settings)) {
+            return Judgement.of(learning ? Progress.State.LEARNING : Progress.State.PROGRESSING, record);
+        }
+        if (blockers.members().isEmpty()) {
+            return Judgement.of(Progress.State.NO_MEMBER_NAMED, record);
+        }
+        long starting = pause.members().stream().filter(m -> m.activity().onlyStartTraffic()).count();
+        boolean burnDue = settings.burnAfterSeconds() > 0
+                && 2 * starting <= pause.members().size()
+                && pause.confirmedMillis() >= settings.burnAfterSeconds() * 1_000L;
+        return Judgement.of(new HangComposer(roster).members(blockers, pause), record, burnDue);
+    }
+
+    /** Returns the members with ranks if they make up one whole job; otherwise none. */
+    private List<TimedActivity> probed() {
+        List<TimedActivity> probed = where(m -> m.ranks().count() > 0);
+        int count = probed.stream().mapToInt(m -> m.ranks().count()).sum();
+        return count >= 2 && probed.stream().allMatch(m -> m.ranks().worldSize() == count) ? probed : List.of();
+    }
+
+    private List<TimedActivity> working() {
+        return where(m -> m.activity().signal() != Activity.Signal.NONE);
+    }
+
+    private List<TimedActivity> steady() {
+        return where(m -> m.activity().signal() == Activity.Signal.STEADY);
+    }
+
+    private List<TimedActivity> where(Predicate<TimedActivity> condition) {
+        return reports.values().stream().filter(condition).toList();
     }
 
     private static boolean isEnough(List<TimedActivity> members, Roster roster) {
         return members.size() >= 2 && 2 * members.size() >= roster.size();
-    }
-
-    private void become(Progress.State withoutHang) {
-        state = withoutHang;
-        hang = Optional.empty();
-    }
-
-    private void evaluatePause(List<TimedActivity> idle, boolean learning, Roster roster) {
-        long progressMillis = max(idle, TimedActivity::progressMillis);
-        long pauseMillis = max(idle, TimedActivity::sampledMillis) - progressMillis;
-        Blockers blockers = Blockers.among(idle, reports.size() == roster.size());
-        long ownMillis = max(blockers.members(), m -> m.activity().pauses().ownMillis());
-        long unnamedMillis = max(idle, m -> m.activity().pauses().unnamedMillis());
-        boolean named = !blockers.members().isEmpty();
-        if (pauseMillis > (named ? ownMillis : unnamedMillis)) {
-            currentRecord = new PauseHistory.Pause(blockers.ids(), pauseMillis);
-        } else {
-            currentRecord = PauseHistory.Pause.NONE;
-        }
-        long usualMillis = blockers.clear() ? ownMillis : Math.max(ownMillis, unnamedMillis);
-        // After a long computation of all members, the last one may take half as long again as the others.
-        long othersMillis = max(blockers.members(), m -> Math.min(progressMillis - m.sentMillis(), 2 * unnamedMillis));
-        HangSettings settings = roster.detection().hang();
-        long limitMillis = Math.max(
-                settings.reportAfterSeconds() * 1_000L,
-                Math.max(usualMillis + usualMillis / 4 + SAMPLE_MILLIS, othersMillis / 2));
-        if (learning) {
-            become(Progress.State.LEARNING);
-        } else if (pauseMillis < limitMillis) {
-            become(Progress.State.PROGRESSING);
-        } else if (!named) {
-            become(Progress.State.NO_MEMBER_NAMED);
-        } else {
-            state = Progress.State.MEMBER_HANGS;
-            hang = Optional.of(describe(blockers, idle, pauseMillis, roster));
-            burnDue = settings.burnAfterSeconds() > 0
-                    && idle.stream()
-                            .allMatch(m -> m.sampledMillis() - progressMillis >= settings.burnAfterSeconds() * 1_000L);
-        }
-    }
-
-    private static Hang describe(Blockers blockers, List<TimedActivity> idle, long pauseMillis, Roster roster) {
-        List<String> names = blockers.ids().stream()
-                .map(id -> roster.member(id)
-                        .map(RosterMember::name)
-                        .filter(name -> !name.isEmpty())
-                        .orElse(id.value()))
-                .toList();
-        Activity first = blockers.members().get(0).activity();
-        String subject = names.size() == 1 ? " It is " : " " + names.get(0) + " is ";
-        int waiting = idle.size() - names.size();
-        long highestStep = max(idle, m -> m.activity().step().orElse(0));
-        long step = first.step().orElse(highestStep);
-        String because =
-                waiting + (waiting == 1 ? " member waits for " : " members wait for ") + String.join(", ", names) + "."
-                        + (step < highestStep ? subject + "at step " + step + ", others at " + highestStep + "." : "")
-                        + (first.diagnosis().activity().isEmpty()
-                                ? ""
-                                : subject + first.diagnosis().activity() + ".");
-        return new Hang(pauseMillis, blockers.ids(), because, first.diagnosis());
     }
 
     private void findStraggler(List<TimedActivity> steady) {
@@ -175,7 +162,5 @@ public final class HangDetector {
         straggler = weighted >= Math.max(STRAGGLER_SAMPLES, STRAGGLER_FACTOR * second) ? first : Optional.empty();
     }
 
-    private static long max(List<TimedActivity> members, ToLongFunction<TimedActivity> value) {
-        return members.stream().mapToLong(value).max().orElse(0);
-    }
+    
 }

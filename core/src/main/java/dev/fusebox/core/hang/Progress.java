@@ -8,7 +8,8 @@ import java.util.OptionalLong;
  * Whether a group's application makes progress.
  *
  * @param step the lowest step of the members that report one
- * @param hang present in state {@link State#MEMBER_HANGS}, and in no other
+ * @param hang present in state {@link State#MEMBER_HANGS}, and without members in {@link State#NO_MEMBER_NAMED} if the
+ *     probes show what the job waits in
  * @param straggler the member that the others waited for during much of the last minute of work
  */
 public record Progress(State state, OptionalLong step, Optional<Hang> hang, Optional<MemberId> straggler) {

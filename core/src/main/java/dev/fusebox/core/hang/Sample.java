@@ -10,10 +10,10 @@ import java.util.Optional;
  * @param atNanos monotonic time of the sample
  * @param connections the application's TCP connections to members of any group
  * @param obstacle why connections cannot be read, if so
- * @param step the latest step, if the application has reported one since the previous sample
+ * @param step the member's step, if a process has reported one since the previous sample
  */
 public record Sample(
-        long atNanos, List<Connection> connections, Optional<Progress.State> obstacle, Optional<Step> step) {
+        long atNanos, List<Connection> connections, Optional<Progress.State> obstacle, Optional<Step> step, RankSample ranks) {
     public Sample {
         connections = List.copyOf(connections);
     }
@@ -37,6 +37,12 @@ public record Sample(
             boolean unread,
             boolean unsent) {}
 
-    /** A step number, and the monotonic time at which the application reported it. */
-    public record Step(long number, long atNanos) {}
+    /**
+     * The lowest step of a member's processes.
+     *
+     * @param atNanos monotonic time at which a process last reported a new step
+     * @param changes rises whenever a process reports a new step, even if the lowest stays
+     * @param beforeReset the last step before the lowest counter last started again; 0 if it has only risen
+     */
+    public record Step(long number, long atNanos, long changes, long beforeReset) {}
 }

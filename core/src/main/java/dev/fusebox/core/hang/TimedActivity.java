@@ -33,4 +33,6 @@ record TimedActivity(Activity activity, long sampledMillis, long progressMillis,
     MemberId member() {
         return activity.member();
     }
+
+RankActivity ranks() { return activity.ranks(); }
 }

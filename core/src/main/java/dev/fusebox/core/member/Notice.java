@@ -52,7 +52,7 @@ public sealed interface Notice {
         }
     }
 
-    /** The job makes no progress, and waits for these members. */
+    /** The job makes no progress, and waits for these members. There are none if all its ranks wait. */
     record HangDetected(GroupEpoch groupEpoch, Hang hang) implements Notice {}
 
     /** The hang no longer stands: the job progresses, the epoch is over, or the evidence is gone. */

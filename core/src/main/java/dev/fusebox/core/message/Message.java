@@ -1,5 +1,6 @@
 package dev.fusebox.core.message;
 
+import java.util.ArrayList;
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
@@ -205,13 +206,14 @@ public sealed interface Message
      *
      * @param sequence rises with each status of this coordinator
      * @param lastRecord the latest pause that set a record
+     * @param sideGroups the process groups whose movement is no progress
      */
     record ProgressStatus(
             GroupEpoch groupEpoch,
             MemberId coordinator,
             long sequence,
             Progress progress,
-            PauseHistory.Pause lastRecord)
+            PauseHistory.Pause lastRecord, List<String> sideGroups)
             implements Message {}
 
     /** Reports on their way to the coordinator. */
@@ -222,5 +224,17 @@ public sealed interface Message
         public ActivityReports {
             reports = List.copyOf(reports);
         }
+
+/** Spreads reports over messages that fit into a frame. Each process counts as a further report. */
+public static List<ActivityReports> split(GroupEpoch groupEpoch, List<Activity> reports) {
+List<ActivityReports> messages = new ArrayList<>();
+int end = 0;
+while (end < reports.size()) {
+ int first = end;
+ int room = MAX_REPORTS;
+ do { room -= 1 + reports.get(end++).ranks().processes().size(); } while (end < reports.size() && reports.get(end).ranks().processes().size() < room);
+ messages.add(new ActivityReports(groupEpoch, reports.subList(first, end)));
+}
+return messages; }
     }
 }

@@ -14,10 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A member is written as its role (Waits, Blocks, Tied), "u" for unread data, the milliseconds at which it last sent
- * and, if later, received, and "@step".
+ * and, if later, received, "@step", and "<step" for the last one before its counter started again.
  */
 class BlockersTest {
-    private static final Pattern MEMBER = Pattern.compile("([WBT])(u?)(\\d+)(?:/(\\d+))?(?:@(\\d+))?");
+    private static final Pattern MEMBER = Pattern.compile("([WBT])(u?)(\\d+)(?:/(\\d+))?(?:@(\\d+))?(?:<(\\d+))?");
 
     private static Blockers among(String members, boolean complete) {
         List<TimedActivity> all = new ArrayList<>();
@@ -35,7 +35,7 @@ class BlockersTest {
                                 m.group(5) == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(m.group(5))),
                                 0,
                                 PauseHistory.NONE,
-                                Diagnosis.NONE),
+                                Diagnosis.NONE, Long.parseLong(Objects.requireNonNullElse(m.group(6), "0")), false, RankActivity.NONE),
                         5_000,
                         Long.parseLong(Objects.requireNonNullElse(m.group(4), m.group(3))),
                         Long.parseLong(m.group(3)))));
@@ -63,6 +63,8 @@ class BlockersTest {
             a step is behind                      | W0@8 W0@7 W0@8 B0@8       | [m1]     | true
             traffic decides among those behind    | W0@7 B0@7 W0@8 W0@8       | [m1]     | true
             one member is ahead                   | W0@7 W0@7 W0@7 W0@8       | []       | false
+            one has begun the next pass           | W0@0<39 W0@39             | []       | false
+            behind within a later pass            | W0@0<39 W0@1<39           | [m0]     | true
             not all report steps                  | W0@7 W0@8 W0 W0@8         | []       | false
             """)
     void hangAnalysisNamesTheBlockingMembersFromTrafficPatternsAndStepCounts(

@@ -27,7 +27,7 @@ class HangDetectorTest {
                     .mapToObj(i -> new RosterMember(new MemberId("m" + i), "trainer-" + i, "", "", "", 1))
                     .toList(),
             new DetectionSettings(
-                    DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, 250, 30, false, 2_000, new HangSettings(2, 10)),
+                    DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, 250, 30, false, 2_000, new HangSettings(2, 10, 0)),
             Fate.NOTIFY,
             false);
 
@@ -35,7 +35,7 @@ class HangDetectorTest {
     private final int[] blockingSamples = new int[3];
     private Activity.Signal signal = Activity.Signal.STEADY;
     private PauseHistory pauses = PauseHistory.NONE;
-    private long leadMillis = 200;
+    private long leadMillis = 200; private boolean onlyStartTraffic;
 
     private Progress at(long millis, int... reporters) {
         for (int i : reporters) {
@@ -51,7 +51,7 @@ class HangDetectorTest {
                             OptionalLong.empty(),
                             blockingSamples[i],
                             pauses,
-                            new Diagnosis("sleeping", List.of(), List.of())),
+                            new Diagnosis("sleeping", List.of(), List.of()), 0, onlyStartTraffic, RankActivity.NONE),
                     millis);
         }
         return detector.evaluate(ROSTER, member -> false, millis);
@@ -121,4 +121,8 @@ class HangDetectorTest {
         assertThat(String.join("\n", diagnosis.errorLines())).hasSize(1_024).endsWith("last");
         assertThat(String.join("\n", diagnosis.output())).hasSize(2_048).startsWith("first");
     }
+
+@Test void silenceAfterTheTrafficOfAStartBurnsNothing() { onlyStartTraffic = true; at(600_000, 0, 1, 2);
+
+assertThat(detector.isBurnDue()).isFalse(); }
 }

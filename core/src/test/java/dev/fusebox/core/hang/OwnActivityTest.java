@@ -31,7 +31,7 @@ class OwnActivityTest {
     private final OwnActivity own = new OwnActivity(new MemberId("self"));
     private final Map<Integer, Socket> sockets = new HashMap<>();
     private Optional<Sample.Step> step = Optional.empty();
-    private long nowMillis;
+    private long nowMillis; private RankSample ranks = RankSample.NONE; private List<String> sideGroups = List.of();
 
     private final class Socket {
         MemberId peer = PEER;
@@ -85,7 +85,7 @@ class OwnActivityTest {
                     s.segments,
                     s.unread,
                     s.unsent)));
-            own.update(new Sample(Nanos.ofMillis(nowMillis), connections, Optional.empty(), step), ROSTER);
+            own.update(new Sample(Nanos.ofMillis(nowMillis), connections, Optional.empty(), step, ranks), ROSTER, sideGroups);
         }
         return own.report(PauseHistory.NONE, Diagnosis.NONE, Nanos.ofMillis(nowMillis));
     }
@@ -163,12 +163,43 @@ class OwnActivityTest {
 
     @Test
     void reportingTheSameTrainingStepAgainDoesNotCountAsProgress() {
-        assertThat(after(3, () -> step = Optional.of(new Sample.Step(nowMillis, Nanos.ofMillis(nowMillis))))
+        assertThat(after(3, () -> step = Optional.of(new Sample.Step(nowMillis, Nanos.ofMillis(nowMillis), 0, 0)))
                         .signal())
                 .isEqualTo(Activity.Signal.STEADY);
-        Activity stuck = after(4, () -> step = Optional.of(new Sample.Step(2_000, Nanos.ofMillis(nowMillis))));
+        Activity stuck = after(4, () -> step = Optional.of(new Sample.Step(2_000, Nanos.ofMillis(nowMillis), 0, 0)));
 
         assertThat(stuck.step()).hasValue(2_000);
         assertThat(stuck.idleMillis()).isEqualTo(5_000);
     }
+
+
+@Test void newStepOfAnyProcessIsProgressWhileTheLowestStays() {
+assertThat(after(5, () -> step = Optional.of(new Sample.Step(7, Nanos.ofMillis(nowMillis), nowMillis, 0))).isIdle()).isFalse(); }
+
+@Test void gatheringCountsAsAStartUntilDataGoesBothWays() {
+Activity gathered = after(14, () -> { socket(1).receive(WORK); socket(1).send(8); });
+
+assertThat(gathered.onlyStartTraffic()).isTrue();
+assertThat(after(3, () -> socket(1).ask(WORK)).onlyStartTraffic()).isFalse(); }
+
+@Test void oneWayTrafficCountsAsWorkAfterFiveMinutes() {
+assertThat(after(290, () -> socket(1).send(WORK)).onlyStartTraffic()).isTrue();
+assertThat(after(20, () -> socket(1).send(WORK)).onlyStartTraffic()).isFalse(); }
+
+@Test void trafficIsNoEvidenceOnceTheRanksMoveWithoutIt() {
+after(14, () -> socket(1).ask(WORK));
+Activity onAnotherTransport = after(5, () -> ranksStillFor(0));
+
+assertThat(onAnotherTransport.signal()).isEqualTo(Activity.Signal.NONE);
+assertThat(onAnotherTransport.idleMillis()).isZero(); }
+
+@Test void trafficWhileRanksStandIsProgressUnlessTheJobHasASideGroup() {
+Runnable transfer = () -> { socket(1).ask(WORK); ranksStillFor(nowMillis); };
+assertThat(after(30, transfer).isIdle()).isFalse();
+sideGroups = List.of("side");
+assertThat(after(1, transfer).isIdle()).isTrue(); }
+
+private void ranksStillFor(long millis) {
+RankSample.Entry entry = new RankSample.Entry(TestingRanks.parse("waiting").getFirst(), Map.of("world", millis), 0);
+ranks = new RankSample(Nanos.ofMillis(nowMillis), 2, 0, List.of(entry)); }
 }

@@ -42,7 +42,7 @@ final class TimeLostTracker {
 
     /** Records a report about the current epoch. */
     void record(ProgressReport report, long nowNanos) {
-        boolean hangs = report.getState() == ProgressReport.State.MEMBER_HANGS;
+        boolean hangs = report.getState() == ProgressReport.State.MEMBER_HANGS || report.getHangMilliseconds() > 0;
         if (!report.hasStep() && !hangs && report.getState() != ProgressReport.State.PROGRESSING) {
             return;
         }

@@ -93,7 +93,7 @@ public record GroupSpec(
                 generation,
                 selector,
                 minMembers,
-                detection.toBuilder().clearHangBurnAfterSeconds().build(),
+                detection.toBuilder().clearHangBurnAfterSeconds().clearHangBurnWhenAllWaitAfterSeconds().build(),
                 fate,
                 burnOnLeave,
                 reformsAutomatically,
@@ -109,7 +109,7 @@ public record GroupSpec(
         return ofEpoch.toBuilder()
                 .setHangReportAfterSeconds(detection.getHangReportAfterSeconds())
                 .setHangBurnAfterSeconds(
-                        remediation.pauseRequests().isEmpty() ? detection.getHangBurnAfterSeconds() : 0)
+                        remediation.pauseRequests().isEmpty() ? detection.getHangBurnAfterSeconds() : 0).setHangBurnWhenAllWaitAfterSeconds(remediation.pauseRequests().isEmpty() ? detection.getHangBurnWhenAllWaitAfterSeconds() : 0)
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package dev.fusebox.operator.status;
 
+import dev.fusebox.proto.v1.HungProcess;
 import dev.fusebox.api.v1alpha1.HangStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.roster.PodFact;
@@ -11,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** Composes what the status says about the application's progress. Pure. */
 final class ProgressComposer {
     private static final int MAX_ERROR_LINES = 1_024;
-    private static final int MAX_OUTPUT = 2_048;
+    private static final int MAX_OUTPUT = 2_048; private static final int MAX_LOCATION = 96;
     private static final String USE_STEPS =
-            " To detect hangs, let the application report its step with POST /v1/progress.";
+            " To detect hangs, use fusebox-run --watch-ranks, or let the application report its step with POST /v1/progress.";
 
     private ProgressComposer() {}
 
@@ -36,7 +37,7 @@ final class ProgressComposer {
                 ConditionDraft.no(
                         type,
                         ConditionReason.MEMBER_HANGS,
-                        "No progress for " + report.getHangMilliseconds() / 1_000 + " s. " + report.getBecause());
+                        evidence(report));
             case LEARNING ->
                 ConditionDraft.unknown(
                         type,
@@ -46,7 +47,7 @@ final class ProgressComposer {
                 ConditionDraft.unknown(
                         type,
                         ConditionReason.NO_MEMBER_NAMED,
-                        "The job pauses for longer than before, but no member stands out: all may be computing, or all may hang. Fusebox does nothing.");
+                        !report.getBecause().isEmpty() ? evidence(report) : "The job pauses for longer than before, but no member stands out: all may be computing, or all may hang. Fusebox does nothing.");
             case SENSOR_UNAVAILABLE ->
                 ConditionDraft.unknown(
                         type,
@@ -84,12 +85,17 @@ final class ProgressComposer {
         hang.pods = report.getHungMembersList().stream()
                 .flatMap(uid -> name(state, uid).stream())
                 .toList();
-        hang.errorLines = text(report.getDiagnosis().getErrorLinesList(), MAX_ERROR_LINES);
+        if (report.getHungProcessesCount() > 0) { hang.processes = report.getHungProcessesList().stream().map(process -> process(state, process)).toList(); } hang.errorLines = text(report.getDiagnosis().getErrorLinesList(), MAX_ERROR_LINES);
         hang.output = text(report.getDiagnosis().getOutputLinesList(), MAX_OUTPUT);
         return Optional.of(hang);
     }
 
-    private static @Nullable String text(List<String> lines, int maxLength) {
+    private static String evidence(ProgressReport report) { return "No progress for " + report.getHangMilliseconds() / 1_000 + " s. " + report.getBecause(); }
+
+private static HangStatus.HungProcess process(GroupState state, HungProcess reported) {
+HangStatus.HungProcess process = new HangStatus.HungProcess(); process.member = name(state, reported.getMember()).orElse(null); process.rank = reported.getRank(); process.pid = reported.getPid(); process.location = text(List.of(reported.getLocation()), MAX_LOCATION); return process; }
+
+private static @Nullable String text(List<String> lines, int maxLength) {
         String text = String.join("\n", lines);
         return text.isEmpty() ? null : text.substring(0, Math.min(text.length(), maxLength));
     }

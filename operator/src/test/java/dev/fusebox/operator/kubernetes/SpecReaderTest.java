@@ -1,5 +1,6 @@
 package dev.fusebox.operator.kubernetes;
 
+import dev.fusebox.api.v1alpha1.HangSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -285,4 +286,10 @@ class SpecReaderTest {
         group.setSpec(spec);
         return group;
     }
+
+@ParameterizedTest @CsvSource({"false, 900", "true, 0"})
+void waitOfAllRanksBurnsOnlyAGroupThatIsNotPaused(boolean paused, int seconds) {
+Detection detection = read(spec -> { spec.detection.hang = new HangSpec(); spec.detection.hang.burnWhenAllWaitAfterSeconds = 900; spec.remediation.pauseRequests = paused ? List.of("upgrade") : List.of(); }).withHangSettings(Detection.getDefaultInstance());
+
+assertThat(detection.getHangBurnWhenAllWaitAfterSeconds()).isEqualTo(seconds); }
 }

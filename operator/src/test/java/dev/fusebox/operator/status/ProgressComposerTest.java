@@ -1,5 +1,6 @@
 package dev.fusebox.operator.status;
 
+import dev.fusebox.proto.v1.HungProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
@@ -57,4 +58,16 @@ class ProgressComposerTest {
         assertThat(condition.status()).isEqualTo("Unknown");
         assertThat(condition.reason()).isEqualToIgnoringCase(other.name().replace("_", ""));
     }
+
+@Test void processesAppearInTheStatusOnlyIfAProbeHasNamedThem() {
+GroupState state = state(ProgressReport.newBuilder().setState(ProgressReport.State.MEMBER_HANGS).addHungMembers("b").addHungProcesses(HungProcess.newBuilder().setMember("b").setRank(19).setPid(412).setLocation("data.py:88")));
+
+assertThat(ProgressComposer.hang(state).orElseThrow().processes).singleElement().extracting("member", "rank", "pid", "location").containsExactly("pod-b", 19, 412, "data.py:88");
+assertThat(hungFor(42).hang.processes).isNull(); }
+
+@Test void conditionSaysThatAllRanksWait() {
+GroupState state = state(ProgressReport.newBuilder().setState(ProgressReport.State.NO_MEMBER_NAMED).setHangMilliseconds(12_000).setBecause("All 4 ranks wait."));
+
+assertThat(ProgressComposer.condition(state).message()).isEqualTo("No progress for 12 s. All 4 ranks wait.");
+assertThat(ProgressComposer.hang(state)).isEmpty(); }
 }

@@ -14,8 +14,8 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
     /** Returns whether the earlier release leads the group again, without a burn or a restart of its own. */
     boolean check() {
         EarlierRelease.Group group = earlier.holder();
-        setNewFields("0", "true");
-        setNewFields("null", "null");
+        setNewFields("0", "900", "true");
+        setNewFields("null", "null", "null");
         long epoch = group.newest().epoch();
         Object leader = earlier.holdersObject().get("status", "leaderEpoch");
         access.chart().rollBack();
@@ -30,9 +30,8 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
         return passed;
     }
 
-    private void setNewFields(String refusedTimeout, String forceDelete) {
-        String patch = "{\"spec\":{\"detection\":{\"refusedTimeoutMilliseconds\":" + refusedTimeout
-                + "},\"remediation\":{\"forceDelete\":" + forceDelete + "}}}";
+    private void setNewFields(String refusedTimeout, String allWait, String forceDelete) {
+        String patch = "{\"spec\":{\"detection\":{\"refusedTimeoutMilliseconds\":" + refusedTimeout + ",\"hang\":{\"burnWhenAllWaitAfterSeconds\":" + allWait + "}},\"remediation\":{\"forceDelete\":" + forceDelete + "}}}";
         String namespace = earlier.holder().workload().namespace();
         access.kubectl(
                         "--namespace",

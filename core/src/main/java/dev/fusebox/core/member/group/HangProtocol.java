@@ -25,9 +25,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * One member's part in hang detection for one epoch. Of the members with traffic or steps, the one with the lowest id is
+ * One member's part in hang detection for one epoch. Of the members with traffic, steps or probes, the lowest id is
  * the coordinator. It broadcasts a status. Each member reports to the peer from which it got that status first, which
- * makes a tree in a large group. A group without traffic or steps exchanges nothing.
+ * makes a tree in a large group. A group without any of these exchanges nothing.
  *
  * <p>Samples drive the protocol, so it has no timer. Times are those of the monotonic clock, not loop time, because the
  * application goes on while the agent stalls. Not thread-safe.
@@ -54,7 +54,7 @@ final class HangProtocol {
     private Progress progress = Progress.UNKNOWN;
     private long statusMillis;
     private Optional<Received> reported = Optional.empty();
-    private long relayedMillis;
+    private long relayedMillis; private long evaluatedMillis;
 
     private record Received(Activity activity, long atMillis) {}
 
@@ -96,8 +96,8 @@ final class HangProtocol {
             return;
         }
         long nowMillis = Nanos.toMillis(clockNanos);
-        own.update(sample, fuse.roster());
-        boolean eligible = own.signal() != Activity.Signal.NONE && !members.hasOwnLeave();
+        own.update(sample, fuse.roster(), status.map(Message.ProgressStatus::sideGroups).orElse(List.of()));
+        boolean eligible = own.hasEvidence() && !members.hasOwnLeave();
         if (isCoordinator() && !eligible) {
             broadcast(Progress.UNKNOWN, nowMillis);
             status = Optional.empty();
@@ -157,8 +157,9 @@ final class HangProtocol {
         }
         if (isCoordinator()) {
             // During steady progress, the evaluation at this member's next sample is soon enough.
-            if (progress.state() != Progress.State.PROGRESSING
-                    || reported.filter(r -> r.activity().isIdle()).isPresent()) {
+            boolean urgent = progress.state() != Progress.State.PROGRESSING || reported.filter(r -> r.activity().isIdle()).isPresent();
+// An evaluation reads every rank, which is too much for each message of a large group.
+if (urgent && (members.isMesh() || nowMillis - evaluatedMillis >= RELAY_MILLIS)) {
                 evaluate(nowMillis);
             }
         } else if (nowMillis - relayedMillis >= RELAY_MILLIS) {
@@ -191,7 +192,7 @@ final class HangProtocol {
         boolean due = activity.isIdle()
                 || reported.isEmpty()
                 || reported.get().activity().isIdle()
-                || reported.get().activity().signal() != activity.signal()
+                || reported.get().activity().signal() != activity.signal() || !reported.get().activity().ranks().equals(activity.ranks())
                 || nowMillis - reported.get().atMillis() >= REPEAT_MILLIS;
         if (due) {
             reported = Optional.of(new Received(activity, nowMillis));
@@ -216,14 +217,12 @@ final class HangProtocol {
         List<Activity> reports = new ArrayList<>();
         toRelay.values().forEach(report -> reports.add(report.activity().after(nowMillis - report.atMillis())));
         toRelay.clear();
-        for (int first = 0; first < reports.size(); first += Message.ActivityReports.MAX_REPORTS) {
-            int end = Math.min(reports.size(), first + Message.ActivityReports.MAX_REPORTS);
-            peers.send(parent, new Message.ActivityReports(fuse.groupEpoch(), reports.subList(first, end)));
+        for (Message message : Message.ActivityReports.split(fuse.groupEpoch(), reports)) { peers.send(parent, message);
             relayedMillis = nowMillis;
         }
     }
 
-    private void evaluate(long nowMillis) {
+    private void evaluate(long nowMillis) { evaluatedMillis = nowMillis;
         Progress found = detector.evaluate(fuse.roster(), members::hasLeft, nowMillis);
         if (found.differsFrom(progress)
                 || detector.lastRecord().millis()
@@ -233,8 +232,8 @@ final class HangProtocol {
         }
         if (detector.isBurnDue()) {
             // A signal, because agents of every release know that cause, and because it opens no case for a repair.
-            Hang hang = found.hang().orElseThrow();
-            burn.accept(BurnCause.of(BurnCause.Kind.SIGNAL, hang.members(), self, "MemberHangs: " + hang.text()));
+            Hang hang = found.hang().orElseThrow(); String reason = hang.members().isEmpty() ? "AllRanksWait: " : "MemberHangs: ";
+            burn.accept(BurnCause.of(BurnCause.Kind.SIGNAL, hang.members(), self, reason + hang.text()));
         }
     }
 
@@ -243,7 +242,7 @@ final class HangProtocol {
         long sequence =
                 Math.max(nowMillis, isCoordinator() ? status.orElseThrow().sequence() + 1 : 1);
         Message.ProgressStatus newer =
-                new Message.ProgressStatus(fuse.groupEpoch(), self, sequence, found, detector.lastRecord());
+                new Message.ProgressStatus(fuse.groupEpoch(), self, sequence, found, detector.lastRecord(), detector.sideGroups());
         adopt(newer, nowMillis);
         members.broadcastPeers().forEach(peer -> peers.send(peer, newer));
     }
@@ -255,7 +254,8 @@ final class HangProtocol {
     }
 
     private void apply(Progress newer, long nowMillis) {
-        if (!blockers(newer).equals(blockers(progress))) {
+        boolean same = newer.hang().isPresent() ? progress.hang().filter(newer.hang().get()::namesSameAs).isPresent() : progress.hang().isEmpty();
+if (!same) {
             diagnosis = Diagnosis.NONE;
             progress.after(nowMillis - statusMillis)
                     .hang()

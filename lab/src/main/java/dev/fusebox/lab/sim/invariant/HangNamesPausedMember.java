@@ -10,7 +10,7 @@ import dev.fusebox.lab.sim.watch.Violation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A hang names only members that the scenario has paused by then. */
+/** A hang names only members and ranks that the scenario has paused by then. */
 public final class HangNamesPausedMember implements Invariant, RunListener {
     private final Job job;
     private final List<Violation> violations = new ArrayList<>();
@@ -40,6 +40,10 @@ public final class HangNamesPausedMember implements Invariant, RunListener {
                             name(),
                             atNanos,
                             MemberNames.name(member) + " was notified that " + named + " hangs, which never paused")));
+detected.hang().processes().stream().filter(named -> !hasPaused(named.rank(), atNanos)).forEach(named -> violations.add(new Violation(name(), atNanos, "rank " + named.rank() + " was named, which never paused")));
         }
     }
+
+private boolean hasPaused(int rank, long atNanos) { int perMember = job.ranks().orElseThrow().perMember();
+return job.pauses().stream().anyMatch(pause -> pause.atNanos() <= atNanos && pause.members().contains(rank / perMember) && pause.process() == rank % perMember); }
 }

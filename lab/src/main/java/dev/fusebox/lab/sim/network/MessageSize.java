@@ -79,7 +79,7 @@ public final class MessageSize {
                                         .orElse(0);
                     case Message.ActivityReports reports ->
                         groupEpoch(reports.groupEpoch())
-                                + ACTIVITY * reports.reports().size();
+                                + reports.reports().stream().mapToInt(report -> ACTIVITY * (1 + report.ranks().processes().size())).sum();
                     case Message.Gossip gossip -> groupEpoch(gossip.groupEpoch()) + table(gossip.table());
                 };
         return FRAMING + nested(body);

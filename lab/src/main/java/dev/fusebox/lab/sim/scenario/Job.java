@@ -1,13 +1,15 @@
 package dev.fusebox.lab.sim.scenario;
 
+import java.util.Optional;
 import java.util.List;
 
 /**
  * An application that works in steps, run by the initial members. It starts again with each epoch.
  *
  * @param stepNanos how long a member computes in each step, give or take a tenth
+ * @param ranks if present, the members run processes with probes, and show no TCP traffic
  */
-public record Job(Pattern pattern, long stepNanos, List<Pause> pauses) {
+public record Job(Pattern pattern, long stepNanos, List<Pause> pauses, Optional<Ranks> ranks) {
     public Job {
         pauses = List.copyOf(pauses);
     }
@@ -26,9 +28,26 @@ public record Job(Pattern pattern, long stepNanos, List<Pause> pauses) {
      * Extra time that these members take in their first step after {@code atNanos}.
      *
      * @param forNanos {@link #FOREVER} for a hang
+     * @param process which process of each member pauses, in a job with ranks
      */
-    public record Pause(long atNanos, List<Integer> members, long forNanos) {
+    public record Pause(long atNanos, List<Integer> members, long forNanos, int process, Cause cause) {
         /** Longer than any scenario, and small enough to be added up for all members. */
         public static final long FOREVER = 1L << 52;
     }
+
+/**
+ * The processes of a job with data, tensor and pipeline parallelism.
+ *
+ * @param tensor the size of a tensor group
+ * @param queue by how many operations a CPU can run ahead of its device
+ * @param sideGroupNanos the interval of another thread's collective in a group of its own; 0 for none
+ */
+public record Ranks(int perMember, int tensor, int stages, int queue, long sideGroupNanos) {}
+
+/** Why a rank pauses. */
+public enum Cause { CODE, STOPPED, INTERPRETER_LOCK,
+/** As {@link #CODE}, with a receive that the rank has posted in advance. */
+OPEN_OPERATION, OTHER_COLLECTIVE, SKIPPED_COLLECTIVE, KERNEL,
+/** An operation of the rank does not end: for that rank alone, or for its whole group. */
+LINK }
 }

@@ -1,5 +1,6 @@
 package dev.fusebox.lab.sim.world;
 
+import dev.fusebox.core.hang.RankSample;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.GroupView;
 import dev.fusebox.core.member.Input;
@@ -59,7 +60,7 @@ public final class Simulation {
     private final OperatorStreams operatorStreams;
     private final SimOperator operator;
     private final FaultInjector faults;
-    private final Optional<SimJob> job;
+    private final Optional<SimJob> job; private final Optional<SimRanks> ranks;
     private final List<RunListener> listeners;
     private final boolean viewedOften;
     private long eventCount;
@@ -102,7 +103,7 @@ public final class Simulation {
         this.operator = new SimOperator(world, operatorStreams, scenario);
         this.faults = new FaultInjector(world, transport, impairments, operator, operatorStreams, scenario, seed);
         RandomStream jobRandom = new RandomStream(seed, 0, RandomPurpose.JOB);
-        this.job = scenario.job().map(wanted -> new SimJob(wanted, scenario.members(), jobRandom, truth));
+        this.job = scenario.job().map(wanted -> new SimJob(wanted, scenario.members(), jobRandom, truth)); this.ranks = scenario.job().filter(wanted -> wanted.ranks().isPresent()).map(wanted -> new SimRanks(wanted, scenario.members(), jobRandom, truth));
         world.connect(transport, operatorStreams);
         for (int i = 0; i < scenario.members(); i++) {
             long at = new RandomStream(seed, i, RandomPurpose.FAULT).upTo(scenario.startWithinNanos());
@@ -208,12 +209,12 @@ public final class Simulation {
 
     private void sampleJob(SimMember member, long atNanos) {
         long epoch = roster().map(roster -> roster.groupEpoch().epoch()).orElse(0L);
-        List<Sample.Connection> connections = job.orElseThrow().connections(member.index, epoch, atNanos);
+        List<Sample.Connection> connections = ranks.isPresent() ? List.of() : job.orElseThrow().connections(member.index, epoch, atNanos); long localNanos = member.clock.local(atNanos); RankSample probed = ranks.map(all -> all.sample(member.index, epoch, atNanos, localNanos)).orElse(RankSample.NONE);
         if (truth.process(member.index) == GroundTruth.Process.RUNNING) {
             world.deliver(
                     member,
                     new Input.ApplicationSampled(
-                            new Sample(member.clock.local(atNanos), connections, Optional.empty(), Optional.empty())));
+                            new Sample(localNanos, connections, Optional.empty(), Optional.empty(), probed)));
         }
         events.add(atNanos + SimJob.SAMPLE_NANOS, EventKind.SAMPLE, member.index, 0, 0);
     }
