@@ -22,6 +22,7 @@ MARKER_OF_FIXTURE = {
 
 
 def pytest_addoption(parser):
+    parser.addoption("--torch", default="", help="the version of PyTorch (that of tools/torch-environment)")
     group = parser.getgroup("the training job's faults and drains (testing/training, -m long)")
     group.addoption(
         "--faults", type=int, default=60, help="the number of random faults; half of them are with --warm (60)"
@@ -70,9 +71,9 @@ def fusebox_run():
 
 
 @pytest.fixture(scope="session")
-def torch_environment():
+def torch_environment(pytestconfig):
     """The folder of a Python environment with PyTorch."""
-    return Path(output_of(ROOT / "tools/torch-environment"))
+    return Path(output_of(ROOT / "tools/torch-environment", pytestconfig.getoption("torch")))
 
 
 @pytest.fixture(scope="session")

@@ -20,6 +20,7 @@ TYPED_SOURCES = {
     "tools": ["tools/image/join", "tools/image/parts", "tools/mutation", "tools/record-demo"],
     "cost measurement": ["testing/measure/cost/run", "testing/measure/cost/flood", "testing/measure/cluster.py"],
     "framework measurement": ["testing/measure/frameworks/run", "testing/measure/frameworks/warm"],
+    "rank measurement": ["testing/measure/ranks/run"],
     "client": ["client/python/src/fusebox", "client/python/measure_guard.py"],
 }
 MODULE_PATH = "testing/cluster:testing/measure:testing/measure/cost:testing/measure/frameworks:client/python/src"
@@ -79,6 +80,10 @@ def test_training_sample_passes_mypy_without_its_framework_installed(framework, 
 def test_training_job_and_its_checker_pass_mypy_without_pytorch_installed(mypy_cache):
     files = ["testing/training/job", "testing/training/checker.py", "testing/training/fault_plan.py"]
     mypy(mypy_cache, "--ignore-missing-imports", "--allow-subclassing-any", *files)
+
+
+def test_programs_of_the_rank_measurement_pass_mypy_without_pytorch_installed(mypy_cache):
+    mypy(mypy_cache, "--ignore-missing-imports", "--allow-subclassing-any", "testing/measure/ranks/programs")
 
 
 def test_helpers_of_the_controller_tests_pass_mypy(mypy_cache):

@@ -2,6 +2,7 @@
 
 import time
 
+import hung_rank
 import mixed_namespace
 import pytest
 import python_image
@@ -135,6 +136,10 @@ class TestShortForm:
             assert job.operator_metrics()[f'fusebox_node_incidents_total{{node="{failed_node}"}}']
 
         bench.each(jobs, scenario)
+
+    def test_hung_rank_of_a_jobset_is_named_in_kubectl_describe_and_in_every_log(self, bench, torch_environment):
+        bench.need("jobset")
+        hung_rank.check_report_under_jobset(bench, torch_environment)
 
     def test_labelled_namespace_groups_only_the_job_whose_pods_run_together(self, bench):
         job = bench.job("jobset")

@@ -25,9 +25,15 @@ PROGRAMS = {
 
 @pytest.fixture
 def job(
-    root: Path, torch_environment: Path, job_folder: Path, kube: ClusterClient, busybox: None
+    root: Path,
+    torch_environment: Path,
+    job_folder: Path,
+    kube: ClusterClient,
+    busybox: None,
+    pytestconfig: pytest.Config,
 ) -> Iterator[DrainedJob]:
-    frameworks = subprocess.check_output([root / "tools/frameworks-packages"], text=True, timeout=3600).strip()
+    install = [root / "tools/frameworks-packages", pytestconfig.getoption("torch")]
+    frameworks = subprocess.check_output(install, text=True, timeout=3600).strip()
     python_path = [Path(frameworks), root / "deploy/samples/save"]
     with contextlib.closing(DrainedJob(job_folder, kube, torch_environment, python_path)) as job:
         yield job
