@@ -3,6 +3,7 @@
 The imports take longer than a hang, so this saves most of a measurement's time. A line holds variables as JSON.
 """
 
+import atexit
 import gc
 import importlib
 import json
@@ -18,6 +19,7 @@ def main() -> None:
     importlib.import_module("torch._dynamo")
     # The ranks' garbage collection would copy all shared pages.
     gc.freeze()
+    atexit.register(gc.unfreeze)
     first, size = int(os.environ["FUSEBOX_RANK"]) * count, int(os.environ["FUSEBOX_WORLD_SIZE"]) * count
     faults.log("imported")
     while line := sys.stdin.readline():

@@ -15,6 +15,9 @@ def main() -> None:
     # With these examples of a microbatch, the stages need not exchange their shapes.
     given, result = (torch.zeros(1, steps.WIDTH, requires_grad=needed) for needed in (rank > 0, True))
     stage = PipelineStage(model, rank, stages, torch.device("cpu"), input_args=given, output_args=result)
+    if torch.__version__.startswith("2.9."):
+        # In that release, the stages greet each other with tensors of unequal size, at which gloo aborts.
+        stage._get_init_p2p_neighbors_ops = list
     schedule = Schedule1F1B(stage, steps.BATCH, loss_fn=torch.nn.functional.mse_loss)
     optimizer, run = torch.optim.SGD(model.parameters(), lr=0.01), steps.Steps()
     for _, batch in zip(range(steps.wanted()), steps.loader()):
