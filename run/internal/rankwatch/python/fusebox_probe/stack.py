@@ -58,9 +58,10 @@ class MainThread:
             return Place(location, waits_in=code.co_name)
         if code.co_filename.startswith(_LOCAL_WAITS):
             return Place(location, is_elsewhere=True)
-        # The innermost frame calls native code. A native wait() is that of an operation, a future or a store.
+        # The innermost frame calls native code. Outside os, a native wait() is that of an operation or a store.
         names = self._names_on_line(code, offset)
-        if "wait" in names or "is_completed" in code.co_names or ("get" in names and names & {"store", "_store"}):
+        reads_store = "get" in names and names & {"store", "_store"}
+        if ("wait" in names and "os" not in names) or reads_store or "is_completed" in code.co_names:
             return Place(location, waits_in="wait")
         return Place(location, is_elsewhere=bool(names & {"sleep", "acquire"}) and "query" not in code.co_names)
 
