@@ -244,7 +244,9 @@ final class Agent {
         Agent agent =
                 new Agent(eventLoop, loop, local, pod, localEndpoint.address().getPort());
         eventLoop.execute(() -> agent.begin(options, handlers, operator));
-        new ApplicationSampler(self, eventLoop, loop, pod.application()::takeStep, pod.application()::ranks, random.split()).start();
+        new ApplicationSampler(
+                        self, eventLoop, loop, pod.application()::takeStep, pod.application()::ranks, random.split())
+                .start();
         // After a crash, the saved state may be newer than the group files that the previous session left.
         eventLoop.execute(() -> files.ifPresent(
                 f -> loop.rosters().forEach(r -> f.changed(r.groupEpoch().group()))));

@@ -181,7 +181,11 @@ final class OperatorMetrics implements AutoCloseable {
                 List.of("namespace", "group"),
                 gauge -> hub.all()
                         .forEach(group -> gauge.call(
-                                group.progress().getHungMembersCount() == 0 ? 0 : group.progress().getHangMilliseconds() / 1e3, namespace(group), name(group))));
+                                group.progress().getHungMembersCount() == 0
+                                        ? 0
+                                        : group.progress().getHangMilliseconds() / 1e3,
+                                namespace(group),
+                                name(group))));
         CounterWithCallback.builder()
                 .name("fusebox_failuregroup_lost_member_seconds_total")
                 .help("Duration of the group's interruptions, each multiplied by its members. Rises when one ends.")

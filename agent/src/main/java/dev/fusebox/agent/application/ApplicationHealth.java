@@ -1,16 +1,16 @@
 package dev.fusebox.agent.application;
 
-import java.util.function.LongFunction;
-import dev.fusebox.core.hang.RankSample;
-import dev.fusebox.core.hang.ProcessSteps;
 import dev.fusebox.agent.loop.DelayScheduler;
 import dev.fusebox.agent.loop.NoticeListener;
+import dev.fusebox.core.hang.ProcessSteps;
+import dev.fusebox.core.hang.RankSample;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.Roster;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * Decides whether the application is well, and is the only class that reports this to the member. The application is
@@ -22,7 +22,8 @@ public final class ApplicationHealth implements NoticeListener {
 
     private final Environment environment;
     private final Lifelines lifelines = new Lifelines();
-    private final PlannedExits exits; private final ProcessSteps steps = new ProcessSteps();
+    private final PlannedExits exits;
+    private final ProcessSteps steps = new ProcessSteps();
 
     private Optional<Leave> latestLeave = Optional.empty();
     private long progress;
@@ -116,22 +117,32 @@ public final class ApplicationHealth implements NoticeListener {
     }
 
     /** Records progress with the step number of one process. */
-public void progressed(String process, long number) { progressed(); steps.record(process, number, environment.nowNanos()); }
+    public void progressed(String process, long number) {
+        progressed();
+        steps.record(process, number, environment.nowNanos());
+    }
 
-/** Returns the lowest step of the live processes, if one has reported since the previous call. */
-public Optional<Sample.Step> takeStep() { return steps.take(); }
+    /** Returns the lowest step of the live processes, if one has reported since the previous call. */
+    public Optional<Sample.Step> takeStep() {
+        return steps.take();
+    }
 
-/** Stores the report about the ranks that the function makes for the current time. */
-public void ranksReported(LongFunction<RankSample> report) { ranks = report.apply(environment.nowNanos()); }
+    /** Stores the report about the ranks that the function makes for the current time. */
+    public void ranksReported(LongFunction<RankSample> report) {
+        ranks = report.apply(environment.nowNanos());
+    }
 
-/** Returns the latest report about the ranks, however old. */
-public RankSample ranks() { return ranks; }
+    /** Returns the latest report about the ranks, however old. */
+    public RankSample ranks() {
+        return ranks;
+    }
 
     /** Handles a new lifeline, and returns the action to run when it closes. */
     public Runnable lifelineOpened(Caller holder) {
         Lifelines.Lifeline lifeline = lifelines.reconnect(holder).orElseGet(() -> open(holder));
         return () -> {
-            if (lifeline.disconnect()) { steps.forget(holder.process());
+            if (lifeline.disconnect()) {
+                steps.forget(holder.process());
                 closed(lifeline);
             }
         };
@@ -290,7 +301,8 @@ public RankSample ranks() { return ranks; }
     }
 
     private void beginLife(Caller caller, boolean restarted) {
-        if (left || restarted) { steps.clear();
+        if (left || restarted) {
+            steps.clear();
 
             // Misses during a leave are no failure, and progress needs an epoch first.
             environment.resetChecks(!left);

@@ -50,9 +50,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
 
     /** Returns the longest body that any path takes. */
-int maxBodyBytes() { return handler.bodyLimits().values().stream().reduce(Request.MAX_BODY_BYTES, Math::max); }
+    int maxBodyBytes() {
+        return handler.bodyLimits().values().stream().reduce(Request.MAX_BODY_BYTES, Math::max);
+    }
 
-@Override
+    @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest message) {
         if (!isIdle()) {
             // The previous response is streaming or deferred, so this request cannot be answered.
@@ -64,7 +66,8 @@ int maxBodyBytes() { return handler.bodyLimits().values().stream().reduce(Reques
             answer.error(400, "the request is not valid HTTP/1.1, or uses a feature that the agent lacks");
             return;
         }
-        int maxBytes = handler.bodyLimits().getOrDefault(message.uri(), Request.MAX_BODY_BYTES); if (message.content().readableBytes() > maxBytes) {
+        int maxBytes = handler.bodyLimits().getOrDefault(message.uri(), Request.MAX_BODY_BYTES);
+        if (message.content().readableBytes() > maxBytes) {
             answer.error(413, "the body must have at most " + maxBytes + " bytes");
             return;
         }

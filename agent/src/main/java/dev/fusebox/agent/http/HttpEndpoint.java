@@ -93,7 +93,8 @@ public final class HttpEndpoint {
 
     /** Closes the connection if a body is too long, because draining the body would be unbounded work. */
     private static final class BodyAggregator extends HttpObjectAggregator {
-        BodyAggregator(int maxBodyBytes) { super(maxBodyBytes + Request.MAX_BODY_BYTES);
+        BodyAggregator(int maxBodyBytes) {
+            super(maxBodyBytes + Request.MAX_BODY_BYTES);
         }
 
         @Override

@@ -1,7 +1,5 @@
 package dev.fusebox.agent.http;
 
-import java.util.List;
-import java.util.ArrayList;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -9,8 +7,10 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +23,7 @@ public final class Json {
 
     private static final int MAX_DEPTH = 8;
 
-private Json() {}
+    private Json() {}
 
     /** Writes the fields of an object. */
     @FunctionalInterface
@@ -62,33 +62,43 @@ private Json() {}
      * Returns a JSON value as maps, lists and strings, without fields that are {@code null}. Returns empty if the text
      * is not JSON, or is nested too deeply.
      */
-public static Optional<Object> tree(String text) {
- try (JsonParser json = FACTORY.createParser(text)) {
-  if (json.nextToken() == null) { return Optional.empty(); }
-  Object value = value(json, 0);
-  return json.nextToken() == null ? Optional.of(value) : Optional.empty();
- } catch (IOException broken) { return Optional.empty(); }
-}
+    public static Optional<Object> tree(String text) {
+        try (JsonParser json = FACTORY.createParser(text)) {
+            if (json.nextToken() == null) {
+                return Optional.empty();
+            }
+            Object value = value(json, 0);
+            return json.nextToken() == null ? Optional.of(value) : Optional.empty();
+        } catch (IOException broken) {
+            return Optional.empty();
+        }
+    }
 
-private static Object value(JsonParser json, int depth) throws IOException {
- if (depth > MAX_DEPTH) { throw new IOException("nested too deeply"); }
- if (json.currentToken() == JsonToken.START_ARRAY) {
-  List<Object> elements = new ArrayList<>();
-  while (json.nextToken() != JsonToken.END_ARRAY) { elements.add(value(json, depth + 1)); }
-  return elements;
- }
- if (json.currentToken() == JsonToken.START_OBJECT) {
-  Map<String, Object> fields = new HashMap<>();
-  while (json.nextToken() != JsonToken.END_OBJECT) {
-   String name = json.currentName();
-   if (json.nextToken() != JsonToken.VALUE_NULL) { fields.put(name, value(json, depth + 1)); }
-  }
-  return fields;
- }
- return json.getText();
-}
+    private static Object value(JsonParser json, int depth) throws IOException {
+        if (depth > MAX_DEPTH) {
+            throw new IOException("nested too deeply");
+        }
+        if (json.currentToken() == JsonToken.START_ARRAY) {
+            List<Object> elements = new ArrayList<>();
+            while (json.nextToken() != JsonToken.END_ARRAY) {
+                elements.add(value(json, depth + 1));
+            }
+            return elements;
+        }
+        if (json.currentToken() == JsonToken.START_OBJECT) {
+            Map<String, Object> fields = new HashMap<>();
+            while (json.nextToken() != JsonToken.END_OBJECT) {
+                String name = json.currentName();
+                if (json.nextToken() != JsonToken.VALUE_NULL) {
+                    fields.put(name, value(json, depth + 1));
+                }
+            }
+            return fields;
+        }
+        return json.getText();
+    }
 
-private static Optional<Map<String, String>> read(String marked, Consumer<String> names) {
+    private static Optional<Map<String, String>> read(String marked, Consumer<String> names) {
         String text = marked.startsWith(BYTE_ORDER_MARK) ? marked.substring(1) : marked;
         Map<String, String> fields = new HashMap<>();
         if (text.isBlank()) {

@@ -126,8 +126,14 @@ public final class GroupJson {
     static void writeHang(JsonGenerator json, Hang hang, Names names) throws IOException {
         json.writeNumberField("seconds", Math.round(hang.millis() / 100.0) / 10.0);
         writeMembers(json, "members", hang.members(), names);
-        json.writeStringField("because", hang.because()); if (!hang.processes().isEmpty()) { json.writeArrayFieldStart("processes");
-for (Hang.HungProcess process : hang.processes()) { writeProcess(json, process, names); } json.writeEndArray(); }
+        json.writeStringField("because", hang.because());
+        if (!hang.processes().isEmpty()) {
+            json.writeArrayFieldStart("processes");
+            for (Hang.HungProcess process : hang.processes()) {
+                writeProcess(json, process, names);
+            }
+            json.writeEndArray();
+        }
         if (!hang.diagnosis().errorLines().isEmpty()) {
             json.writeStringField(
                     "errorLines", String.join("\n", hang.diagnosis().errorLines()));
@@ -138,9 +144,16 @@ for (Hang.HungProcess process : hang.processes()) { writeProcess(json, process, 
     }
 
     private static void writeProcess(JsonGenerator json, Hang.HungProcess process, Names names) throws IOException {
-json.writeStartObject(); json.writeFieldName("member"); writeMember(json, process.member(), names); json.writeNumberField("rank", process.rank()); json.writeNumberField("pid", process.pid()); json.writeStringField("location", process.location()); json.writeEndObject(); }
+        json.writeStartObject();
+        json.writeFieldName("member");
+        writeMember(json, process.member(), names);
+        json.writeNumberField("rank", process.rank());
+        json.writeNumberField("pid", process.pid());
+        json.writeStringField("location", process.location());
+        json.writeEndObject();
+    }
 
-private static void writeProgress(JsonGenerator json, Progress progress, Names names) throws IOException {
+    private static void writeProgress(JsonGenerator json, Progress progress, Names names) throws IOException {
         if (progress.step().isPresent()) {
             json.writeNumberField("step", progress.step().getAsLong());
         }

@@ -32,7 +32,8 @@ import java.util.logging.Logger;
 public final class LocalApi implements RequestHandler, NoticeListener {
     private static final Logger LOG = Logger.getLogger(LocalApi.class.getName());
     private static final int MAX_REASON_LENGTH = 256;
-    private static final int MAX_REMOVALS = 64; private static final Map<String, Integer> BODY_LIMITS = Map.of("/v1/ranks", 32 * 1024);
+    private static final int MAX_REMOVALS = 64;
+    private static final Map<String, Integer> BODY_LIMITS = Map.of("/v1/ranks", 32 * 1024);
 
     private final MemberId self;
     private final Settings settings;
@@ -128,9 +129,12 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         return rendezvous.waiting();
     }
 
-    @Override public Map<String, Integer> bodyLimits() { return BODY_LIMITS; }
+    @Override
+    public Map<String, Integer> bodyLimits() {
+        return BODY_LIMITS;
+    }
 
-@Override
+    @Override
     public void handle(Request request, HttpResponder responder) {
         Optional<String> refusal = RequestOriginCheck.refusal(request, settings.requireClientHeader());
         if (refusal.isPresent()) {
@@ -165,7 +169,9 @@ public final class LocalApi implements RequestHandler, NoticeListener {
         } else if (request.hasPath("v1", "supervisor")) {
             allow("POST", request, responder, () -> supervisors.answer(caller(request), request, responder));
         } else if (request.hasPath("v1", "progress")) {
-            post(request, responder, () -> progress.report(request)); } else if (request.hasPath("v1", "ranks")) { allow("POST", request, responder, () -> progress.reportRanks(request, responder));
+            post(request, responder, () -> progress.report(request));
+        } else if (request.hasPath("v1", "ranks")) {
+            allow("POST", request, responder, () -> progress.reportRanks(request, responder));
         } else if (request.hasPath("v1", "diagnosis")) {
             post(request, responder, () -> diagnosis(request));
         } else {

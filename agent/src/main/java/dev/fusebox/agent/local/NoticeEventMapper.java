@@ -60,8 +60,10 @@ final class NoticeEventMapper {
                     json.writeNumberField("detectionMilliseconds", Nanos.toMillis(n.detectionNanos()));
                 });
             // Programs rely on a member in the events about hangs.
-case Notice.HangDetected n -> hang(n.hang().members().isEmpty() ? "job-waits" : "hang-detected", n, n.hang(), names);
-            case Notice.HangEnded n -> hang(n.hang().members().isEmpty() ? "job-wait-ended" : "hang-ended", n, n.hang(), names);
+            case Notice.HangDetected n ->
+                hang(n.hang().members().isEmpty() ? "job-waits" : "hang-detected", n, n.hang(), names);
+            case Notice.HangEnded n ->
+                hang(n.hang().members().isEmpty() ? "job-wait-ended" : "hang-ended", n, n.hang(), names);
             case Notice.MemberJoined n -> Optional.empty();
             case Notice.MemberMissing n -> Optional.empty();
             case Notice.RosterAcknowledged n -> Optional.empty();

@@ -1,7 +1,7 @@
 package dev.fusebox.agent.local;
 
-import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.application.ApplicationHealth;
+import dev.fusebox.agent.http.HttpResponder;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.http.Request;
 import dev.fusebox.agent.wire.HangCodec;
@@ -34,10 +34,15 @@ final class ProgressReports {
     }
 
     void reportRanks(Request request, HttpResponder responder) {
-try { application.ranksReported(nowNanos -> RankReportReader.read(request.body(), nowNanos)); responder.answer(204, "text/plain", ""); }
-catch (IllegalArgumentException invalid) { responder.error(400, String.valueOf(invalid.getMessage())); } }
+        try {
+            application.ranksReported(nowNanos -> RankReportReader.read(request.body(), nowNanos));
+            responder.answer(204, "text/plain", "");
+        } catch (IllegalArgumentException invalid) {
+            responder.error(400, String.valueOf(invalid.getMessage()));
+        }
+    }
 
-/** Returns the latest step that was reported. */
+    /** Returns the latest step that was reported. */
     OptionalLong lastStep() {
         return lastStep;
     }

@@ -1,18 +1,18 @@
 package dev.fusebox.agent.local;
 
-import java.util.HashSet;
 import com.google.common.base.Ascii;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.wire.PrintableText;
+import dev.fusebox.core.hang.RankProcess;
+import dev.fusebox.core.hang.RankSample;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Comparator;
-import java.util.Arrays;
-import dev.fusebox.core.hang.RankProcess;
-import dev.fusebox.core.hang.RankSample;
 
 /** Reads the body of {@code POST /v1/ranks}. Ignores unknown fields, so that a later fusebox-run can add some. */
 final class RankReportReader {
@@ -47,20 +47,35 @@ final class RankReportReader {
             groups.merge(name(group, "name"), number(group, "stillMilliseconds", MAX_NUMBER), Math::min);
         }
         RankProcess.State state = Arrays.stream(RankProcess.State.values())
-                .filter(known -> Ascii.equalsIgnoreCase(known.name(), name(fields, "state"))).findFirst().orElse(RankProcess.State.MOVING);
-        RankProcess process = new RankProcess(ranks(fields, "rank"), (int) number(fields, "pid", Integer.MAX_VALUE), state, 0,
-                text(fields, "location", RankProcess.MAX_LOCATION), operation(fields, "operation"), operation(fields, "usual"));
+                .filter(known -> Ascii.equalsIgnoreCase(known.name(), name(fields, "state")))
+                .findFirst()
+                .orElse(RankProcess.State.MOVING);
+        RankProcess process = new RankProcess(
+                ranks(fields, "rank"),
+                (int) number(fields, "pid", Integer.MAX_VALUE),
+                state,
+                0,
+                text(fields, "location", RankProcess.MAX_LOCATION),
+                operation(fields, "operation"),
+                operation(fields, "usual"));
         return new RankSample.Entry(process, groups, number(fields, "mainStillMilliseconds", MAX_NUMBER));
     }
 
     private static RankProcess.Operation operation(Map<?, ?> process, String key) {
         Map<?, ?> fields = object(field(process, key, Map.of()), key);
-        return new RankProcess.Operation(name(fields, "name"), name(fields, "group"), ranks(fields, "groupSize"), number(fields, "sequence", MAX_NUMBER), name(fields, "shape"));
+        return new RankProcess.Operation(
+                name(fields, "name"),
+                name(fields, "group"),
+                ranks(fields, "groupSize"),
+                number(fields, "sequence", MAX_NUMBER),
+                name(fields, "shape"));
     }
 
     private static List<Map<?, ?>> objects(Map<?, ?> fields, String key) {
         if (field(fields, key, List.of()) instanceof List<?> list && list.size() <= RankSample.MAX_PROCESSES) {
-            return list.stream().<Map<?, ?>>map(element -> object(element, "each of " + key)).toList();
+            return list.stream()
+                    .<Map<?, ?>>map(element -> object(element, "each of " + key))
+                    .toList();
         }
         throw new IllegalArgumentException(key + " must be a list of at most " + RankSample.MAX_PROCESSES);
     }

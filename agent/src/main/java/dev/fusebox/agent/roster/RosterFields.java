@@ -113,7 +113,10 @@ final class RosterFields {
         object.field("detector", j -> detector[0] = choice(j, "detector", DETECTORS))
                 .field("hang", j -> new StrictJsonObject(j, "hang")
                         .number("reportAfterSeconds", value -> numbers.put("reportAfterSeconds", value))
-                        .number("burnAfterSeconds", value -> numbers.put("burnAfterSeconds", value)).number("burnWhenAllWaitAfterSeconds", value -> numbers.put("burnWhenAllWaitAfterSeconds", value))
+                        .number("burnAfterSeconds", value -> numbers.put("burnAfterSeconds", value))
+                        .number(
+                                "burnWhenAllWaitAfterSeconds",
+                                value -> numbers.put("burnWhenAllWaitAfterSeconds", value))
                         .read())
                 .field(
                         "onLinkFailure",
@@ -135,7 +138,8 @@ final class RosterFields {
                             numbers.getOrDefault(
                                     "reportAfterSeconds", defaults.hang().reportAfterSeconds()),
                             numbers.getOrDefault(
-                                    "burnAfterSeconds", defaults.hang().burnAfterSeconds()), numbers.getOrDefault("burnWhenAllWaitAfterSeconds", 0)));
+                                    "burnAfterSeconds", defaults.hang().burnAfterSeconds()),
+                            numbers.getOrDefault("burnWhenAllWaitAfterSeconds", 0)));
             detection = detection.withRefusedTimeout(
                     numbers.getOrDefault("refusedTimeoutMilliseconds", detection.refusedTimeoutMilliseconds()));
         } catch (IllegalArgumentException outOfRange) {

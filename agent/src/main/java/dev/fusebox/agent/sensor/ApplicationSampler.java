@@ -1,7 +1,7 @@
 package dev.fusebox.agent.sensor;
 
-import dev.fusebox.core.hang.RankSample;
 import dev.fusebox.agent.loop.ProtocolLoop;
+import dev.fusebox.core.hang.RankSample;
 import dev.fusebox.core.hang.Sample;
 import dev.fusebox.core.member.Input;
 import dev.fusebox.core.roster.DetectionSettings;
@@ -27,7 +27,8 @@ public final class ApplicationSampler {
     private final ConnectionSensor sensor;
     private final EventLoop eventLoop;
     private final ProtocolLoop loop;
-    private final Supplier<Optional<Sample.Step>> newStep; private final Supplier<RankSample> ranks;
+    private final Supplier<Optional<Sample.Step>> newStep;
+    private final Supplier<RankSample> ranks;
     private final RandomGenerator random;
     private volatile List<Roster> rosters = List.of();
     /** Whether a sample waits for the loop. No further one is taken until then. */
@@ -45,13 +46,15 @@ public final class ApplicationSampler {
             MemberId self,
             EventLoop eventLoop,
             ProtocolLoop loop,
-            Supplier<Optional<Sample.Step>> newStep, Supplier<RankSample> ranks,
+            Supplier<Optional<Sample.Step>> newStep,
+            Supplier<RankSample> ranks,
             RandomGenerator random) {
         this.sensor = new ConnectionSensor(
                 self, Optional.ofNullable(System.getProperty("fusebox.sensor")).map(Path::of), random);
         this.eventLoop = eventLoop;
         this.loop = loop;
-        this.newStep = newStep; this.ranks = ranks;
+        this.newStep = newStep;
+        this.ranks = ranks;
         this.random = random;
     }
 

@@ -1,11 +1,11 @@
 package dev.fusebox.agent.wire;
 
-import dev.fusebox.core.hang.RankActivity;
 import dev.fusebox.core.hang.Activity;
 import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.hang.PauseHistory;
 import dev.fusebox.core.hang.Progress;
+import dev.fusebox.core.hang.RankActivity;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
@@ -41,7 +41,9 @@ public final class HangCodec {
         progress.straggler().ifPresent(member -> wire.setStraggler(member.value()));
         progress.hang().ifPresent(hang -> wire.setHangMilliseconds(hang.millis())
                 .addAllHungMembers(hang.members().stream().map(MemberId::value).toList())
-                .addAllHungProcesses(hang.processes().stream().map(RankCodec::encode).toList()).setBecause(PrintableText.of(hang.because()))
+                .addAllHungProcesses(
+                        hang.processes().stream().map(RankCodec::encode).toList())
+                .setBecause(PrintableText.of(hang.because()))
                 .setDiagnosis(encode(hang.diagnosis())));
         return wire.build();
     }
@@ -50,7 +52,8 @@ public final class HangCodec {
         return ProgressStatus.newBuilder()
                 .setProgress(encode(status.groupEpoch(), status.progress()))
                 .setCoordinator(status.coordinator().value())
-                .setSequence(status.sequence()).addAllSideGroups(status.sideGroups())
+                .setSequence(status.sequence())
+                .addAllSideGroups(status.sideGroups())
                 .setPauseMilliseconds(status.lastRecord().millis())
                 .addAllPauseMembers(status.lastRecord().members().stream()
                         .map(MemberId::value)
@@ -69,7 +72,9 @@ public final class HangCodec {
                     .setIdleMilliseconds(activity.idleMillis())
                     .setSentAgoMilliseconds(activity.sentAgoMillis())
                     .setRole(ActivityReports.Role.valueOf(activity.role().name()))
-                    .setUnread(activity.unread()).setStepBeforeReset(activity.stepBeforeReset()).setOnlyStartTraffic(activity.onlyStartTraffic())
+                    .setUnread(activity.unread())
+                    .setStepBeforeReset(activity.stepBeforeReset())
+                    .setOnlyStartTraffic(activity.onlyStartTraffic())
                     .setBlockingSamples(activity.blockingSamples())
                     .setOwnPauseMilliseconds(activity.pauses().ownMillis())
                     .setUnnamedPauseMilliseconds(activity.pauses().unnamedMillis());
@@ -77,7 +82,10 @@ public final class HangCodec {
             if (!activity.diagnosis().equals(Diagnosis.NONE)) {
                 report.setDiagnosis(encode(activity.diagnosis()));
             }
-            if (!activity.ranks().equals(RankActivity.NONE)) { report.setRanks(RankCodec.encode(activity.ranks())); } wire.addReports(report);
+            if (!activity.ranks().equals(RankActivity.NONE)) {
+                report.setRanks(RankCodec.encode(activity.ranks()));
+            }
+            wire.addReports(report);
         }
         return wire.build();
     }
@@ -98,7 +106,8 @@ public final class HangCodec {
                 decode(wire.getProgress()),
                 new PauseHistory.Pause(
                         members(wire.getPauseMembersList(), 0),
-                        FieldValidator.counter("pause", wire.getPauseMilliseconds())), RankCodec.sideGroups(wire.getSideGroupsList()));
+                        FieldValidator.counter("pause", wire.getPauseMilliseconds())),
+                RankCodec.sideGroups(wire.getSideGroupsList()));
     }
 
     static Message.ActivityReports decode(ActivityReports wire) {
@@ -112,13 +121,17 @@ public final class HangCodec {
         Progress.State state = wire.getState() == ProgressReport.State.UNRECOGNIZED
                 ? Progress.State.NO_TRAFFIC
                 : Progress.State.valueOf(wire.getState().name());
-        boolean named = state == Progress.State.MEMBER_HANGS; boolean explained = state == Progress.State.NO_MEMBER_NAMED && !wire.getBecause().isEmpty(); Optional<Hang> hang = !named && !explained
+        boolean named = state == Progress.State.MEMBER_HANGS;
+        boolean explained =
+                state == Progress.State.NO_MEMBER_NAMED && !wire.getBecause().isEmpty();
+        Optional<Hang> hang = !named && !explained
                 ? Optional.empty()
                 : Optional.of(new Hang(
                         FieldValidator.counter("hang", wire.getHangMilliseconds()),
                         named ? members(wire.getHungMembersList(), 1) : List.of(),
                         FieldValidator.text("because", wire.getBecause(), Hang.MAX_BECAUSE),
-                        decode(wire.getDiagnosis()), RankCodec.decode(wire.getHungProcessesList())));
+                        decode(wire.getDiagnosis()),
+                        RankCodec.decode(wire.getHungProcessesList())));
         return new Progress(
                 state,
                 step(wire.hasStep(), wire.getStep()),
@@ -142,7 +155,10 @@ public final class HangCodec {
                 new PauseHistory(
                         FieldValidator.counter("own pause", wire.getOwnPauseMilliseconds()),
                         FieldValidator.counter("unnamed pause", wire.getUnnamedPauseMilliseconds())),
-                wire.hasDiagnosis() ? decode(wire.getDiagnosis()) : Diagnosis.NONE, FieldValidator.inRange("step before reset", wire.getStepBeforeReset(), 0, MAX_STEP), wire.getOnlyStartTraffic(), RankCodec.decode(wire.getRanks()));
+                wire.hasDiagnosis() ? decode(wire.getDiagnosis()) : Diagnosis.NONE,
+                FieldValidator.inRange("step before reset", wire.getStepBeforeReset(), 0, MAX_STEP),
+                wire.getOnlyStartTraffic(),
+                RankCodec.decode(wire.getRanks()));
     }
 
     private static Diagnosis decode(HangDiagnosis wire) {

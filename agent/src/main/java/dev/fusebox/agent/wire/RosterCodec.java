@@ -101,7 +101,8 @@ public final class RosterCodec {
                 .setUnresponsiveTimeoutMilliseconds(settings.unresponsiveTimeoutMilliseconds())
                 .setRefusedTimeoutMilliseconds(settings.refusedTimeoutMilliseconds())
                 .setHangReportAfterSeconds(settings.hang().reportAfterSeconds())
-                .setHangBurnAfterSeconds(settings.hang().burnAfterSeconds()).setHangBurnWhenAllWaitAfterSeconds(settings.hang().burnWhenAllWaitAfterSeconds())
+                .setHangBurnAfterSeconds(settings.hang().burnAfterSeconds())
+                .setHangBurnWhenAllWaitAfterSeconds(settings.hang().burnWhenAllWaitAfterSeconds())
                 .build();
     }
 
@@ -133,7 +134,8 @@ public final class RosterCodec {
                         : defaults.unresponsiveTimeoutMilliseconds(),
                 new HangSettings(
                         or(wire.getHangReportAfterSeconds(), defaults.hang().reportAfterSeconds()),
-                        wire.getHangBurnAfterSeconds(), wire.getHangBurnWhenAllWaitAfterSeconds()),
+                        wire.getHangBurnAfterSeconds(),
+                        wire.getHangBurnWhenAllWaitAfterSeconds()),
                 wire.hasRefusedTimeoutMilliseconds()
                         ? wire.getRefusedTimeoutMilliseconds()
                         : DetectionSettings.defaultRefusedTimeout(suspicionTimeout));

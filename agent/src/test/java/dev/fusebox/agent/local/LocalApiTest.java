@@ -480,11 +480,13 @@ class LocalApiTest {
                         "'step':7,'hang':{'seconds':42.0,'members':[{'id':'m0','name':'trainer-0','node':'node1'}],'because':'why','errorLines':'a b\\nc'}");
     }
 
-@Test void reportAboutRanksMayBeLongAndABadOneChangesNothing() throws Exception {
-String report = "{\"processes\":[{\"worldSize\":2}]}";
-assertThat(post("/v1/ranks", report + " ".repeat(30_000)).statusCode()).isEqualTo(204);
-assertThat(post("/v1/ranks", "{\"processes\":7}").statusCode()).isEqualTo(400);
-assertThat(post("/v1/ranks", report + " ".repeat(33_000)).statusCode()).isEqualTo(413);
+    @Test
+    void reportAboutRanksMayBeLongAndABadOneChangesNothing() throws Exception {
+        String report = "{\"processes\":[{\"worldSize\":2}]}";
+        assertThat(post("/v1/ranks", report + " ".repeat(30_000)).statusCode()).isEqualTo(204);
+        assertThat(post("/v1/ranks", "{\"processes\":7}").statusCode()).isEqualTo(400);
+        assertThat(post("/v1/ranks", report + " ".repeat(33_000)).statusCode()).isEqualTo(413);
 
-assertThat(application.ranks().worldSize()).isEqualTo(2); }
+        assertThat(application.ranks().worldSize()).isEqualTo(2);
+    }
 }

@@ -1,9 +1,9 @@
 package dev.fusebox.agent.local;
 
-import dev.fusebox.agent.application.Caller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.agent.application.ApplicationHealth;
+import dev.fusebox.agent.application.Caller;
 import dev.fusebox.agent.application.TestingEnvironment;
 import dev.fusebox.agent.http.Json;
 import dev.fusebox.agent.http.Request;
@@ -122,14 +122,22 @@ class ParametersTest {
         assertThat(WholeNumber.parse(text, 0, 40)).isEmpty();
     }
 
-@Test void lowestStepOfThePodsProcessesCountsUntilItsLifelineCloses() {
-Runnable close = application.lifelineOpened(new Caller("hung", false));
-reportSteps("hung", "1", "2"); reportSteps("healthy", "1", "2", "3");
-assertThat(application.takeStep().map(Sample.Step::number)).hasValue(2L);
+    @Test
+    void lowestStepOfThePodsProcessesCountsUntilItsLifelineCloses() {
+        Runnable close = application.lifelineOpened(new Caller("hung", false));
+        reportSteps("hung", "1", "2");
+        reportSteps("healthy", "1", "2", "3");
+        assertThat(application.takeStep().map(Sample.Step::number)).hasValue(2L);
 
-close.run(); reportSteps("healthy", "4");
-assertThat(application.takeStep().map(Sample.Step::number)).hasValue(4L); }
+        close.run();
+        reportSteps("healthy", "4");
+        assertThat(application.takeStep().map(Sample.Step::number)).hasValue(4L);
+    }
 
-private void reportSteps(String process, String... steps) { for (String step : steps) {
-progress.report(new Request("POST", List.of("v1", "progress"), Map.of("step", step), Map.of("fusebox-process", process), "")); } }
+    private void reportSteps(String process, String... steps) {
+        for (String step : steps) {
+            progress.report(new Request(
+                    "POST", List.of("v1", "progress"), Map.of("step", step), Map.of("fusebox-process", process), ""));
+        }
+    }
 }

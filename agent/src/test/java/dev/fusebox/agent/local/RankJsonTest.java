@@ -1,23 +1,25 @@
 package dev.fusebox.agent.local;
 
-import dev.fusebox.core.member.Notice;
-import dev.fusebox.core.hang.Diagnosis;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.List;
-import java.util.Map;
+
+import dev.fusebox.core.hang.Diagnosis;
+import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.hang.RankProcess;
 import dev.fusebox.core.hang.RankSample;
-import dev.fusebox.core.hang.Hang;
-import dev.fusebox.core.roster.MemberId;
+import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.GroupEpoch;
+import dev.fusebox.core.roster.MemberId;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** What fusebox-run and its agent tell each other about ranks. */
 class RankJsonTest {
-    @Test void reportIsReadWithoutItsUnknownFields() {
+    @Test
+    void reportIsReadWithoutItsUnknownFields() {
         RankSample sample = RankReportReader.read("""
                 {"processes": [{"state": "joining", "mainStillMilliseconds": 70},
                   {"rank": 19, "worldSize": 32, "pid": 412, "state": "waiting", "location": "a\\tb.py:8", "later": [{}],
@@ -25,29 +27,60 @@ class RankJsonTest {
                    "operation": {"name": "all_reduce", "group": "0", "groupSize": 32, "sequence": 812, "shape": "[4]"}}]}
                 """, 5);
 
-        RankProcess process = new RankProcess(19, 412, RankProcess.State.WAITING, 0, "a b.py:8", new RankProcess.Operation("all_reduce", "0", 32, 812, "[4]"), RankProcess.Operation.NONE);
-        assertThat(sample).isEqualTo(new RankSample(5, 32, 70, List.of(new RankSample.Entry(process, Map.of("0", 2_300L), 2_200))));
+        RankProcess process = new RankProcess(
+                19,
+                412,
+                RankProcess.State.WAITING,
+                0,
+                "a b.py:8",
+                new RankProcess.Operation("all_reduce", "0", 32, 812, "[4]"),
+                RankProcess.Operation.NONE);
+        assertThat(sample)
+                .isEqualTo(
+                        new RankSample(5, 32, 70, List.of(new RankSample.Entry(process, Map.of("0", 2_300L), 2_200))));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "[]", "{'processes':[", "{'processes':[null]}", "{'processes':[{'rank':-1}]}", "{'processes':[{'worldSize':20000}]}", "{'processes':[{'operation':1}]}", "{'a':[[[[[[[[[[]]]]]]]]]]}"})
+    @ValueSource(
+            strings = {
+                "",
+                "[]",
+                "{'processes':[",
+                "{'processes':[null]}",
+                "{'processes':[{'rank':-1}]}",
+                "{'processes':[{'worldSize':20000}]}",
+                "{'processes':[{'operation':1}]}",
+                "{'a':[[[[[[[[[[]]]]]]]]]]}"
+            })
     void badReportIsRefusedWithItsReason(String body) {
-        assertThatThrownBy(() -> RankReportReader.read(body.replace('\'', '"'), 0)).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("must be");
+        assertThatThrownBy(() -> RankReportReader.read(body.replace('\'', '"'), 0))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("must be");
     }
 
-    @Test void eventAboutAHangListsItsProcesses() {
+    @Test
+    void eventAboutAHangListsItsProcesses() {
         MemberId member = new MemberId("m2");
-        NoticeEventMapper.NamedEvent event = event(new Hang(1, List.of(member), "why", Diagnosis.NONE, List.of(new Hang.HungProcess(member, 19, 412, "data.py:88"))));
+        NoticeEventMapper.NamedEvent event = event(new Hang(
+                1,
+                List.of(member),
+                "why",
+                Diagnosis.NONE,
+                List.of(new Hang.HungProcess(member, 19, 412, "data.py:88"))));
 
         assertThat(event.name()).isEqualTo("hang-detected");
-        assertThat(event.data().replace('"', '\'')).contains("'processes':[{'member':{'id':'m2'", "'rank':19,'pid':412,'location':'data.py:88'}]");
+        assertThat(event.data().replace('"', '\''))
+                .contains("'processes':[{'member':{'id':'m2'", "'rank':19,'pid':412,'location':'data.py:88'}]");
     }
 
-    @Test void hangWithoutAMemberHasItsOwnEvent() {
-        assertThat(event(new Hang(1, List.of(), "All wait.", Diagnosis.NONE)).name()).isEqualTo("job-waits");
+    @Test
+    void hangWithoutAMemberHasItsOwnEvent() {
+        assertThat(event(new Hang(1, List.of(), "All wait.", Diagnosis.NONE)).name())
+                .isEqualTo("job-waits");
     }
 
     private static NoticeEventMapper.NamedEvent event(Hang hang) {
-        return NoticeEventMapper.event(new Notice.HangDetected(new GroupEpoch("g", 1), hang), List.of()).orElseThrow();
+        return NoticeEventMapper.event(new Notice.HangDetected(new GroupEpoch("g", 1), hang), List.of())
+                .orElseThrow();
     }
 }

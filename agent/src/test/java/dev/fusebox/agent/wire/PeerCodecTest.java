@@ -1,6 +1,5 @@
 package dev.fusebox.agent.wire;
 
-import dev.fusebox.core.hang.RankActivity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -15,6 +14,7 @@ import dev.fusebox.core.hang.Diagnosis;
 import dev.fusebox.core.hang.Hang;
 import dev.fusebox.core.hang.PauseHistory;
 import dev.fusebox.core.hang.Progress;
+import dev.fusebox.core.hang.RankActivity;
 import dev.fusebox.core.message.Evidence;
 import dev.fusebox.core.message.Message;
 import dev.fusebox.core.message.ProbeReplyProof;
@@ -87,10 +87,22 @@ class PeerCodecTest {
                                         42,
                                         List.of(B),
                                         "why",
-                                        new Diagnosis("x", List.of("a", "b", ""), List.of("c".repeat(3_000))), List.of(new Hang.HungProcess(B, 19, 412, "data.py:88")))),
+                                        new Diagnosis("x", List.of("a", "b", ""), List.of("c".repeat(3_000))),
+                                        List.of(new Hang.HungProcess(B, 19, 412, "data.py:88")))),
                                 Optional.of(A)),
-                        new PauseHistory.Pause(List.of(A), 9), List.of("side")),
-new Message.ProgressStatus(G, A, 3, new Progress(Progress.State.NO_MEMBER_NAMED, OptionalLong.empty(), Optional.of(new Hang(42, List.of(), "All wait.", Diagnosis.NONE)), Optional.empty()), PauseHistory.Pause.NONE, List.of()),
+                        new PauseHistory.Pause(List.of(A), 9),
+                        List.of("side")),
+                new Message.ProgressStatus(
+                        G,
+                        A,
+                        3,
+                        new Progress(
+                                Progress.State.NO_MEMBER_NAMED,
+                                OptionalLong.empty(),
+                                Optional.of(new Hang(42, List.of(), "All wait.", Diagnosis.NONE)),
+                                Optional.empty()),
+                        PauseHistory.Pause.NONE,
+                        List.of()),
                 new Message.ActivityReports(
                         G,
                         List.of(new Activity(
@@ -104,7 +116,10 @@ new Message.ProgressStatus(G, A, 3, new Progress(Progress.State.NO_MEMBER_NAMED,
                                 OptionalLong.of(4),
                                 5,
                                 new PauseHistory(6, 7),
-                                new Diagnosis("x", List.of(), List.of()), 8, true, RankActivity.NONE))),
+                                new Diagnosis("x", List.of(), List.of()),
+                                8,
+                                true,
+                                RankActivity.NONE))),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.empty()),
                 new Message.ProbeQuery(A, B, -1, OptionalLong.of(0)),
                 new Message.ProbeReply(-1, 3, PROOF),

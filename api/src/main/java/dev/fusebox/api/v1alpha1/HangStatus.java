@@ -14,10 +14,10 @@ public final class HangStatus {
     public List<@Size(max = 253) String> pods = new ArrayList<>();
 
     @Size(max = 16)
-@JsonPropertyDescription("The ranks that the others wait for, from fusebox-run --watch-ranks. At most 16.")
-public List<HungProcess> processes;
+    @JsonPropertyDescription("The ranks that the others wait for, from fusebox-run --watch-ranks. At most 16.")
+    public List<HungProcess> processes;
 
-@Size(max = 1024)
+    @Size(max = 1024)
     @JsonPropertyDescription("The last lines of the first pod's standard error, from fusebox-run.")
     public String errorLines;
 
@@ -25,15 +25,21 @@ public List<HungProcess> processes;
     @JsonPropertyDescription("The beginning of the output of fusebox-run's --on-hang command in that pod.")
     public String output;
 
-/** A rank that the others wait for. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public static final class HungProcess {
-@Size(max = 253) @JsonPropertyDescription("Name of the pod.") public String member;
+    /** A rank that the others wait for. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static final class HungProcess {
+        @Size(max = 253)
+        @JsonPropertyDescription("Name of the pod.")
+        public String member;
 
-@JsonPropertyDescription("The rank in PyTorch's default process group.") public Integer rank;
+        @JsonPropertyDescription("The rank in PyTorch's default process group.")
+        public Integer rank;
 
-@JsonPropertyDescription("The process id within its container.") public Integer pid;
+        @JsonPropertyDescription("The process id within its container.")
+        public Integer pid;
 
-@Size(max = 96) @JsonPropertyDescription("File and line of the main thread, if known.") public String location;
-}
+        @Size(max = 96)
+        @JsonPropertyDescription("File and line of the main thread, if known.")
+        public String location;
+    }
 }

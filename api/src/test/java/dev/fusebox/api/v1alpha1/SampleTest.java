@@ -38,7 +38,8 @@ class SampleTest {
         // Applying a manifest with this list would remove every pause.
         expected.remove("remediation.pauseRequests");
         // A copy of the sample must only report hangs.
-        expected.remove("detection.hang.burnAfterSeconds"); expected.remove("detection.hang.burnWhenAllWaitAfterSeconds");
+        expected.remove("detection.hang.burnAfterSeconds");
+        expected.remove("detection.hang.burnWhenAllWaitAfterSeconds");
         assertThat(shown).isEqualTo(expected);
     }
 

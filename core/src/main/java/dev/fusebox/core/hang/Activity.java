@@ -25,7 +25,10 @@ public record Activity(
         OptionalLong step,
         int blockingSamples,
         PauseHistory pauses,
-        Diagnosis diagnosis, long stepBeforeReset, boolean onlyStartTraffic, RankActivity ranks) {
+        Diagnosis diagnosis,
+        long stepBeforeReset,
+        boolean onlyStartTraffic,
+        RankActivity ranks) {
 
     /** How much traffic and how many steps there are to judge the member by. */
     public enum Signal {
@@ -59,7 +62,10 @@ public record Activity(
                 step,
                 blockingSamples,
                 pauses,
-                diagnosis, stepBeforeReset, onlyStartTraffic, ranks);
+                diagnosis,
+                stepBeforeReset,
+                onlyStartTraffic,
+                ranks);
     }
 
     /** Returns whether the application takes part in the job, and made no progress since the previous sample. */
@@ -67,5 +73,7 @@ public record Activity(
         return takesPart() && idleMillis > 0;
     }
 
-boolean takesPart() { return signal != Signal.NONE || ranks.count() > 0; }
+    boolean takesPart() {
+        return signal != Signal.NONE || ranks.count() > 0;
+    }
 }

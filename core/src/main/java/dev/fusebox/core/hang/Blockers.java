@@ -77,10 +77,16 @@ record Blockers(List<TimedActivity> members, boolean clear) {
                 .min()
                 .orElse(-1);
         List<TimedActivity> behind = where(idle, m -> m.activity().step().equals(OptionalLong.of(lowest)));
-long spread = idle.stream().mapToLong(m -> m.activity().step().orElse(0)).max().orElse(0) - lowest;
-// A member whose counter has just started again is ahead of one at the end of the previous pass.
-boolean mayBeAhead = behind.stream().mapToLong(m -> m.activity().stepBeforeReset()).anyMatch(last -> last > 0 && 2 * spread >= last);
-return mayBeAhead ? List.of() : behind;
+        long spread = idle.stream()
+                        .mapToLong(m -> m.activity().step().orElse(0))
+                        .max()
+                        .orElse(0)
+                - lowest;
+        // A member whose counter has just started again is ahead of one at the end of the previous pass.
+        boolean mayBeAhead = behind.stream()
+                .mapToLong(m -> m.activity().stepBeforeReset())
+                .anyMatch(last -> last > 0 && 2 * spread >= last);
+        return mayBeAhead ? List.of() : behind;
     }
 
     private static boolean othersWentOn(TimedActivity member, List<TimedActivity> idle) {

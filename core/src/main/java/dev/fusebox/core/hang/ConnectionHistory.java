@@ -12,7 +12,9 @@ final class ConnectionHistory {
     private static final long DIRECTION_DIVISOR = 4;
 
     private Sample.Connection latest;
-    private boolean moved; private long sent; private long received;
+    private boolean moved;
+    private long sent;
+    private long received;
     private long busySamples;
     private long busyBytes;
     private long sendingSamples;
@@ -47,12 +49,16 @@ final class ConnectionHistory {
     }
 
     /** Returns the bytes sent since the previous sample. */
-long sentBytes() { return sent; }
+    long sentBytes() {
+        return sent;
+    }
 
-/** Returns the bytes received since the previous sample. */
-long receivedBytes() { return received; }
+    /** Returns the bytes received since the previous sample. */
+    long receivedBytes() {
+        return received;
+    }
 
-/** Returns the mean size of a busy sample; 0 before the second, since one transfer is no steady work. */
+    /** Returns the mean size of a busy sample; 0 before the second, since one transfer is no steady work. */
     long bytesPerSample() {
         return busySamples < 2 ? 0 : busyBytes / busySamples;
     }

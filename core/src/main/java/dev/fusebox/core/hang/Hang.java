@@ -13,7 +13,8 @@ import java.util.List;
  * @param diagnosis what the first of these members is doing
  * @param processes the ranks that the others wait for, if the job has probes; at most {@value #MAX_PROCESSES}
  */
-public record Hang(long millis, List<MemberId> members, String because, Diagnosis diagnosis, List<HungProcess> processes) {
+public record Hang(
+        long millis, List<MemberId> members, String because, Diagnosis diagnosis, List<HungProcess> processes) {
     /** Enough for the ranks of one node. */
     public static final int MAX_MEMBERS = 8;
     /** Leaves room in a condition's message. */
@@ -21,16 +22,19 @@ public record Hang(long millis, List<MemberId> members, String because, Diagnosi
 
     public static final int MAX_PROCESSES = 16;
 
-/** A rank, its process id within its container, and the file and line of its main thread, which may be empty. */
-public record HungProcess(MemberId member, int rank, int pid, String location) {}
+    /** A rank, its process id within its container, and the file and line of its main thread, which may be empty. */
+    public record HungProcess(MemberId member, int rank, int pid, String location) {}
 
-public Hang {
-        members = List.copyOf(members); processes = List.copyOf(processes);
+    public Hang {
+        members = List.copyOf(members);
+        processes = List.copyOf(processes);
         because = because.substring(0, Math.min(because.length(), MAX_BECAUSE));
     }
 
-/** Creates a hang whose processes are unknown. */
-public Hang(long millis, List<MemberId> members, String because, Diagnosis diagnosis) { this(millis, members, because, diagnosis, List.of()); }
+    /** Creates a hang whose processes are unknown. */
+    public Hang(long millis, List<MemberId> members, String because, Diagnosis diagnosis) {
+        this(millis, members, because, diagnosis, List.of());
+    }
 
     /** Returns the same hang with another duration. */
     public Hang lasting(long otherMillis) {
@@ -42,8 +46,12 @@ public Hang(long millis, List<MemberId> members, String because, Diagnosis diagn
         return "No progress for " + millis / 1_000 + " s. " + because;
     }
 
-/** Returns whether both name the same members and ranks. */
-public boolean namesSameAs(Hang other) { return members.equals(other.members) && ranks().equals(other.ranks()); }
+    /** Returns whether both name the same members and ranks. */
+    public boolean namesSameAs(Hang other) {
+        return members.equals(other.members) && ranks().equals(other.ranks());
+    }
 
-private List<Integer> ranks() { return processes.stream().map(HungProcess::rank).toList(); }
+    private List<Integer> ranks() {
+        return processes.stream().map(HungProcess::rank).toList();
+    }
 }

@@ -1,11 +1,11 @@
 package dev.fusebox.core.hang;
 
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.RosterMember;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Puts the evidence about a pause into words. */
 record HangComposer(Roster roster) {
@@ -17,10 +17,12 @@ record HangComposer(Roster roster) {
         Activity first = blockers.members().get(0).activity();
         String subject = names.size() == 1 ? " It is " : " " + names.get(0) + " is ";
         int waiting = pause.members().size() - names.size();
-        long highestStep = JobPause.max(pause.members(), m -> m.activity().step().orElse(0));
+        long highestStep =
+                JobPause.max(pause.members(), m -> m.activity().step().orElse(0));
         long step = first.step().orElse(highestStep);
         String activity = first.diagnosis().activity();
-        String because = waiting + (waiting == 1 ? " member waits for " : " members wait for ") + String.join(", ", names) + "."
+        String because =
+                waiting + (waiting == 1 ? " member waits for " : " members wait for ") + String.join(", ", names) + "."
                         + (step < highestStep ? subject + "at step " + step + ", others at " + highestStep + "." : "")
                         + (activity.isEmpty() ? "" : subject + activity + ".");
         return new Hang(pause.millis(), blockers.ids(), because, first.diagnosis());
@@ -33,7 +35,10 @@ record HangComposer(Roster roster) {
                 .filter(p -> p.state() == RankProcess.State.WAITING && !named.contains(p.rank()))
                 .toList();
         String because = "Rank "
-                + finding.named().stream().limit(MAX_IN_TEXT).map(p -> identify(p, pause) + " " + doing(p)).collect(Collectors.joining("; rank "))
+                + finding.named().stream()
+                        .limit(MAX_IN_TEXT)
+                        .map(p -> identify(p, pause) + " " + doing(p))
+                        .collect(Collectors.joining("; rank "))
                 + (named.size() > MAX_IN_TEXT ? "; " + named.size() + " ranks hold up the job in all" : "")
                 + "; " + waitIn(waiting) + ".";
         Diagnosis diagnosis = blockers.members().getFirst().activity().diagnosis();
@@ -42,17 +47,25 @@ record HangComposer(Roster roster) {
 
     Hang allWait(JobPause pause) {
         List<RankProcess> all = pause.processes();
-        String common = RankFinding.commonest(all, RankProcess::location).getFirst().location();
-        List<RankProcess> odd = all.stream().filter(p -> !p.location().equals(common)).toList();
-        String hint = all.size() > 2 && odd.size() == 1 && !odd.getFirst().location().isEmpty()
-                ? " Hint: only rank " + identify(odd.getFirst(), pause) + " is" + in(odd.getFirst().location()) + "."
-                : "";
+        String common =
+                RankFinding.commonest(all, RankProcess::location).getFirst().location();
+        List<RankProcess> odd =
+                all.stream().filter(p -> !p.location().equals(common)).toList();
+        String hint =
+                all.size() > 2 && odd.size() == 1 && !odd.getFirst().location().isEmpty()
+                        ? " Hint: only rank " + identify(odd.getFirst(), pause) + " is"
+                                + in(odd.getFirst().location()) + "."
+                        : "";
         return new Hang(pause.millis(), List.of(), "All " + waitIn(all) + "." + hint, Diagnosis.NONE);
     }
 
     Hang rendezvous(List<TimedActivity> joining, long millis) {
         Set<MemberId> arrived = joining.stream().map(TimedActivity::member).collect(Collectors.toSet());
-        List<String> missing = roster.members().stream().map(RosterMember::id).filter(id -> !arrived.contains(id)).map(this::name).toList();
+        List<String> missing = roster.members().stream()
+                .map(RosterMember::id)
+                .filter(id -> !arrived.contains(id))
+                .map(this::name)
+                .toList();
         String because = "The job has not got through its rendezvous: " + arrived.size() + " of " + roster.size()
                 + (arrived.size() == 1 ? " members waits in it." : " members wait in it.");
         if (!missing.isEmpty()) {
@@ -76,16 +89,21 @@ record HangComposer(Roster roster) {
         return switch (process.state()) {
             case STOPPED -> "is stopped";
             case SILENT -> "does not answer, as when native code holds the interpreter's lock";
-            case WAITING -> "makes another call than the others, `" + process.operation().name() + "`" + in(process.location());
-            case WORKING, ELSEWHERE, MOVING -> process.location().isEmpty() ? "does not wait" : "is" + in(process.location());
+            case WAITING ->
+                "makes another call than the others, `" + process.operation().name() + "`" + in(process.location());
+            case WORKING, ELSEWHERE, MOVING ->
+                process.location().isEmpty() ? "does not wait" : "is" + in(process.location());
         };
     }
 
     private static String waitIn(List<RankProcess> waiting) {
-        List<RankProcess> most = RankFinding.commonest(waiting, p -> p.operation().name());
+        List<RankProcess> most =
+                RankFinding.commonest(waiting, p -> p.operation().name());
         String operation = in(most.getFirst().operation().name());
-        return waiting.size() + (waiting.size() == 1 ? " rank waits" : " ranks wait")
-                + (most.size() == waiting.size() || operation.isEmpty() ? "" : ", " + most.size() + " of them") + operation;
+        return waiting.size()
+                + (waiting.size() == 1 ? " rank waits" : " ranks wait")
+                + (most.size() == waiting.size() || operation.isEmpty() ? "" : ", " + most.size() + " of them")
+                + operation;
     }
 
     private static String in(String place) {
@@ -98,6 +116,9 @@ record HangComposer(Roster roster) {
     }
 
     private String name(MemberId id) {
-        return roster.member(id).map(RosterMember::name).filter(name -> !name.isEmpty()).orElse(id.value());
+        return roster.member(id)
+                .map(RosterMember::name)
+                .filter(name -> !name.isEmpty())
+                .orElse(id.value());
     }
 }

@@ -3,15 +3,12 @@ package dev.fusebox.core.hang;
 import dev.fusebox.core.roster.HangSettings;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
-import dev.fusebox.core.roster.RosterMember;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 
 /**
  * Decides from all members' reports whether the job progresses. A pause is a hang if it is a quarter and one sample
@@ -22,7 +19,6 @@ public final class HangDetector {
     /** A member that has not reported for this long is unknown. */
     public static final long EXPIRY_MILLIS = 15_000;
 
-    
     /** An older report does not show that a member is still idle. */
     private static final long FRESH_MILLIS = 4_000;
     /** A straggler blocks in a third of 64 samples, and three times as often as any other member. */
@@ -35,7 +31,6 @@ public final class HangDetector {
     private PauseHistory.Pause lastRecord = PauseHistory.Pause.NONE;
     private Judgement judgement = Judgement.of(Progress.State.NO_TRAFFIC);
     private Optional<MemberId> straggler = Optional.empty();
-    
 
     /** Stores a member's report. */
     public void record(Activity activity, long nowMillis) {
@@ -49,12 +44,18 @@ public final class HangDetector {
 
     /** Returns whether, at the last evaluation, every member had confirmed a hang that is long enough to burn. */
     public boolean isBurnDue() {
-        return judgement.burnDue(); }
+        return judgement.burnDue();
+    }
 
-/** Returns the process groups whose movement is no progress. Only members with a waiting rank can find them. */
-public List<String> sideGroups() {
- return reports.values().stream().flatMap(m -> m.ranks().sideGroups().stream()).distinct().sorted().limit(RankActivity.MAX_SIDE_GROUPS).toList();
-}
+    /** Returns the process groups whose movement is no progress. Only members with a waiting rank can find them. */
+    public List<String> sideGroups() {
+        return reports.values().stream()
+                .flatMap(m -> m.ranks().sideGroups().stream())
+                .distinct()
+                .sorted()
+                .limit(RankActivity.MAX_SIDE_GROUPS)
+                .toList();
+    }
 
     /** Evaluates the reports of the roster's members that have not left. */
     public Progress evaluate(Roster roster, Predicate<MemberId> hasLeft, long nowMillis) {
@@ -64,7 +65,9 @@ public List<String> sideGroups() {
                         || hasLeft.test(m.member()));
         judgement = rendezvous(roster).orElseGet(() -> judge(roster, nowMillis));
         findStraggler(steady());
-        OptionalLong lowestStep = reports.values().stream().flatMapToLong(m -> m.activity().step().stream()).min();
+        OptionalLong lowestStep = reports.values().stream()
+                .flatMapToLong(m -> m.activity().step().stream())
+                .min();
         return new Progress(judgement.state(), lowestStep, judgement.hang(), straggler);
     }
 
@@ -72,12 +75,16 @@ public List<String> sideGroups() {
     private Optional<Judgement> rendezvous(Roster roster) {
         List<TimedActivity> joining = where(m -> m.ranks().joiningMillis() > 0);
         long millis = JobPause.max(joining, m -> m.ranks().joiningMillis());
-        long limitMillis = Math.max(RankJudge.START_MILLIS, roster.detection().hang().reportAfterSeconds() * 1_000L);
+        long limitMillis =
+                Math.max(RankJudge.START_MILLIS, roster.detection().hang().reportAfterSeconds() * 1_000L);
         // A spare member stays in the rendezvous while the job runs.
-        if (millis < limitMillis || !probed().isEmpty() || !where(m -> m.activity().idleMillis() < limitMillis).isEmpty()) {
+        if (millis < limitMillis
+                || !probed().isEmpty()
+                || !where(m -> m.activity().idleMillis() < limitMillis).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Judgement.of(new HangComposer(roster).rendezvous(joining, millis), PauseHistory.Pause.NONE, false));
+        return Optional.of(
+                Judgement.of(new HangComposer(roster).rendezvous(joining, millis), PauseHistory.Pause.NONE, false));
     }
 
     private Judgement judge(Roster roster, long nowMillis) {
@@ -90,16 +97,19 @@ public List<String> sideGroups() {
         if (!active.stream().allMatch(m -> m.activity().isIdle())) {
             rankJudge = new RankJudge();
             lastRecord = judgement.record().millis() > 0 ? judgement.record() : lastRecord;
-            boolean started = isEnough(steady(), roster) || (!probed.isEmpty() && RankJudge.haveMoved(probed, RankActivity.STEADY_SAMPLES));
+            boolean started = isEnough(steady(), roster)
+                    || (!probed.isEmpty() && RankJudge.haveMoved(probed, RankActivity.STEADY_SAMPLES));
             return Judgement.of(started ? Progress.State.PROGRESSING : Progress.State.LEARNING);
         }
         if (active.stream().anyMatch(m -> nowMillis - m.sampledMillis() > FRESH_MILLIS)) {
             return judgement.withoutBurn();
         }
-        if (probed.isEmpty()) { return byTrafficAndSteps(roster); }
-JobPause pause = new JobPause(probed);
-Judgement byRanks = rankJudge.judge(pause, roster);
-return rankJudge.isBlind(pause) && isEnough(steady(), roster) ? byTrafficAndSteps(roster) : byRanks;
+        if (probed.isEmpty()) {
+            return byTrafficAndSteps(roster);
+        }
+        JobPause pause = new JobPause(probed);
+        Judgement byRanks = rankJudge.judge(pause, roster);
+        return rankJudge.isBlind(pause) && isEnough(steady(), roster) ? byTrafficAndSteps(roster) : byRanks;
     }
 
     private Judgement byTrafficAndSteps(Roster roster) {
@@ -115,7 +125,9 @@ return rankJudge.isBlind(pause) && isEnough(steady(), roster) ? byTrafficAndStep
         if (blockers.members().isEmpty()) {
             return Judgement.of(Progress.State.NO_MEMBER_NAMED, record);
         }
-        long starting = pause.members().stream().filter(m -> m.activity().onlyStartTraffic()).count();
+        long starting = pause.members().stream()
+                .filter(m -> m.activity().onlyStartTraffic())
+                .count();
         boolean burnDue = settings.burnAfterSeconds() > 0
                 && 2 * starting <= pause.members().size()
                 && pause.confirmedMillis() >= settings.burnAfterSeconds() * 1_000L;
@@ -161,6 +173,4 @@ return rankJudge.isBlind(pause) && isEnough(steady(), roster) ? byTrafficAndStep
         int weighted = first.equals(straggler) ? 2 * most : most;
         straggler = weighted >= Math.max(STRAGGLER_SAMPLES, STRAGGLER_FACTOR * second) ? first : Optional.empty();
     }
-
-    
 }

@@ -1,10 +1,10 @@
 package dev.fusebox.core.hang;
 
+import dev.fusebox.core.roster.HangSettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.ArrayList;
 import java.util.function.ToLongFunction;
-import dev.fusebox.core.roster.HangSettings;
 
 /** The reports of the members that take part in a job, at a time when all of them are idle. */
 record JobPause(List<TimedActivity> members) {
@@ -40,7 +40,9 @@ record JobPause(List<TimedActivity> members) {
         long usualMillis = Math.max(ownMillis(blockers), blockers.clear() ? 0 : unnamedMillis());
         // After a long computation of all members, the last one may take half as long again as the others.
         long lateMillis = Math.min(leadMillis / 2, unnamedMillis());
-        return Math.max(settings.reportAfterSeconds() * 1_000L, Math.max(usualMillis + usualMillis / 4 + SAMPLE_MILLIS, lateMillis));
+        return Math.max(
+                settings.reportAfterSeconds() * 1_000L,
+                Math.max(usualMillis + usualMillis / 4 + SAMPLE_MILLIS, lateMillis));
     }
 
     List<RankProcess> processes() {
@@ -51,7 +53,9 @@ record JobPause(List<TimedActivity> members) {
 
     /** Returns the members that run these ranks. */
     List<TimedActivity> membersOf(Set<Integer> ranks) {
-        return members.stream().filter(m -> m.ranks().processes().stream().anyMatch(p -> ranks.contains(p.rank()))).toList();
+        return members.stream()
+                .filter(m -> m.ranks().processes().stream().anyMatch(p -> ranks.contains(p.rank())))
+                .toList();
     }
 
     static <T> long max(List<T> items, ToLongFunction<T> value) {

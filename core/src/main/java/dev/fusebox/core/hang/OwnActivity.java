@@ -1,10 +1,10 @@
 package dev.fusebox.core.hang;
 
-import java.util.List;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.time.Nanos;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,21 +19,24 @@ public final class OwnActivity {
     private static final long STEP_WINDOW_MILLIS = 2_000;
 
     /** Training sends and receives in this many samples each. A job's start gathers or hands out data, one way. */
-private static final int EXCHANGE_SAMPLES = 3;
-/** A direction with less than this fraction of the other one's bytes carries only requests or receipts. */
-private static final int EXCHANGE_DIVISOR = 10;
-/** Traffic in this many samples is the job's work, even if it goes one way. */
-private static final int LASTING_TRAFFIC_SAMPLES = 300;
+    private static final int EXCHANGE_SAMPLES = 3;
+    /** A direction with less than this fraction of the other one's bytes carries only requests or receipts. */
+    private static final int EXCHANGE_DIVISOR = 10;
+    /** Traffic in this many samples is the job's work, even if it goes one way. */
+    private static final int LASTING_TRAFFIC_SAMPLES = 300;
 
-private static final long NEVER_MILLIS = Integer.MAX_VALUE;
+    private static final long NEVER_MILLIS = Integer.MAX_VALUE;
 
-    private final MemberId self; private final OwnRanks ranks = new OwnRanks();
+    private final MemberId self;
+    private final OwnRanks ranks = new OwnRanks();
     private Map<Long, ConnectionHistory> connections = Map.of();
     private long busiestBytes;
     private long trafficSamples;
-    private long stepSamples; private long sendingSamples; private long receivingSamples;
-/** Whether the ranks have moved well after the last traffic and step. */
-private boolean ranksWentOn;
+    private long stepSamples;
+    private long sendingSamples;
+    private long receivingSamples;
+    /** Whether the ranks have moved well after the last traffic and step. */
+    private boolean ranksWentOn;
 
     private Optional<Sample.Step> step = Optional.empty();
     private long sampledNanos;
@@ -55,11 +58,13 @@ private boolean ranksWentOn;
         track(sample, roster);
         measureWork();
         findRole();
-ranks.update(sample.ranks(), sideGroups, sampledNanos);
-if (!sideGroups.isEmpty() && ranks.activity().count() > 0) {
-// The connections of side groups cannot be told from the others.
-progressed = false; idleMillis = NEVER_MILLIS; }
-if (sample.step().filter(this::isNew).isPresent()) {
+        ranks.update(sample.ranks(), sideGroups, sampledNanos);
+        if (!sideGroups.isEmpty() && ranks.activity().count() > 0) {
+            // The connections of side groups cannot be told from the others.
+            progressed = false;
+            idleMillis = NEVER_MILLIS;
+        }
+        if (sample.step().filter(this::isNew).isPresent()) {
             step = sample.step();
             stepSamples++;
             progressed = true;
@@ -71,14 +76,20 @@ if (sample.step().filter(this::isNew).isPresent()) {
             sentAgoMillis = Math.min(sentAgoMillis, stepAgoMillis);
         }
         if (progressed) {
-            blocking = (blocking << 1) | (role == Activity.Role.BLOCKS ? 1 : 0); }
-// A probe notices movement late, so the kernel's exact time is kept if both can mean the same event.
-ranksWentOn = ranks.idleMillis() + STEP_WINDOW_MILLIS < idleMillis;
-if (ranksWentOn || ranks.idleMillis() == 0) { idleMillis = ranks.idleMillis(); }
-}
+            blocking = (blocking << 1) | (role == Activity.Role.BLOCKS ? 1 : 0);
+        }
+        // A probe notices movement late, so the kernel's exact time is kept if both can mean the same event.
+        ranksWentOn = ranks.idleMillis() + STEP_WINDOW_MILLIS < idleMillis;
+        if (ranksWentOn || ranks.idleMillis() == 0) {
+            idleMillis = ranks.idleMillis();
+        }
+    }
 
-private boolean isNew(Sample.Step reported) {
-return step.isEmpty() || step.get().number() != reported.number() || step.get().changes() != reported.changes(); }
+    private boolean isNew(Sample.Step reported) {
+        return step.isEmpty()
+                || step.get().number() != reported.number()
+                || step.get().changes() != reported.changes();
+    }
 
     /** Returns the report about the latest sample. */
     public Activity report(PauseHistory pauses, Diagnosis diagnosis, long nowNanos) {
@@ -93,18 +104,28 @@ return step.isEmpty() || step.get().number() != reported.number() || step.get().
                 step.isPresent() ? OptionalLong.of(step.get().number()) : OptionalLong.empty(),
                 Long.bitCount(blocking),
                 pauses,
-                diagnosis, step.map(Sample.Step::beforeReset).orElse(0L), hasOnlyStartTraffic(), ranks.activity()); }
+                diagnosis,
+                step.map(Sample.Step::beforeReset).orElse(0L),
+                hasOnlyStartTraffic(),
+                ranks.activity());
+    }
 
     /** Returns whether there is anything to judge this member by. */
-public boolean hasEvidence() { return signal() != Activity.Signal.NONE || ranks.activity().isPresent(); }
+    public boolean hasEvidence() {
+        return signal() != Activity.Signal.NONE || ranks.activity().isPresent();
+    }
 
-private boolean hasOnlyStartTraffic() {
-return stepSamples < STEADY_STEP_SAMPLES && trafficSamples < LASTING_TRAFFIC_SAMPLES && Math.min(sendingSamples, receivingSamples) < EXCHANGE_SAMPLES; }
+    private boolean hasOnlyStartTraffic() {
+        return stepSamples < STEADY_STEP_SAMPLES
+                && trafficSamples < LASTING_TRAFFIC_SAMPLES
+                && Math.min(sendingSamples, receivingSamples) < EXCHANGE_SAMPLES;
+    }
 
-private Activity.Signal signal() {
-if (ranksWentOn && step.isEmpty()) {
-// The job uses another transport, so its old traffic says nothing.
-return Activity.Signal.NONE; }
+    private Activity.Signal signal() {
+        if (ranksWentOn && step.isEmpty()) {
+            // The job uses another transport, so its old traffic says nothing.
+            return Activity.Signal.NONE;
+        }
         if (trafficSamples >= STEADY_TRAFFIC_SAMPLES || stepSamples >= STEADY_STEP_SAMPLES) {
             return Activity.Signal.STEADY;
         }
@@ -135,18 +156,24 @@ return Activity.Signal.NONE; }
         }
     }
 
-    private void measureWork() { long sentBytes = 0; long receivedBytes = 0;
+    private void measureWork() {
+        long sentBytes = 0;
+        long receivedBytes = 0;
         progressed = false;
         sentAgoMillis = NEVER_MILLIS;
         idleMillis = NEVER_MILLIS;
         for (ConnectionHistory connection : connections.values()) {
             if (connection.carriesWork(busiestBytes)) {
-                progressed |= connection.moved(); sentBytes += connection.sentBytes(); receivedBytes += connection.receivedBytes();
+                progressed |= connection.moved();
+                sentBytes += connection.sentBytes();
+                receivedBytes += connection.receivedBytes();
                 sentAgoMillis = Math.min(sentAgoMillis, connection.latest().sentAgoMillis());
                 idleMillis = Math.min(idleMillis, silentMillis(connection.latest()));
             }
         }
-        trafficSamples += progressed ? 1 : 0; sendingSamples += sentBytes > receivedBytes / EXCHANGE_DIVISOR ? 1 : 0; receivingSamples += receivedBytes > sentBytes / EXCHANGE_DIVISOR ? 1 : 0;
+        trafficSamples += progressed ? 1 : 0;
+        sendingSamples += sentBytes > receivedBytes / EXCHANGE_DIVISOR ? 1 : 0;
+        receivingSamples += receivedBytes > sentBytes / EXCHANGE_DIVISOR ? 1 : 0;
     }
 
     /** Applies the rule of direction. Light connections count too: a member may wait in a barrier or a broadcast. */

@@ -1,9 +1,9 @@
 package dev.fusebox.core.hang;
 
+import dev.fusebox.core.time.Nanos;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import dev.fusebox.core.time.Nanos;
 
 /** Condenses the reports about one member's processes into its {@link RankActivity}. Not thread-safe. */
 final class OwnRanks {
@@ -29,7 +29,8 @@ final class OwnRanks {
                 .map(entry -> entry.process().stillFor(stillMillis(entry, sideGroups) + ageMillis))
                 .toList();
         long beforeMillis = stillMillis;
-        stillMillis = processes.stream().mapToLong(RankProcess::stillMillis).min().orElse(Integer.MAX_VALUE);
+        stillMillis =
+                processes.stream().mapToLong(RankProcess::stillMillis).min().orElse(Integer.MAX_VALUE);
         moved = !processes.isEmpty()
                 && (stillMillis - ageMillis < SAMPLE_MILLIS || (activity.count() > 0 && stillMillis < beforeMillis));
         List<Integer> currentPids = processes.stream().map(RankProcess::pid).toList();
@@ -38,8 +39,17 @@ final class OwnRanks {
             movingSamples = 0;
         }
         movingSamples = Math.min(movingSamples + (moved ? 1 : 0), RankActivity.TRAINED_SAMPLES);
-        activity = new RankActivity(sample.worldSize(), processes.size(), movingSamples, sample.joiningMillis(),
-                sample.entries().stream().flatMap(OwnRanks::sideGroups).distinct().sorted().limit(RankActivity.MAX_SIDE_GROUPS).toList(),
+        activity = new RankActivity(
+                sample.worldSize(),
+                processes.size(),
+                movingSamples,
+                sample.joiningMillis(),
+                sample.entries().stream()
+                        .flatMap(OwnRanks::sideGroups)
+                        .distinct()
+                        .sorted()
+                        .limit(RankActivity.MAX_SIDE_GROUPS)
+                        .toList(),
                 moved ? List.of() : processes);
     }
 
@@ -62,9 +72,11 @@ final class OwnRanks {
 
     private static Stream<String> sideGroups(RankSample.Entry entry) {
         String awaited = entry.process().operation().group();
-        long waitingMillis = Math.min(entry.mainStillMillis(), entry.stillMillisByGroup().getOrDefault(awaited, 0L));
+        long waitingMillis =
+                Math.min(entry.mainStillMillis(), entry.stillMillisByGroup().getOrDefault(awaited, 0L));
         return entry.stillMillisByGroup().entrySet().stream()
-                .filter(group -> entry.process().state() == RankProcess.State.WAITING && waitingMillis - group.getValue() >= SIDE_MILLIS)
+                .filter(group -> entry.process().state() == RankProcess.State.WAITING
+                        && waitingMillis - group.getValue() >= SIDE_MILLIS)
                 .map(Map.Entry::getKey);
     }
 }

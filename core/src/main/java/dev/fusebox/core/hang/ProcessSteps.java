@@ -1,8 +1,8 @@
 package dev.fusebox.core.hang;
 
-import java.util.Optional;
-import java.util.LinkedHashMap;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Optional;
 
 /**
  * Keeps a step for each process of a member. The lowest counts, so that a hung process is not hidden by its
@@ -39,10 +39,13 @@ public final class ProcessSteps {
         lastNumber = number;
         long beforeReset = 0;
         if (before != null) {
-            beforeReset = number < before.step().number() ? before.step().number() : before.step().beforeReset();
+            beforeReset = number < before.step().number()
+                    ? before.step().number()
+                    : before.step().beforeReset();
         }
         counters.putLast(process, new Counter(new Sample.Step(number, nowNanos, changes, beforeReset), before != null));
-        while (counters.size() > MAX_PROCESSES || isGone(counters.firstEntry().getValue().step())) {
+        while (counters.size() > MAX_PROCESSES
+                || isGone(counters.firstEntry().getValue().step())) {
             counters.pollFirstEntry();
         }
     }
@@ -65,13 +68,16 @@ public final class ProcessSteps {
         }
         reported = false;
         // A script may start a new process for each report.
-        Sample.Step lowest = counters.values().stream().filter(Counter::hasChanged).map(Counter::step)
+        Sample.Step lowest = counters.values().stream()
+                .filter(Counter::hasChanged)
+                .map(Counter::step)
                 .min(Comparator.comparingLong(Sample.Step::number))
                 .orElse(counters.lastEntry().getValue().step());
         return Optional.of(new Sample.Step(lowest.number(), changedNanos, changes, lowest.beforeReset()));
     }
 
     private boolean isGone(Sample.Step last) {
-        return changes - last.changes() > (long) GONE_STEPS * counters.size() && changedNanos - last.atNanos() > GONE_NANOS;
+        return changes - last.changes() > (long) GONE_STEPS * counters.size()
+                && changedNanos - last.atNanos() > GONE_NANOS;
     }
 }

@@ -12,7 +12,13 @@ import java.util.List;
  * @param sideGroups process groups that go on moving in a process that waits in another one
  * @param processes empty while the ranks move, which keeps the reports of a healthy job small
  */
-public record RankActivity(int worldSize, int count, int movingSamples, long joiningMillis, List<String> sideGroups, List<RankProcess> processes) {
+public record RankActivity(
+        int worldSize,
+        int count,
+        int movingSamples,
+        long joiningMillis,
+        List<String> sideGroups,
+        List<RankProcess> processes) {
     /** No process has a probe. */
     public static final RankActivity NONE = new RankActivity(0, 0, 0, 0, List.of(), List.of());
 

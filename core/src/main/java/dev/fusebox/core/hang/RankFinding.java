@@ -1,17 +1,17 @@
 package dev.fusebox.core.hang;
 
-import dev.fusebox.core.hang.RankProcess.State;
 import dev.fusebox.core.hang.RankProcess.Operation;
+import dev.fusebox.core.hang.RankProcess.State;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.Comparator;
-import java.util.BitSet;
-import java.util.stream.Collectors;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The ranks that a paused job waits for: the hung rank is the one that does not wait. Counts of operations or steps
@@ -70,7 +70,10 @@ record RankFinding(Kind kind, List<RankProcess> named) {
 
     /** Returns the largest set of processes with the same key; the first of several. */
     static List<RankProcess> commonest(List<RankProcess> processes, Function<RankProcess, Object> key) {
-        return processes.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values().stream()
+        return processes.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
                 .max(Comparator.comparingInt(List::size))
                 .orElse(List.of());
     }
@@ -85,12 +88,15 @@ record RankFinding(Kind kind, List<RankProcess> named) {
     }
 
     /** Judges the only rank that is not known to wait. It is silent, or has an operation of its own open. */
-    private static RankFinding lastInDoubt(RankProcess last, List<RankProcess> waiting, Map<Place, List<RankProcess>> places) {
+    private static RankFinding lastInDoubt(
+            RankProcess last, List<RankProcess> waiting, Map<Place, List<RankProcess>> places) {
         // A collective that all its ranks have called is stuck in a device or a link, which explains the pause.
-        boolean stuck = places.entrySet().stream().anyMatch(place -> place.getValue().size() == place.getKey().groupSize());
+        boolean stuck = places.entrySet().stream()
+                .anyMatch(place -> place.getValue().size() == place.getKey().groupSize());
         Operation awaited = waiting.getFirst().operation();
         boolean missed = last.state() == State.SILENT
-                || (waiting.stream().allMatch(p -> p.operation().isLike(awaited)) && !last.operation().group().equals(awaited.group()));
+                || (waiting.stream().allMatch(p -> p.operation().isLike(awaited))
+                        && !last.operation().group().equals(awaited.group()));
         return missed && !stuck ? new RankFinding(Kind.ABSENT, List.of(last)) : unnamed(Kind.UNCLEAR);
     }
 
@@ -101,7 +107,8 @@ record RankFinding(Kind kind, List<RankProcess> named) {
     private static RankFinding skipper(List<RankProcess> all) {
         List<RankProcess> unusual = where(all, p -> !p.usual().name().isEmpty());
         boolean skipped = unusual.size() == 1
-                && where(all, p -> !p.operation().isLike(unusual.getFirst().usual())).equals(unusual);
+                && where(all, p -> !p.operation().isLike(unusual.getFirst().usual()))
+                        .equals(unusual);
         return skipped ? new RankFinding(Kind.DIVERGED, unusual) : unnamed(Kind.ALL_WAIT);
     }
 

@@ -1,10 +1,9 @@
 package dev.fusebox.core.hang;
 
 import dev.fusebox.core.hang.RankFinding.Kind;
-import java.util.List;
-import java.util.Optional;
-import dev.fusebox.core.roster.Roster;
 import dev.fusebox.core.roster.HangSettings;
+import dev.fusebox.core.roster.Roster;
+import java.util.List;
 
 /** Follows one pause of a job in which every rank has a probe, and decides when to report and to burn. Not thread-safe. */
 final class RankJudge {
@@ -26,14 +25,18 @@ final class RankJudge {
     private long foundMillis;
 
     Judgement judge(JobPause pause, Roster roster) {
-follow(find(pause), pause.millis());
-return decide(pause, roster); }
+        follow(find(pause), pause.millis());
+        return decide(pause, roster);
+    }
 
-/** Returns whether the probes cannot explain the pause that was just judged, or the job's work bypasses them. */
-boolean isBlind(JobPause pause) {
-long pauseMillis = pause.millis();
-return finding.kind() == Kind.UNKNOWN ? pauseMillis - foundMillis > LOOK_MILLIS
- : finding.kind() == Kind.NONE_WAITS && pause.processes().stream().allMatch(p -> p.stillMillis() > pauseMillis + LOOK_MILLIS); }
+    /** Returns whether the probes cannot explain the pause that was just judged, or the job's work bypasses them. */
+    boolean isBlind(JobPause pause) {
+        long pauseMillis = pause.millis();
+        return finding.kind() == Kind.UNKNOWN
+                ? pauseMillis - foundMillis > LOOK_MILLIS
+                : finding.kind() == Kind.NONE_WAITS
+                        && pause.processes().stream().allMatch(p -> p.stillMillis() > pauseMillis + LOOK_MILLIS);
+    }
 
     /** Returns whether the ranks of all these members have moved in that many samples. */
     static boolean haveMoved(List<TimedActivity> members, int samples) {
@@ -45,7 +48,8 @@ return finding.kind() == Kind.UNKNOWN ? pauseMillis - foundMillis > LOOK_MILLIS
             // Some report is about an earlier pause.
             return RankFinding.unnamed(Kind.UNKNOWN);
         }
-        RankFinding found = RankFinding.among(pause.processes(), pause.members().getFirst().ranks().worldSize());
+        RankFinding found = RankFinding.among(
+                pause.processes(), pause.members().getFirst().ranks().worldSize());
         return pause.membersOf(found.ranks()).size() > Hang.MAX_MEMBERS ? RankFinding.unnamed(Kind.UNCLEAR) : found;
     }
 
@@ -82,6 +86,7 @@ return finding.kind() == Kind.UNKNOWN ? pauseMillis - foundMillis > LOOK_MILLIS
                 && haveMoved(pause.members(), RankActivity.TRAINED_SAMPLES)
                 && pause.confirmedMillis() - foundMillis >= burnSeconds * 1_000L;
         HangComposer composer = new HangComposer(roster);
-        return Judgement.of(named ? composer.ranks(described, blockers, pause) : composer.allWait(pause), record, burnDue);
+        return Judgement.of(
+                named ? composer.ranks(described, blockers, pause) : composer.allWait(pause), record, burnDue);
     }
 }

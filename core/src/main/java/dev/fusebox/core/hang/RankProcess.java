@@ -1,6 +1,5 @@
 package dev.fusebox.core.hang;
 
-
 /**
  * What one process of the job does, as its probe sees it.
  *
@@ -9,7 +8,8 @@ package dev.fusebox.core.hang;
  * @param operation the oldest open collective, or else whatever the process waits in
  * @param usual what the process did at this point of earlier steps, if that was something else
  */
-public record RankProcess(int rank, int pid, State state, long stillMillis, String location, Operation operation, Operation usual) {
+public record RankProcess(
+        int rank, int pid, State state, long stillMillis, String location, Operation operation, Operation usual) {
     /** The longest name of a process group or an operation. */
     public static final int MAX_NAME = 48;
 

@@ -13,7 +13,11 @@ import java.util.Optional;
  * @param step the member's step, if a process has reported one since the previous sample
  */
 public record Sample(
-        long atNanos, List<Connection> connections, Optional<Progress.State> obstacle, Optional<Step> step, RankSample ranks) {
+        long atNanos,
+        List<Connection> connections,
+        Optional<Progress.State> obstacle,
+        Optional<Step> step,
+        RankSample ranks) {
     public Sample {
         connections = List.copyOf(connections);
     }

@@ -34,5 +34,7 @@ record TimedActivity(Activity activity, long sampledMillis, long progressMillis,
         return activity.member();
     }
 
-RankActivity ranks() { return activity.ranks(); }
+    RankActivity ranks() {
+        return activity.ranks();
+    }
 }

@@ -1,6 +1,5 @@
 package dev.fusebox.core.message;
 
-import java.util.ArrayList;
 import dev.fusebox.core.detect.GossipTable;
 import dev.fusebox.core.detect.PathHeartbeat;
 import dev.fusebox.core.fuse.AdvertisedEpoch;
@@ -12,6 +11,7 @@ import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -213,7 +213,8 @@ public sealed interface Message
             MemberId coordinator,
             long sequence,
             Progress progress,
-            PauseHistory.Pause lastRecord, List<String> sideGroups)
+            PauseHistory.Pause lastRecord,
+            List<String> sideGroups)
             implements Message {}
 
     /** Reports on their way to the coordinator. */
@@ -225,16 +226,20 @@ public sealed interface Message
             reports = List.copyOf(reports);
         }
 
-/** Spreads reports over messages that fit into a frame. Each process counts as a further report. */
-public static List<ActivityReports> split(GroupEpoch groupEpoch, List<Activity> reports) {
-List<ActivityReports> messages = new ArrayList<>();
-int end = 0;
-while (end < reports.size()) {
- int first = end;
- int room = MAX_REPORTS;
- do { room -= 1 + reports.get(end++).ranks().processes().size(); } while (end < reports.size() && reports.get(end).ranks().processes().size() < room);
- messages.add(new ActivityReports(groupEpoch, reports.subList(first, end)));
-}
-return messages; }
+        /** Spreads reports over messages that fit into a frame. Each process counts as a further report. */
+        public static List<ActivityReports> split(GroupEpoch groupEpoch, List<Activity> reports) {
+            List<ActivityReports> messages = new ArrayList<>();
+            int end = 0;
+            while (end < reports.size()) {
+                int first = end;
+                int room = MAX_REPORTS;
+                do {
+                    room -= 1 + reports.get(end++).ranks().processes().size();
+                } while (end < reports.size()
+                        && reports.get(end).ranks().processes().size() < room);
+                messages.add(new ActivityReports(groupEpoch, reports.subList(first, end)));
+            }
+            return messages;
+        }
     }
 }

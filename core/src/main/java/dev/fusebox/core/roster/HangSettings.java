@@ -15,6 +15,7 @@ public record HangSettings(int reportAfterSeconds, int burnAfterSeconds, int bur
 
     public HangSettings {
         DetectionSettings.inRange("hang.reportAfterSeconds", reportAfterSeconds, 1, MAX_SECONDS);
-        DetectionSettings.inRange("hang.burnAfterSeconds", burnAfterSeconds, 0, MAX_SECONDS); DetectionSettings.inRange("hang.burnWhenAllWaitAfterSeconds", burnWhenAllWaitAfterSeconds, 0, MAX_SECONDS);
+        DetectionSettings.inRange("hang.burnAfterSeconds", burnAfterSeconds, 0, MAX_SECONDS);
+        DetectionSettings.inRange("hang.burnWhenAllWaitAfterSeconds", burnWhenAllWaitAfterSeconds, 0, MAX_SECONDS);
     }
 }

@@ -35,7 +35,10 @@ class BlockersTest {
                                 m.group(5) == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(m.group(5))),
                                 0,
                                 PauseHistory.NONE,
-                                Diagnosis.NONE, Long.parseLong(Objects.requireNonNullElse(m.group(6), "0")), false, RankActivity.NONE),
+                                Diagnosis.NONE,
+                                Long.parseLong(Objects.requireNonNullElse(m.group(6), "0")),
+                                false,
+                                RankActivity.NONE),
                         5_000,
                         Long.parseLong(Objects.requireNonNullElse(m.group(4), m.group(3))),
                         Long.parseLong(m.group(3)))));

@@ -27,7 +27,17 @@ class HangDetectorTest {
                     .mapToObj(i -> new RosterMember(new MemberId("m" + i), "trainer-" + i, "", "", "", 1))
                     .toList(),
             new DetectionSettings(
-                    DetectorKind.PHI_ACCRUAL, 1_000, 200, 8_000, 5, 3, 250, 30, false, 2_000, new HangSettings(2, 10, 0)),
+                    DetectorKind.PHI_ACCRUAL,
+                    1_000,
+                    200,
+                    8_000,
+                    5,
+                    3,
+                    250,
+                    30,
+                    false,
+                    2_000,
+                    new HangSettings(2, 10, 0)),
             Fate.NOTIFY,
             false);
 
@@ -35,7 +45,8 @@ class HangDetectorTest {
     private final int[] blockingSamples = new int[3];
     private Activity.Signal signal = Activity.Signal.STEADY;
     private PauseHistory pauses = PauseHistory.NONE;
-    private long leadMillis = 200; private boolean onlyStartTraffic;
+    private long leadMillis = 200;
+    private boolean onlyStartTraffic;
 
     private Progress at(long millis, int... reporters) {
         for (int i : reporters) {
@@ -51,7 +62,10 @@ class HangDetectorTest {
                             OptionalLong.empty(),
                             blockingSamples[i],
                             pauses,
-                            new Diagnosis("sleeping", List.of(), List.of()), 0, onlyStartTraffic, RankActivity.NONE),
+                            new Diagnosis("sleeping", List.of(), List.of()),
+                            0,
+                            onlyStartTraffic,
+                            RankActivity.NONE),
                     millis);
         }
         return detector.evaluate(ROSTER, member -> false, millis);
@@ -122,7 +136,11 @@ class HangDetectorTest {
         assertThat(String.join("\n", diagnosis.output())).hasSize(2_048).startsWith("first");
     }
 
-@Test void silenceAfterTheTrafficOfAStartBurnsNothing() { onlyStartTraffic = true; at(600_000, 0, 1, 2);
+    @Test
+    void silenceAfterTheTrafficOfAStartBurnsNothing() {
+        onlyStartTraffic = true;
+        at(600_000, 0, 1, 2);
 
-assertThat(detector.isBurnDue()).isFalse(); }
+        assertThat(detector.isBurnDue()).isFalse();
+    }
 }

@@ -31,7 +31,9 @@ class OwnActivityTest {
     private final OwnActivity own = new OwnActivity(new MemberId("self"));
     private final Map<Integer, Socket> sockets = new HashMap<>();
     private Optional<Sample.Step> step = Optional.empty();
-    private long nowMillis; private RankSample ranks = RankSample.NONE; private List<String> sideGroups = List.of();
+    private long nowMillis;
+    private RankSample ranks = RankSample.NONE;
+    private List<String> sideGroups = List.of();
 
     private final class Socket {
         MemberId peer = PEER;
@@ -85,7 +87,10 @@ class OwnActivityTest {
                     s.segments,
                     s.unread,
                     s.unsent)));
-            own.update(new Sample(Nanos.ofMillis(nowMillis), connections, Optional.empty(), step, ranks), ROSTER, sideGroups);
+            own.update(
+                    new Sample(Nanos.ofMillis(nowMillis), connections, Optional.empty(), step, ranks),
+                    ROSTER,
+                    sideGroups);
         }
         return own.report(PauseHistory.NONE, Diagnosis.NONE, Nanos.ofMillis(nowMillis));
     }
@@ -172,34 +177,53 @@ class OwnActivityTest {
         assertThat(stuck.idleMillis()).isEqualTo(5_000);
     }
 
+    @Test
+    void newStepOfAnyProcessIsProgressWhileTheLowestStays() {
+        assertThat(after(5, () -> step = Optional.of(new Sample.Step(7, Nanos.ofMillis(nowMillis), nowMillis, 0)))
+                        .isIdle())
+                .isFalse();
+    }
 
-@Test void newStepOfAnyProcessIsProgressWhileTheLowestStays() {
-assertThat(after(5, () -> step = Optional.of(new Sample.Step(7, Nanos.ofMillis(nowMillis), nowMillis, 0))).isIdle()).isFalse(); }
+    @Test
+    void gatheringCountsAsAStartUntilDataGoesBothWays() {
+        Activity gathered = after(14, () -> {
+            socket(1).receive(WORK);
+            socket(1).send(8);
+        });
 
-@Test void gatheringCountsAsAStartUntilDataGoesBothWays() {
-Activity gathered = after(14, () -> { socket(1).receive(WORK); socket(1).send(8); });
+        assertThat(gathered.onlyStartTraffic()).isTrue();
+        assertThat(after(3, () -> socket(1).ask(WORK)).onlyStartTraffic()).isFalse();
+    }
 
-assertThat(gathered.onlyStartTraffic()).isTrue();
-assertThat(after(3, () -> socket(1).ask(WORK)).onlyStartTraffic()).isFalse(); }
+    @Test
+    void oneWayTrafficCountsAsWorkAfterFiveMinutes() {
+        assertThat(after(290, () -> socket(1).send(WORK)).onlyStartTraffic()).isTrue();
+        assertThat(after(20, () -> socket(1).send(WORK)).onlyStartTraffic()).isFalse();
+    }
 
-@Test void oneWayTrafficCountsAsWorkAfterFiveMinutes() {
-assertThat(after(290, () -> socket(1).send(WORK)).onlyStartTraffic()).isTrue();
-assertThat(after(20, () -> socket(1).send(WORK)).onlyStartTraffic()).isFalse(); }
+    @Test
+    void trafficIsNoEvidenceOnceTheRanksMoveWithoutIt() {
+        after(14, () -> socket(1).ask(WORK));
+        Activity onAnotherTransport = after(5, () -> ranksStillFor(0));
 
-@Test void trafficIsNoEvidenceOnceTheRanksMoveWithoutIt() {
-after(14, () -> socket(1).ask(WORK));
-Activity onAnotherTransport = after(5, () -> ranksStillFor(0));
+        assertThat(onAnotherTransport.signal()).isEqualTo(Activity.Signal.NONE);
+        assertThat(onAnotherTransport.idleMillis()).isZero();
+    }
 
-assertThat(onAnotherTransport.signal()).isEqualTo(Activity.Signal.NONE);
-assertThat(onAnotherTransport.idleMillis()).isZero(); }
+    @Test
+    void trafficWhileRanksStandIsProgressUnlessTheJobHasASideGroup() {
+        Runnable transfer = () -> {
+            socket(1).ask(WORK);
+            ranksStillFor(nowMillis);
+        };
+        assertThat(after(30, transfer).isIdle()).isFalse();
+        sideGroups = List.of("side");
+        assertThat(after(1, transfer).isIdle()).isTrue();
+    }
 
-@Test void trafficWhileRanksStandIsProgressUnlessTheJobHasASideGroup() {
-Runnable transfer = () -> { socket(1).ask(WORK); ranksStillFor(nowMillis); };
-assertThat(after(30, transfer).isIdle()).isFalse();
-sideGroups = List.of("side");
-assertThat(after(1, transfer).isIdle()).isTrue(); }
-
-private void ranksStillFor(long millis) {
-RankSample.Entry entry = new RankSample.Entry(TestingRanks.parse("waiting").getFirst(), Map.of("world", millis), 0);
-ranks = new RankSample(Nanos.ofMillis(nowMillis), 2, 0, List.of(entry)); }
+    private void ranksStillFor(long millis) {
+        RankSample.Entry entry =
+                new RankSample.Entry(TestingRanks.parse("waiting").getFirst(), Map.of("world", millis), 0);
+        ranks = new RankSample(Nanos.ofMillis(nowMillis), 2, 0, List.of(entry));
+    }
 }

@@ -1,11 +1,12 @@
 package dev.fusebox.core.hang;
 
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** {@link TestingRanks} explains the notation. */
 class RankFindingTest {
@@ -42,7 +43,8 @@ class RankFindingTest {
         assertThat(finding.named().stream().map(RankProcess::rank).toList()).hasToString(named);
     }
 
-    @Test void ranksOfTwoJobsDoNotMakeUpOne() {
+    @Test
+    void ranksOfTwoJobsDoNotMakeUpOne() {
         List<RankProcess> all = new ArrayList<>(TestingRanks.parse("waiting working"));
         all.addAll(TestingRanks.parse("waiting waiting"));
 

@@ -1,25 +1,34 @@
 package dev.fusebox.lab.sim;
 
-import java.util.SplittableRandom;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.fusebox.core.member.Notice;
 import dev.fusebox.core.roster.Session;
 import dev.fusebox.lab.sim.scenario.ScenarioFile;
 import dev.fusebox.lab.sim.watch.RunListener;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.ArrayList;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.io.IOException;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Real members judge a job with eight ranks each. Invariants check that no innocent rank is named, and each burn. */
 class RankHangTest {
-    private static final List<String> CAUSES = List.of("Code", "Stopped", "InterpreterLock", "OpenOperation", "OtherCollective", "SkippedCollective", "Kernel", "Link");
+    private static final List<String> CAUSES = List.of(
+            "Code",
+            "Stopped",
+            "InterpreterLock",
+            "OpenOperation",
+            "OtherCollective",
+            "SkippedCollective",
+            "Kernel",
+            "Link");
     private static final List<String> ALWAYS_NAMED = CAUSES.subList(0, 3);
     private static final int SEEDS = Integer.getInteger("fusebox.rankSeeds", 16);
 
@@ -27,23 +36,33 @@ class RankHangTest {
     private static List<String> run(String yaml, long seed) {
         List<String> told = new ArrayList<>();
         RunListener listener = new RunListener() {
-            @Override public void onNotice(long atNanos, int member, Session session, Notice notice) {
-                if (member == 1 && notice instanceof Notice.HangDetected detected) { told.add(detected.hang().because()); }
-                else if (member == 1 && notice instanceof Notice.FuseBurnt burnt) { told.add(burnt.cause().detail()); }
+            @Override
+            public void onNotice(long atNanos, int member, Session session, Notice notice) {
+                if (member == 1 && notice instanceof Notice.HangDetected detected) {
+                    told.add(detected.hang().because());
+                } else if (member == 1 && notice instanceof Notice.FuseBurnt burnt) {
+                    told.add(burnt.cause().detail());
+                }
             }
         };
-        assertThat(ScenarioRun.of(ScenarioFile.parse("test.yaml", yaml), seed, listener).invariantsViolated()).as("seed %d of %s", seed, yaml).isEmpty();
+        assertThat(ScenarioRun.of(ScenarioFile.parse("test.yaml", yaml), seed, listener)
+                        .invariantsViolated())
+                .as("seed %d of %s", seed, yaml)
+                .isEmpty();
         return told;
     }
 
-    @Test void noInnocentRankAmong512IsNamed() {
+    @Test
+    void noInnocentRankAmong512IsNamed() {
         Map<String, Integer> outcomes = new TreeMap<>();
         for (int seed = 0; seed < SEEDS; seed++) {
             String cause = CAUSES.get(seed % CAUSES.size());
             String yaml = randomJob(cause, new SplittableRandom(seed));
             List<String> told = run(yaml, seed);
             boolean named = told.stream().anyMatch(text -> text.startsWith("Rank "));
-            assertThat(named || !ALWAYS_NAMED.contains(cause)).as("seed %d of %s", seed, yaml).isTrue();
+            assertThat(named || !ALWAYS_NAMED.contains(cause))
+                    .as("seed %d of %s", seed, yaml)
+                    .isTrue();
             String unnamed = told.isEmpty() ? ": no name" : ": all wait";
             outcomes.merge(cause + (named ? ": named" : unnamed), 1, Integer::sum);
         }
@@ -58,18 +77,37 @@ class RankHangTest {
                 job:
                   ranks: {perMember: 8, tensor: %d, stages: %d, queue: %d, sideGroup: %dms}
                   pauses: [{at: 7s, members: [m%d], process: %d, cause: %s}]
-                """.formatted(sideGroup ? 55 : 24, 1 << random.nextInt(4), 1 << random.nextInt(3), List.of(1, 4, 12, 60).get(random.nextInt(4)), sideGroup ? 500 : 0, random.nextInt(64), random.nextInt(8), cause);
+                """.formatted(
+                        sideGroup ? 55 : 24,
+                        1 << random.nextInt(4),
+                        1 << random.nextInt(3),
+                        List.of(1, 4, 12, 60).get(random.nextInt(4)),
+                        sideGroup ? 500 : 0,
+                        random.nextInt(64),
+                        random.nextInt(8),
+                        cause);
     }
 
-    @Test void checkpointsBurnNothingButAHungRankAndAStuckLinkDo() throws IOException {
-        assertThat(run(Files.readString(Path.of("scenarios/rank-hangs.yaml")), 1)).zipSatisfy(
-            List.of("Rank 0 (", "Rank 19 (", "MemberHangs: No progress for 3", "All 32 ranks wait", "AllRanksWait: No progress for 4"), (text, start) -> assertThat(text).startsWith(start));
+    @Test
+    void checkpointsBurnNothingButAHungRankAndAStuckLinkDo() throws IOException {
+        assertThat(run(Files.readString(Path.of("scenarios/rank-hangs.yaml")), 1))
+                .zipSatisfy(
+                        List.of(
+                                "Rank 0 (",
+                                "Rank 19 (",
+                                "MemberHangs: No progress for 3",
+                                "All 32 ranks wait",
+                                "AllRanksWait: No progress for 4"),
+                        (text, start) -> assertThat(text).startsWith(start));
     }
 
     @ParameterizedTest
     @CsvSource({"4, 20s, 0ms, OpenOperation", "4, 45s, 500ms, Code", "150, 15s, 0ms, Code"})
-    void rankIsNamedDespiteAnOpenOperationASideGroupOrRelays(int members, String duration, String sideGroup, String cause) {
-        String yaml = "{members: %d, duration: %s, job: {ranks: {queue: 12, sideGroup: %s}, pauses: [{at: 8s, members: [m2], process: 3, cause: %s}]}}".formatted(members, duration, sideGroup, cause);
+    void rankIsNamedDespiteAnOpenOperationASideGroupOrRelays(
+            int members, String duration, String sideGroup, String cause) {
+        String yaml =
+                "{members: %d, duration: %s, job: {ranks: {queue: 12, sideGroup: %s}, pauses: [{at: 8s, members: [m2], process: 3, cause: %s}]}}"
+                        .formatted(members, duration, sideGroup, cause);
 
         assertThat(run(yaml, 1)).singleElement().asString().startsWith("Rank 19 (");
     }

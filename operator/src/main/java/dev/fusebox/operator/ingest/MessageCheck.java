@@ -36,7 +36,8 @@ public final class MessageCheck {
     private static final int MAX_GRACE_MILLISECONDS = 86_400_000;
     private static final int MAX_EXIT_CODE = 255;
     private static final int MAX_ERROR_LINES = 1_024;
-    private static final int MAX_HUNG_PROCESSES = 16; private static final int MAX_PROGRESS_BYTES = 16 * 1024;
+    private static final int MAX_HUNG_PROCESSES = 16;
+    private static final int MAX_PROGRESS_BYTES = 16 * 1024;
 
     /** Control characters, those that change the direction of text, and ends of lines. */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
@@ -193,7 +194,9 @@ public final class MessageCheck {
         boolean inRange = report.getStep() >= 0
                 && report.getStep() <= MAX_JSON_INTEGER
                 && report.getHangMilliseconds() >= 0
-                && report.getHungMembersCount() <= MAX_HUNG_MEMBERS && report.getHungProcessesCount() <= MAX_HUNG_PROCESSES && report.getHungProcessesList().stream().allMatch(p -> p.getRank() >= 0 && p.getPid() >= 0)
+                && report.getHungMembersCount() <= MAX_HUNG_MEMBERS
+                && report.getHungProcessesCount() <= MAX_HUNG_PROCESSES
+                && report.getHungProcessesList().stream().allMatch(p -> p.getRank() >= 0 && p.getPid() >= 0)
                 && report.getSerializedSize() <= MAX_PROGRESS_BYTES;
         return inRange ? epoch(report.getGroupEpoch()) : Optional.of("a field of progress is out of range");
     }

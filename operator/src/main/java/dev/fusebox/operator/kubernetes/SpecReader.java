@@ -96,7 +96,9 @@ public final class SpecReader {
         if (spec.hang != null) {
             detection
                     .setHangReportAfterSeconds(hangSeconds("reportAfterSeconds", spec.hang.reportAfterSeconds))
-                    .setHangBurnAfterSeconds(hangSeconds("burnAfterSeconds", spec.hang.burnAfterSeconds)).setHangBurnWhenAllWaitAfterSeconds(hangSeconds("burnWhenAllWaitAfterSeconds", spec.hang.burnWhenAllWaitAfterSeconds));
+                    .setHangBurnAfterSeconds(hangSeconds("burnAfterSeconds", spec.hang.burnAfterSeconds))
+                    .setHangBurnWhenAllWaitAfterSeconds(
+                            hangSeconds("burnWhenAllWaitAfterSeconds", spec.hang.burnWhenAllWaitAfterSeconds));
         }
         if (spec.refusedTimeoutMilliseconds != null) {
             detection.setRefusedTimeoutMilliseconds(spec.refusedTimeoutMilliseconds);

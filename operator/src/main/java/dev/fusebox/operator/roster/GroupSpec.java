@@ -93,7 +93,10 @@ public record GroupSpec(
                 generation,
                 selector,
                 minMembers,
-                detection.toBuilder().clearHangBurnAfterSeconds().clearHangBurnWhenAllWaitAfterSeconds().build(),
+                detection.toBuilder()
+                        .clearHangBurnAfterSeconds()
+                        .clearHangBurnWhenAllWaitAfterSeconds()
+                        .build(),
                 fate,
                 burnOnLeave,
                 reformsAutomatically,
@@ -109,7 +112,9 @@ public record GroupSpec(
         return ofEpoch.toBuilder()
                 .setHangReportAfterSeconds(detection.getHangReportAfterSeconds())
                 .setHangBurnAfterSeconds(
-                        remediation.pauseRequests().isEmpty() ? detection.getHangBurnAfterSeconds() : 0).setHangBurnWhenAllWaitAfterSeconds(remediation.pauseRequests().isEmpty() ? detection.getHangBurnWhenAllWaitAfterSeconds() : 0)
+                        remediation.pauseRequests().isEmpty() ? detection.getHangBurnAfterSeconds() : 0)
+                .setHangBurnWhenAllWaitAfterSeconds(
+                        remediation.pauseRequests().isEmpty() ? detection.getHangBurnWhenAllWaitAfterSeconds() : 0)
                 .build();
     }
 

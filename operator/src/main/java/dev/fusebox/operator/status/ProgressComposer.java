@@ -1,9 +1,9 @@
 package dev.fusebox.operator.status;
 
-import dev.fusebox.proto.v1.HungProcess;
 import dev.fusebox.api.v1alpha1.HangStatus;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.roster.PodFact;
+import dev.fusebox.proto.v1.HungProcess;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** Composes what the status says about the application's progress. Pure. */
 final class ProgressComposer {
     private static final int MAX_ERROR_LINES = 1_024;
-    private static final int MAX_OUTPUT = 2_048; private static final int MAX_LOCATION = 96;
+    private static final int MAX_OUTPUT = 2_048;
+    private static final int MAX_LOCATION = 96;
     private static final String USE_STEPS =
             " To detect hangs, use fusebox-run --watch-ranks, or let the application report its step with POST /v1/progress.";
 
@@ -33,11 +34,7 @@ final class ProgressComposer {
                                 type,
                                 ConditionReason.PROGRESSING,
                                 "The job progresses, or pauses for no longer than before."));
-            case MEMBER_HANGS ->
-                ConditionDraft.no(
-                        type,
-                        ConditionReason.MEMBER_HANGS,
-                        evidence(report));
+            case MEMBER_HANGS -> ConditionDraft.no(type, ConditionReason.MEMBER_HANGS, evidence(report));
             case LEARNING ->
                 ConditionDraft.unknown(
                         type,
@@ -47,7 +44,9 @@ final class ProgressComposer {
                 ConditionDraft.unknown(
                         type,
                         ConditionReason.NO_MEMBER_NAMED,
-                        !report.getBecause().isEmpty() ? evidence(report) : "The job pauses for longer than before, but no member stands out: all may be computing, or all may hang. Fusebox does nothing.");
+                        !report.getBecause().isEmpty()
+                                ? evidence(report)
+                                : "The job pauses for longer than before, but no member stands out: all may be computing, or all may hang. Fusebox does nothing.");
             case SENSOR_UNAVAILABLE ->
                 ConditionDraft.unknown(
                         type,
@@ -85,17 +84,30 @@ final class ProgressComposer {
         hang.pods = report.getHungMembersList().stream()
                 .flatMap(uid -> name(state, uid).stream())
                 .toList();
-        if (report.getHungProcessesCount() > 0) { hang.processes = report.getHungProcessesList().stream().map(process -> process(state, process)).toList(); } hang.errorLines = text(report.getDiagnosis().getErrorLinesList(), MAX_ERROR_LINES);
+        if (report.getHungProcessesCount() > 0) {
+            hang.processes = report.getHungProcessesList().stream()
+                    .map(process -> process(state, process))
+                    .toList();
+        }
+        hang.errorLines = text(report.getDiagnosis().getErrorLinesList(), MAX_ERROR_LINES);
         hang.output = text(report.getDiagnosis().getOutputLinesList(), MAX_OUTPUT);
         return Optional.of(hang);
     }
 
-    private static String evidence(ProgressReport report) { return "No progress for " + report.getHangMilliseconds() / 1_000 + " s. " + report.getBecause(); }
+    private static String evidence(ProgressReport report) {
+        return "No progress for " + report.getHangMilliseconds() / 1_000 + " s. " + report.getBecause();
+    }
 
-private static HangStatus.HungProcess process(GroupState state, HungProcess reported) {
-HangStatus.HungProcess process = new HangStatus.HungProcess(); process.member = name(state, reported.getMember()).orElse(null); process.rank = reported.getRank(); process.pid = reported.getPid(); process.location = text(List.of(reported.getLocation()), MAX_LOCATION); return process; }
+    private static HangStatus.HungProcess process(GroupState state, HungProcess reported) {
+        HangStatus.HungProcess process = new HangStatus.HungProcess();
+        process.member = name(state, reported.getMember()).orElse(null);
+        process.rank = reported.getRank();
+        process.pid = reported.getPid();
+        process.location = text(List.of(reported.getLocation()), MAX_LOCATION);
+        return process;
+    }
 
-private static @Nullable String text(List<String> lines, int maxLength) {
+    private static @Nullable String text(List<String> lines, int maxLength) {
         String text = String.join("\n", lines);
         return text.isEmpty() ? null : text.substring(0, Math.min(text.length(), maxLength));
     }

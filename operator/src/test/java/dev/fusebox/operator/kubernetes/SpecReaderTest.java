@@ -1,6 +1,5 @@
 package dev.fusebox.operator.kubernetes;
 
-import dev.fusebox.api.v1alpha1.HangSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -9,6 +8,7 @@ import dev.fusebox.api.v1alpha1.DetectionSpec;
 import dev.fusebox.api.v1alpha1.FailureGroup;
 import dev.fusebox.api.v1alpha1.FailureGroupSpec;
 import dev.fusebox.api.v1alpha1.FailureGroupSpec.GroupFate;
+import dev.fusebox.api.v1alpha1.HangSpec;
 import dev.fusebox.api.v1alpha1.PodSelector;
 import dev.fusebox.api.v1alpha1.RemediationSpec;
 import dev.fusebox.api.v1alpha1.TemplateReference;
@@ -287,9 +287,16 @@ class SpecReaderTest {
         return group;
     }
 
-@ParameterizedTest @CsvSource({"false, 900", "true, 0"})
-void waitOfAllRanksBurnsOnlyAGroupThatIsNotPaused(boolean paused, int seconds) {
-Detection detection = read(spec -> { spec.detection.hang = new HangSpec(); spec.detection.hang.burnWhenAllWaitAfterSeconds = 900; spec.remediation.pauseRequests = paused ? List.of("upgrade") : List.of(); }).withHangSettings(Detection.getDefaultInstance());
+    @ParameterizedTest
+    @CsvSource({"false, 900", "true, 0"})
+    void waitOfAllRanksBurnsOnlyAGroupThatIsNotPaused(boolean paused, int seconds) {
+        Detection detection = read(spec -> {
+                    spec.detection.hang = new HangSpec();
+                    spec.detection.hang.burnWhenAllWaitAfterSeconds = 900;
+                    spec.remediation.pauseRequests = paused ? List.of("upgrade") : List.of();
+                })
+                .withHangSettings(Detection.getDefaultInstance());
 
-assertThat(detection.getHangBurnWhenAllWaitAfterSeconds()).isEqualTo(seconds); }
+        assertThat(detection.getHangBurnWhenAllWaitAfterSeconds()).isEqualTo(seconds);
+    }
 }

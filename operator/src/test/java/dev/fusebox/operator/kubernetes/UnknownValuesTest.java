@@ -124,12 +124,16 @@ class UnknownValuesTest {
 
     @Test
     void groupWithAnUnknownFateGetsAnEpochThatNotifiesAndForbidsRestarts() {
-        String status = settle("fate: Hibernate, detection: {hang: {burnAfterSeconds: 9, burnWhenAllWaitAfterSeconds: 9}}, " + ENFORCE, "{}");
+        String status = settle(
+                "fate: Hibernate, detection: {hang: {burnAfterSeconds: 9, burnWhenAllWaitAfterSeconds: 9}}, " + ENFORCE,
+                "{}");
         assertThat(tree(status).path("epoch").asInt()).isEqualTo(1);
         assertThat(sent).hasSize(2).extracting(OperatorMessage::getRoster).allSatisfy(roster -> {
             assertThat(roster.getFate()).isEqualTo(Fate.NOTIFY);
             assertThat(roster.getRestartRule().getAllowed()).isFalse();
-            assertThat(roster.getDetection().getHangBurnAfterSeconds()).isZero(); assertThat(roster.getDetection().getHangBurnWhenAllWaitAfterSeconds()).isZero();
+            assertThat(roster.getDetection().getHangBurnAfterSeconds()).isZero();
+            assertThat(roster.getDetection().getHangBurnWhenAllWaitAfterSeconds())
+                    .isZero();
         });
     }
 

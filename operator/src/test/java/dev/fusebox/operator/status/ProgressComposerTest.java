@@ -1,6 +1,5 @@
 package dev.fusebox.operator.status;
 
-import dev.fusebox.proto.v1.HungProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fusebox.api.v1alpha1.FailureGroupStatus;
@@ -8,6 +7,7 @@ import dev.fusebox.operator.health.Fuse;
 import dev.fusebox.operator.health.GroupState;
 import dev.fusebox.operator.health.RemediationView;
 import dev.fusebox.proto.v1.HangDiagnosis;
+import dev.fusebox.proto.v1.HungProcess;
 import dev.fusebox.proto.v1.ProgressReport;
 import java.util.List;
 import java.util.Optional;
@@ -59,15 +59,32 @@ class ProgressComposerTest {
         assertThat(condition.reason()).isEqualToIgnoringCase(other.name().replace("_", ""));
     }
 
-@Test void processesAppearInTheStatusOnlyIfAProbeHasNamedThem() {
-GroupState state = state(ProgressReport.newBuilder().setState(ProgressReport.State.MEMBER_HANGS).addHungMembers("b").addHungProcesses(HungProcess.newBuilder().setMember("b").setRank(19).setPid(412).setLocation("data.py:88")));
+    @Test
+    void processesAppearInTheStatusOnlyIfAProbeHasNamedThem() {
+        GroupState state = state(ProgressReport.newBuilder()
+                .setState(ProgressReport.State.MEMBER_HANGS)
+                .addHungMembers("b")
+                .addHungProcesses(HungProcess.newBuilder()
+                        .setMember("b")
+                        .setRank(19)
+                        .setPid(412)
+                        .setLocation("data.py:88")));
 
-assertThat(ProgressComposer.hang(state).orElseThrow().processes).singleElement().extracting("member", "rank", "pid", "location").containsExactly("pod-b", 19, 412, "data.py:88");
-assertThat(hungFor(42).hang.processes).isNull(); }
+        assertThat(ProgressComposer.hang(state).orElseThrow().processes)
+                .singleElement()
+                .extracting("member", "rank", "pid", "location")
+                .containsExactly("pod-b", 19, 412, "data.py:88");
+        assertThat(hungFor(42).hang.processes).isNull();
+    }
 
-@Test void conditionSaysThatAllRanksWait() {
-GroupState state = state(ProgressReport.newBuilder().setState(ProgressReport.State.NO_MEMBER_NAMED).setHangMilliseconds(12_000).setBecause("All 4 ranks wait."));
+    @Test
+    void conditionSaysThatAllRanksWait() {
+        GroupState state = state(ProgressReport.newBuilder()
+                .setState(ProgressReport.State.NO_MEMBER_NAMED)
+                .setHangMilliseconds(12_000)
+                .setBecause("All 4 ranks wait."));
 
-assertThat(ProgressComposer.condition(state).message()).isEqualTo("No progress for 12 s. All 4 ranks wait.");
-assertThat(ProgressComposer.hang(state)).isEmpty(); }
+        assertThat(ProgressComposer.condition(state).message()).isEqualTo("No progress for 12 s. All 4 ranks wait.");
+        assertThat(ProgressComposer.hang(state)).isEmpty();
+    }
 }

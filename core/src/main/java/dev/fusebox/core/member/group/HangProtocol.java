@@ -54,7 +54,8 @@ final class HangProtocol {
     private Progress progress = Progress.UNKNOWN;
     private long statusMillis;
     private Optional<Received> reported = Optional.empty();
-    private long relayedMillis; private long evaluatedMillis;
+    private long relayedMillis;
+    private long evaluatedMillis;
 
     private record Received(Activity activity, long atMillis) {}
 
@@ -96,7 +97,10 @@ final class HangProtocol {
             return;
         }
         long nowMillis = Nanos.toMillis(clockNanos);
-        own.update(sample, fuse.roster(), status.map(Message.ProgressStatus::sideGroups).orElse(List.of()));
+        own.update(
+                sample,
+                fuse.roster(),
+                status.map(Message.ProgressStatus::sideGroups).orElse(List.of()));
         boolean eligible = own.hasEvidence() && !members.hasOwnLeave();
         if (isCoordinator() && !eligible) {
             broadcast(Progress.UNKNOWN, nowMillis);
@@ -157,9 +161,10 @@ final class HangProtocol {
         }
         if (isCoordinator()) {
             // During steady progress, the evaluation at this member's next sample is soon enough.
-            boolean urgent = progress.state() != Progress.State.PROGRESSING || reported.filter(r -> r.activity().isIdle()).isPresent();
-// An evaluation reads every rank, which is too much for each message of a large group.
-if (urgent && (members.isMesh() || nowMillis - evaluatedMillis >= RELAY_MILLIS)) {
+            boolean urgent = progress.state() != Progress.State.PROGRESSING
+                    || reported.filter(r -> r.activity().isIdle()).isPresent();
+            // An evaluation reads every rank, which is too much for each message of a large group.
+            if (urgent && (members.isMesh() || nowMillis - evaluatedMillis >= RELAY_MILLIS)) {
                 evaluate(nowMillis);
             }
         } else if (nowMillis - relayedMillis >= RELAY_MILLIS) {
@@ -192,7 +197,8 @@ if (urgent && (members.isMesh() || nowMillis - evaluatedMillis >= RELAY_MILLIS))
         boolean due = activity.isIdle()
                 || reported.isEmpty()
                 || reported.get().activity().isIdle()
-                || reported.get().activity().signal() != activity.signal() || !reported.get().activity().ranks().equals(activity.ranks())
+                || reported.get().activity().signal() != activity.signal()
+                || !reported.get().activity().ranks().equals(activity.ranks())
                 || nowMillis - reported.get().atMillis() >= REPEAT_MILLIS;
         if (due) {
             reported = Optional.of(new Received(activity, nowMillis));
@@ -217,12 +223,14 @@ if (urgent && (members.isMesh() || nowMillis - evaluatedMillis >= RELAY_MILLIS))
         List<Activity> reports = new ArrayList<>();
         toRelay.values().forEach(report -> reports.add(report.activity().after(nowMillis - report.atMillis())));
         toRelay.clear();
-        for (Message message : Message.ActivityReports.split(fuse.groupEpoch(), reports)) { peers.send(parent, message);
+        for (Message message : Message.ActivityReports.split(fuse.groupEpoch(), reports)) {
+            peers.send(parent, message);
             relayedMillis = nowMillis;
         }
     }
 
-    private void evaluate(long nowMillis) { evaluatedMillis = nowMillis;
+    private void evaluate(long nowMillis) {
+        evaluatedMillis = nowMillis;
         Progress found = detector.evaluate(fuse.roster(), members::hasLeft, nowMillis);
         if (found.differsFrom(progress)
                 || detector.lastRecord().millis()
@@ -232,7 +240,8 @@ if (urgent && (members.isMesh() || nowMillis - evaluatedMillis >= RELAY_MILLIS))
         }
         if (detector.isBurnDue()) {
             // A signal, because agents of every release know that cause, and because it opens no case for a repair.
-            Hang hang = found.hang().orElseThrow(); String reason = hang.members().isEmpty() ? "AllRanksWait: " : "MemberHangs: ";
+            Hang hang = found.hang().orElseThrow();
+            String reason = hang.members().isEmpty() ? "AllRanksWait: " : "MemberHangs: ";
             burn.accept(BurnCause.of(BurnCause.Kind.SIGNAL, hang.members(), self, reason + hang.text()));
         }
     }
@@ -241,8 +250,8 @@ if (urgent && (members.isMesh() || nowMillis - evaluatedMillis >= RELAY_MILLIS))
         // The clock keeps the sequence rising when this agent restarts.
         long sequence =
                 Math.max(nowMillis, isCoordinator() ? status.orElseThrow().sequence() + 1 : 1);
-        Message.ProgressStatus newer =
-                new Message.ProgressStatus(fuse.groupEpoch(), self, sequence, found, detector.lastRecord(), detector.sideGroups());
+        Message.ProgressStatus newer = new Message.ProgressStatus(
+                fuse.groupEpoch(), self, sequence, found, detector.lastRecord(), detector.sideGroups());
         adopt(newer, nowMillis);
         members.broadcastPeers().forEach(peer -> peers.send(peer, newer));
     }
@@ -254,8 +263,10 @@ if (urgent && (members.isMesh() || nowMillis - evaluatedMillis >= RELAY_MILLIS))
     }
 
     private void apply(Progress newer, long nowMillis) {
-        boolean same = newer.hang().isPresent() ? progress.hang().filter(newer.hang().get()::namesSameAs).isPresent() : progress.hang().isEmpty();
-if (!same) {
+        boolean same = newer.hang().isPresent()
+                ? progress.hang().filter(newer.hang().get()::namesSameAs).isPresent()
+                : progress.hang().isEmpty();
+        if (!same) {
             diagnosis = Diagnosis.NONE;
             progress.after(nowMillis - statusMillis)
                     .hang()

@@ -40,10 +40,18 @@ public final class HangNamesPausedMember implements Invariant, RunListener {
                             name(),
                             atNanos,
                             MemberNames.name(member) + " was notified that " + named + " hangs, which never paused")));
-detected.hang().processes().stream().filter(named -> !hasPaused(named.rank(), atNanos)).forEach(named -> violations.add(new Violation(name(), atNanos, "rank " + named.rank() + " was named, which never paused")));
+            detected.hang().processes().stream()
+                    .filter(named -> !hasPaused(named.rank(), atNanos))
+                    .forEach(named -> violations.add(
+                            new Violation(name(), atNanos, "rank " + named.rank() + " was named, which never paused")));
         }
     }
 
-private boolean hasPaused(int rank, long atNanos) { int perMember = job.ranks().orElseThrow().perMember();
-return job.pauses().stream().anyMatch(pause -> pause.atNanos() <= atNanos && pause.members().contains(rank / perMember) && pause.process() == rank % perMember); }
+    private boolean hasPaused(int rank, long atNanos) {
+        int perMember = job.ranks().orElseThrow().perMember();
+        return job.pauses().stream()
+                .anyMatch(pause -> pause.atNanos() <= atNanos
+                        && pause.members().contains(rank / perMember)
+                        && pause.process() == rank % perMember);
+    }
 }

@@ -79,7 +79,13 @@ public final class MessageSize {
                                         .orElse(0);
                     case Message.ActivityReports reports ->
                         groupEpoch(reports.groupEpoch())
-                                + reports.reports().stream().mapToInt(report -> ACTIVITY * (1 + report.ranks().processes().size())).sum();
+                                + reports.reports().stream()
+                                        .mapToInt(report -> ACTIVITY
+                                                * (1
+                                                        + report.ranks()
+                                                                .processes()
+                                                                .size()))
+                                        .sum();
                     case Message.Gossip gossip -> groupEpoch(gossip.groupEpoch()) + table(gossip.table());
                 };
         return FRAMING + nested(body);

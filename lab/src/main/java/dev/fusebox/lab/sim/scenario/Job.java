@@ -1,7 +1,7 @@
 package dev.fusebox.lab.sim.scenario;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An application that works in steps, run by the initial members. It starts again with each epoch.
@@ -35,19 +35,26 @@ public record Job(Pattern pattern, long stepNanos, List<Pause> pauses, Optional<
         public static final long FOREVER = 1L << 52;
     }
 
-/**
- * The processes of a job with data, tensor and pipeline parallelism.
- *
- * @param tensor the size of a tensor group
- * @param queue by how many operations a CPU can run ahead of its device
- * @param sideGroupNanos the interval of another thread's collective in a group of its own; 0 for none
- */
-public record Ranks(int perMember, int tensor, int stages, int queue, long sideGroupNanos) {}
+    /**
+     * The processes of a job with data, tensor and pipeline parallelism.
+     *
+     * @param tensor the size of a tensor group
+     * @param queue by how many operations a CPU can run ahead of its device
+     * @param sideGroupNanos the interval of another thread's collective in a group of its own; 0 for none
+     */
+    public record Ranks(int perMember, int tensor, int stages, int queue, long sideGroupNanos) {}
 
-/** Why a rank pauses. */
-public enum Cause { CODE, STOPPED, INTERPRETER_LOCK,
-/** As {@link #CODE}, with a receive that the rank has posted in advance. */
-OPEN_OPERATION, OTHER_COLLECTIVE, SKIPPED_COLLECTIVE, KERNEL,
-/** An operation of the rank does not end: for that rank alone, or for its whole group. */
-LINK }
+    /** Why a rank pauses. */
+    public enum Cause {
+        CODE,
+        STOPPED,
+        INTERPRETER_LOCK,
+        /** As {@link #CODE}, with a receive that the rank has posted in advance. */
+        OPEN_OPERATION,
+        OTHER_COLLECTIVE,
+        SKIPPED_COLLECTIVE,
+        KERNEL,
+        /** An operation of the rank does not end: for that rank alone, or for its whole group. */
+        LINK
+    }
 }

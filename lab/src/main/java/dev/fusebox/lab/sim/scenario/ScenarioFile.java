@@ -188,7 +188,8 @@ public final class ScenarioFile {
         YamlMapping map = new YamlMapping(source, node, "hang");
         HangSettings settings = new HangSettings(
                 any(map, "reportAfterSeconds", HangSettings.DEFAULTS.reportAfterSeconds()),
-                any(map, "burnAfterSeconds", 0), any(map, "burnWhenAllWaitAfterSeconds", 0));
+                any(map, "burnAfterSeconds", 0),
+                any(map, "burnWhenAllWaitAfterSeconds", 0));
         map.end();
         return settings;
     }

@@ -1,9 +1,9 @@
 package dev.fusebox.lab.sim.world;
 
 import dev.fusebox.lab.sim.scenario.Job;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.ArrayList;
 
 /** Writes what one rank launches in each step of a job with data, tensor and pipeline parallelism. */
 final class RankProgram {

@@ -1,19 +1,19 @@
 package dev.fusebox.lab.sim.world;
 
-import dev.fusebox.core.hang.RankProcess.State;
+import dev.fusebox.core.hang.RankProcess;
 import dev.fusebox.core.hang.RankProcess.Operation;
-import dev.fusebox.lab.sim.scenario.Job;
+import dev.fusebox.core.hang.RankProcess.State;
+import dev.fusebox.core.hang.RankSample;
+import dev.fusebox.core.time.Nanos;
 import dev.fusebox.lab.sim.engine.RandomStream;
+import dev.fusebox.lab.sim.scenario.Job;
 import dev.fusebox.lab.sim.world.RankProgram.Call;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.HashMap;
-import java.util.Deque;
-import java.util.ArrayDeque;
-import dev.fusebox.core.hang.RankProcess;
-import dev.fusebox.core.hang.RankSample;
-import dev.fusebox.core.time.Nanos;
 
 /** One process: a CPU that launches calls into the queue of its device, and the probe that watches it. */
 final class SimRank {
@@ -55,7 +55,9 @@ final class SimRank {
         while (queue.size() < depth && nowNanos >= resumeNanos) {
             Call call = program.get((int) (launches % program.size()));
             launchedNanos = nowNanos;
-            if (planned.isPresent() && launches >= plannedLaunch && fits(planned.get().cause(), call)) {
+            if (planned.isPresent()
+                    && launches >= plannedLaunch
+                    && fits(planned.get().cause(), call)) {
                 begin(planned.get(), call, nowNanos);
                 planned = Optional.empty();
             } else {
@@ -77,7 +79,8 @@ final class SimRank {
         if (sideGroupNanos > 0) {
             still.put("side", Nanos.toMillis(nowNanos % sideGroupNanos));
         }
-        RankProcess process = stillMillis < LOOK_MILLIS ? unseen(State.MOVING) : look(stillMillis, nowNanos < resumeNanos);
+        RankProcess process =
+                stillMillis < LOOK_MILLIS ? unseen(State.MOVING) : look(stillMillis, nowNanos < resumeNanos);
         return new RankSample.Entry(process, still, Nanos.toMillis(nowNanos - launchedNanos));
     }
 
@@ -86,13 +89,26 @@ final class SimRank {
             State silent = cause == Job.Cause.STOPPED ? State.STOPPED : State.SILENT;
             return unseen(stillMillis < SILENT_MILLIS ? State.MOVING : silent);
         }
-        Optional<Launch> oldest = queue.stream().filter(launch -> !launch.call().isKernel()).findFirst();
-        Operation operation = queue.stream().filter(launch -> launch.call().collective()).findFirst().or(() -> oldest)
+        Optional<Launch> oldest =
+                queue.stream().filter(launch -> !launch.call().isKernel()).findFirst();
+        Operation operation = queue.stream()
+                .filter(launch -> launch.call().collective())
+                .findFirst()
+                .or(() -> oldest)
                 .map(launch -> operation(launch.call(), launch.sequence()))
-                .orElse(paused && cause == Job.Cause.OPEN_OPERATION ? new Operation("recv", "", 0, 0, "") : Operation.NONE);
+                .orElse(
+                        paused && cause == Job.Cause.OPEN_OPERATION
+                                ? new Operation("recv", "", 0, 0, "")
+                                : Operation.NONE);
         State open = paused ? State.ELSEWHERE : State.WAITING;
-        return new RankProcess(rank, pid(), operation.equals(Operation.NONE) ? State.WORKING : open, 0,
-                paused ? "data.py:88" : "train.py:" + launches % program.size(), operation, oldest.map(Launch::usual).orElse(Operation.NONE));
+        return new RankProcess(
+                rank,
+                pid(),
+                operation.equals(Operation.NONE) ? State.WORKING : open,
+                0,
+                paused ? "data.py:88" : "train.py:" + launches % program.size(),
+                operation,
+                oldest.map(Launch::usual).orElse(Operation.NONE));
     }
 
     private RankProcess unseen(State state) {
@@ -142,6 +158,8 @@ final class SimRank {
     }
 
     private static Operation operation(Call call, long sequence) {
-        return call.collective() ? new Operation(call.name(), call.group().name(), call.group().size(), sequence, "") : new Operation(call.name(), "", 0, 0, "");
+        return call.collective()
+                ? new Operation(call.name(), call.group().name(), call.group().size(), sequence, "")
+                : new Operation(call.name(), "", 0, 0, "");
     }
 }

@@ -1,11 +1,11 @@
 package dev.fusebox.lab.sim.world;
 
-import dev.fusebox.lab.sim.scenario.Job;
-import dev.fusebox.lab.sim.engine.RandomStream;
-import dev.fusebox.lab.sim.watch.GroundTruth;
-import java.util.List;
-import java.util.ArrayList;
 import dev.fusebox.core.hang.RankSample;
+import dev.fusebox.lab.sim.engine.RandomStream;
+import dev.fusebox.lab.sim.scenario.Job;
+import dev.fusebox.lab.sim.watch.GroundTruth;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Plays a {@link Job} with several processes per member. Each device works off its queue in order, and an operation
@@ -29,7 +29,8 @@ final class SimRanks {
     SimRanks(Job job, int members, RandomStream random, GroundTruth truth) {
         this.layout = job.ranks().orElseThrow();
         this.worldSize = members * layout.perMember();
-        this.tickNanos = job.stepNanos() / RankProgram.step(0, worldSize, layout).size();
+        this.tickNanos =
+                job.stepNanos() / RankProgram.step(0, worldSize, layout).size();
         this.random = random;
         this.truth = truth;
         this.pausesToCome = new ArrayList<>(job.pauses());
@@ -53,7 +54,13 @@ final class SimRanks {
             truth.disturbed(nowNanos);
         }
         List<SimRank> own = ranks.subList(member * layout.perMember(), (member + 1) * layout.perMember());
-        return new RankSample(localNanos, worldSize, 0, own.stream().map(rank -> rank.probe(layout.sideGroupNanos(), nowNanos)).toList());
+        return new RankSample(
+                localNanos,
+                worldSize,
+                0,
+                own.stream()
+                        .map(rank -> rank.probe(layout.sideGroupNanos(), nowNanos))
+                        .toList());
     }
 
     private void restart(long newEpoch, long nowNanos) {
@@ -68,11 +75,14 @@ final class SimRanks {
     }
 
     private void planPauses() {
-        List<Job.Pause> due = pausesToCome.stream().filter(pause -> pause.atNanos() <= playedNanos).toList();
+        List<Job.Pause> due = pausesToCome.stream()
+                .filter(pause -> pause.atNanos() <= playedNanos)
+                .toList();
         pausesToCome.removeAll(due);
         for (Job.Pause pause : due) {
             hangs |= pause.forNanos() == Job.Pause.FOREVER;
-            pause.members().forEach(member -> ranks.get(member * layout.perMember() + pause.process()).plan(pause, random));
+            pause.members().forEach(member -> ranks.get(member * layout.perMember() + pause.process())
+                    .plan(pause, random));
         }
     }
 
@@ -91,7 +101,9 @@ final class SimRanks {
         for (int index = 0; index < group.size(); index++) {
             SimRank peer = ranks.get(group.rank(index));
             SimRank.Launch other = peer.queue.peek();
-            if (other == null || other.sequence() != first.sequence() || !other.call().equals(first.call())) {
+            if (other == null
+                    || other.sequence() != first.sequence()
+                    || !other.call().equals(first.call())) {
                 return;
             }
             brokenForGood |= other.stuckUntilNanos() >= Job.Pause.FOREVER;

@@ -60,7 +60,8 @@ public final class Simulation {
     private final OperatorStreams operatorStreams;
     private final SimOperator operator;
     private final FaultInjector faults;
-    private final Optional<SimJob> job; private final Optional<SimRanks> ranks;
+    private final Optional<SimJob> job;
+    private final Optional<SimRanks> ranks;
     private final List<RunListener> listeners;
     private final boolean viewedOften;
     private long eventCount;
@@ -103,7 +104,10 @@ public final class Simulation {
         this.operator = new SimOperator(world, operatorStreams, scenario);
         this.faults = new FaultInjector(world, transport, impairments, operator, operatorStreams, scenario, seed);
         RandomStream jobRandom = new RandomStream(seed, 0, RandomPurpose.JOB);
-        this.job = scenario.job().map(wanted -> new SimJob(wanted, scenario.members(), jobRandom, truth)); this.ranks = scenario.job().filter(wanted -> wanted.ranks().isPresent()).map(wanted -> new SimRanks(wanted, scenario.members(), jobRandom, truth));
+        this.job = scenario.job().map(wanted -> new SimJob(wanted, scenario.members(), jobRandom, truth));
+        this.ranks = scenario.job()
+                .filter(wanted -> wanted.ranks().isPresent())
+                .map(wanted -> new SimRanks(wanted, scenario.members(), jobRandom, truth));
         world.connect(transport, operatorStreams);
         for (int i = 0; i < scenario.members(); i++) {
             long at = new RandomStream(seed, i, RandomPurpose.FAULT).upTo(scenario.startWithinNanos());
@@ -209,7 +213,11 @@ public final class Simulation {
 
     private void sampleJob(SimMember member, long atNanos) {
         long epoch = roster().map(roster -> roster.groupEpoch().epoch()).orElse(0L);
-        List<Sample.Connection> connections = ranks.isPresent() ? List.of() : job.orElseThrow().connections(member.index, epoch, atNanos); long localNanos = member.clock.local(atNanos); RankSample probed = ranks.map(all -> all.sample(member.index, epoch, atNanos, localNanos)).orElse(RankSample.NONE);
+        List<Sample.Connection> connections =
+                ranks.isPresent() ? List.of() : job.orElseThrow().connections(member.index, epoch, atNanos);
+        long localNanos = member.clock.local(atNanos);
+        RankSample probed = ranks.map(all -> all.sample(member.index, epoch, atNanos, localNanos))
+                .orElse(RankSample.NONE);
         if (truth.process(member.index) == GroundTruth.Process.RUNNING) {
             world.deliver(
                     member,
