@@ -134,6 +134,18 @@ def test_program_exits_although_its_agent_never_answers(start: Start) -> None:
         assert finish(start(agent.endpoint, "agent.progress(1); agent.progress(2); print('done')")) == "done\n"
 
 
+def test_forked_child_names_itself_differently_so_that_its_steps_count_apart(start: Start) -> None:
+    program = """
+from fusebox.exchange import caller_headers
+parents = caller_headers()["Fusebox-Process"]
+if os.fork() == 0:
+    sys.exit(caller_headers()["Fusebox-Process"] == parents)
+assert os.wait()[1] == 0
+"""
+    with TestingAgent() as agent:
+        finish(start(agent.endpoint, program))
+
+
 def test_forked_child_sends_its_own_step_and_never_its_parents(start: Start) -> None:
     release = threading.Event()
     program = """
