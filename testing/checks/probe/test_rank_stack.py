@@ -21,7 +21,7 @@ from fusebox_probe.stack import MainThread
     ],
 )
 def test_blocking_call_tells_whether_a_thread_waits_for_a_peer(code, waits_in, is_elsewhere):
-    lock, event, watched = threading.Lock(), threading.Event(), MainThread()
+    lock, event, watched = threading.Lock(), threading.Event(), MainThread(None)
     native = SimpleNamespace(**dict.fromkeys(["sleep", "acquire", "wait", "item"], lock.acquire))
     program = compile(f"earlier = native.sleep, native.wait\n{code}", "/job/data.py", "exec")
     thread = threading.Thread(target=exec, args=[program, {"native": native, "event": event}], daemon=True)
@@ -39,5 +39,5 @@ def test_blocking_call_tells_whether_a_thread_waits_for_a_peer(code, waits_in, i
 def test_reading_the_stack_leaves_the_collector_as_the_program_has_set_it(switch, request):
     request.addfinalizer(gc.enable)
     switch()
-    MainThread().place()
+    MainThread(threading.get_ident()).place()
     assert gc.isenabled() == (switch is gc.enable)

@@ -75,6 +75,9 @@ class _Hooks:
         self._has_started = self._has_failed = False
 
     def patch_process_groups(self, c10d: Any) -> None:
+        # This module takes the thread that first imports it for the main thread, so the reporter must not.
+        import threading
+
         original = getattr(c10d, "_update_default_pg", None)
         if original is None:
             self._report_during(c10d, "init_process_group", _unsupported)
@@ -85,8 +88,8 @@ class _Hooks:
             self._stop()
             result = original(*arguments, **keywords)
             if any(group is not None for group in (*arguments, *keywords.values())):
-                made_at = time.time_ns()
-                self._start(lambda: Rank(Recorder(c10d, made_at), MainThread()).sample)
+                made_at, main = time.time_ns(), threading.main_thread().ident
+                self._start(lambda: Rank(Recorder(c10d, made_at), MainThread(main)).sample)
             return result
 
         c10d._update_default_pg = update_default_group

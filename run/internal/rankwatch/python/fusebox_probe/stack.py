@@ -33,13 +33,12 @@ class Place:
 class MainThread:
     """Keeps no frame beyond a call, because a frame keeps its tensors alive."""
 
-    def __init__(self) -> None:
+    def __init__(self, identity: int | None) -> None:
         import functools
-        import threading
 
         if not getattr(sys, "_is_gil_enabled", lambda: True)():
             raise RuntimeError("a Python without the GIL cannot read another thread's stack safely")
-        self.identity = threading.main_thread().ident
+        self.identity = identity
         self._names_on_line = functools.lru_cache(64)(_names_on_line)
 
     def position(self) -> object:
