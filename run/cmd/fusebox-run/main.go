@@ -144,8 +144,10 @@ func superviseCommand(
 	o options.Options, cmd *command, group supervise.Group, local *rendezvous.Group, signals <-chan os.Signal,
 ) int {
 	defer cmd.close()
-	local.Client.OnHang = (&diagnose.Reporter{Client: local.Client, Host: cmd.Host, OnHang: o.OnHang, Log: log}).Report
+	reporter := &diagnose.Reporter{Client: local.Client, Host: cmd.Host, OnHang: o.OnHang, Log: log}
+	local.Client.OnHang = reporter.Report
 	if cmd.probes != nil {
+		reporter.WaitsForRanks = cmd.probes.Waits
 		ctx, cancel := context.WithCancel(context.Background())
 		defer cancel()
 		go cmd.probes.Forward(ctx, local.Client.ReportRanks)

@@ -6,10 +6,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
 
+	"fusebox.dev/run/internal/agent"
 	"fusebox.dev/run/internal/agenttest"
 )
 
@@ -35,7 +37,8 @@ type watchedJob struct {
 func startWatched(t *testing.T, lines string, variables ...string) watchedJob {
 	t.Parallel()
 	j := watchedJob{fake: agenttest.Start(t, agenttest.GroupOfThree(1))}
-	j.invocation = prepare(t, j.fake.Endpoint, "--watch-ranks", "--restarts=0", "--", "python3", "job.py")
+	j.invocation = prepare(t, j.fake.Endpoint, "--watch-ranks", "--restarts=0", "--on-hang=kill $FUSEBOX_PID",
+		"--", "python3", "job.py")
 	j.Dir = t.TempDir()
 	for name, text := range fakeTorch {
 		writeBelow(t, j.Dir, name, text)
@@ -114,6 +117,17 @@ os.kill(os.getpid(), signal.SIGKILL)`)
 	j.goOnAfter(t, "working job.py:3")
 	j.goOnAfter(t, "working job.py:6")
 	j.fake.AwaitRanks(t, "")
+}
+
+func TestDiagnosisOfANamedRankInAnOperationSaysThatItWaitsForOtherRanks(t *testing.T) {
+	j := startWatched(t, "print(os.getpid(), file=open('pid', 'w'), flush=True); dist.init_process_group(); dist.recv()")
+	j.fake.AwaitRanks(t, "waiting job.py:2")
+	pid, _ := strconv.Atoi(awaitLines(t, filepath.Join(j.Dir, "pid"), 1)[0])
+	self := agent.Member{ID: "b"}
+	j.fake.SetHang(agent.Hang{Members: []agent.Member{self}, Processes: []agent.HungProcess{{Member: self, PID: pid}}})
+	if j.exitCode(t); !strings.Contains(j.err.String(), "the command is waiting for other ranks") {
+		t.Error("the log has another activity")
+	}
 }
 
 func TestErrorInTheProbeGivesOneLineAndTheProgramGoesOn(t *testing.T) {

@@ -23,6 +23,8 @@ type Reporter struct {
 	// OnHang is a shell command whose output is added; it may be empty.
 	OnHang string
 	Log    func(string)
+	// WaitsForRanks asks the probe of a process. It is nil without --watch-ranks.
+	WaitsForRanks func(pid int) bool
 
 	running sync.Mutex
 }
@@ -38,6 +40,10 @@ func (r *Reporter) Report(ctx context.Context, hang agent.Hang, pid int) {
 		candidates = []int{pid}
 	}
 	worker, activity := Inspect(candidates)
+	if r.WaitsForRanks != nil && r.WaitsForRanks(pid) {
+		// The kernel shows that as a lock, or as a busy loop.
+		activity = "waiting for other ranks"
+	}
 	found := agent.Diagnosis{Activity: activity, ErrorLines: r.Host.ErrorLines()}
 	r.send(ctx, found)
 	line := fmt.Sprintf("the group has waited for this pod for %.0f s", hang.Seconds)

@@ -84,6 +84,13 @@ func (t *table) ranks(now time.Time) (ranks []agent.Rank) {
 	return ranks
 }
 
+// Waits returns whether the process waits for other ranks.
+func (t *table) Waits(pid int) bool {
+	return slices.ContainsFunc(t.ranks(time.Now()), func(rank agent.Rank) bool {
+		return rank.PID == pid && rank.State == "waiting"
+	})
+}
+
 func aged(rank agent.Rank, milliseconds int64) agent.Rank {
 	rank.Groups = slices.Clone(rank.Groups)
 	for i := range rank.Groups {

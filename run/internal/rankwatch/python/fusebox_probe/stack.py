@@ -61,7 +61,7 @@ class MainThread:
         names = self._names_on_line(code, offset)
         reads_store = "get" in names and names & {"store", "_store"}
         if ("wait" in names and "os" not in names) or reads_store or "is_completed" in code.co_names:
-            return Place(location, waits_in="wait")
+            return Place(location, waits_in="send/recv" if "/pipelining/" in code.co_filename else "wait")
         return Place(location, is_elsewhere=bool(names & {"sleep", "acquire"}) and "query" not in code.co_names)
 
     def _frame(self) -> FrameType | None:
