@@ -502,6 +502,15 @@ spec:
                         maximum: 86400
                         minimum: 1
                         type: integer
+                      burnWhenAllWaitAfterSeconds:
+                        description: Burns the fuse once every rank has waited for
+                          this long, as with a stuck GPU kernel or link, unless the
+                          group is paused. Needs fusebox-run --watch-ranks. Choose
+                          more than the job's longest pause. Without it, such a job
+                          is only reported. 1 to 86400 s.
+                        maximum: 86400
+                        minimum: 1
+                        type: integer
                       reportAfterSeconds:
                         default: 2
                         description: Shortest pause that is reported. A member that
@@ -1073,6 +1082,15 @@ spec:
                         maximum: 86400
                         minimum: 1
                         type: integer
+                      burnWhenAllWaitAfterSeconds:
+                        description: Burns the fuse once every rank has waited for
+                          this long, as with a stuck GPU kernel or link, unless the
+                          group is paused. Needs fusebox-run --watch-ranks. Choose
+                          more than the job's longest pause. Without it, such a job
+                          is only reported. 1 to 86400 s.
+                        maximum: 86400
+                        minimum: 1
+                        type: integer
                       reportAfterSeconds:
                         default: 2
                         description: Shortest pause that is reported. A member that
@@ -1559,6 +1577,34 @@ spec:
                       maxLength: 253
                       type: string
                     maxItems: 8
+                    type: array
+                  processes:
+                    description: The ranks that the others wait for, from fusebox-run
+                      --watch-ranks. At most 16. Left out while the operator's replicas
+                      run different images, or if watchNamespaces lacks the operator's
+                      own namespace.
+                    items:
+                      properties:
+                        location:
+                          description: File and line of the main thread, if known.
+                          maxLength: 96
+                          type: string
+                        member:
+                          description: Name of the pod.
+                          maxLength: 253
+                          type: string
+                        pid:
+                          description: The process id within its container.
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
+                        rank:
+                          description: The rank in PyTorch's default process group.
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
+                      type: object
+                    maxItems: 16
                     type: array
                 type: object
               incidents:

@@ -198,6 +198,15 @@ spec:
                         maximum: 86400.0
                         minimum: 1.0
                         type: "integer"
+                      burnWhenAllWaitAfterSeconds:
+                        description: "Burns the fuse once every rank has waited for\
+                          \ this long, as with a stuck GPU kernel or link, unless\
+                          \ the group is paused. Needs fusebox-run --watch-ranks.\
+                          \ Choose more than the job's longest pause. Without it,\
+                          \ such a job is only reported. 1 to 86400 s."
+                        maximum: 86400.0
+                        minimum: 1.0
+                        type: "integer"
                       reportAfterSeconds:
                         default: 2
                         description: "Shortest pause that is reported. A member that\

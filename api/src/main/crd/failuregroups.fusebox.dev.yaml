@@ -697,7 +697,9 @@ spec:
                     type: "array"
                   processes:
                     description: "The ranks that the others wait for, from fusebox-run\
-                      \ --watch-ranks. At most 16."
+                      \ --watch-ranks. At most 16. Left out while the operator's replicas\
+                      \ run different images, or if watchNamespaces lacks the operator's\
+                      \ own namespace."
                     items:
                       properties:
                         location:
@@ -710,9 +712,13 @@ spec:
                           type: "string"
                         pid:
                           description: "The process id within its container."
+                          maximum: 2.147483647E9
+                          minimum: 0.0
                           type: "integer"
                         rank:
                           description: "The rank in PyTorch's default process group."
+                          maximum: 2.147483647E9
+                          minimum: 0.0
                           type: "integer"
                       type: "object"
                     maxItems: 16

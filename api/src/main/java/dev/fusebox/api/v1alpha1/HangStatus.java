@@ -2,6 +2,8 @@ package dev.fusebox.api.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +16,8 @@ public final class HangStatus {
     public List<@Size(max = 253) String> pods = new ArrayList<>();
 
     @Size(max = 16)
-    @JsonPropertyDescription("The ranks that the others wait for, from fusebox-run --watch-ranks. At most 16.")
+    @JsonPropertyDescription(
+            "The ranks that the others wait for, from fusebox-run --watch-ranks. At most 16. Left out while the operator's replicas run different images, or if watchNamespaces lacks the operator's own namespace.")
     public List<HungProcess> processes;
 
     @Size(max = 1024)
@@ -32,9 +35,13 @@ public final class HangStatus {
         @JsonPropertyDescription("Name of the pod.")
         public String member;
 
+        @Min(0)
+        @Max(Integer.MAX_VALUE)
         @JsonPropertyDescription("The rank in PyTorch's default process group.")
         public Integer rank;
 
+        @Min(0)
+        @Max(Integer.MAX_VALUE)
         @JsonPropertyDescription("The process id within its container.")
         public Integer pid;
 

@@ -76,7 +76,7 @@ final class RankJudge {
         if (pause.millis() < Math.max(limitMillis, steady ? 0 : START_MILLIS)) {
             return Judgement.of(steady ? Progress.State.PROGRESSING : Progress.State.LEARNING, record);
         }
-        // The history of a rank that has skipped an operation takes its probe longer to read.
+        // All ranks also wait during a large collective, which is not worth a report.
         boolean allWait = finding.kind() == Kind.ALL_WAIT && pause.millis() >= LOOK_MILLIS;
         if (!(named || allWait) || pause.millis() - foundMillis < limitMillis) {
             return Judgement.of(Progress.State.NO_MEMBER_NAMED, record);

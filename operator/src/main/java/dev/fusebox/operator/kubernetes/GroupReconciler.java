@@ -45,6 +45,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     private static final long GAP_SECONDS = 1;
 
     private final AtomicLong writes = new AtomicLong();
+    private final MixedReplicas replicas = new MixedReplicas();
     private final BooleanSupplier leads;
     private final BooleanSupplier hasTerm;
     private final HubLoop loop;
@@ -139,6 +140,7 @@ public final class GroupReconciler implements Reconciler<FailureGroup> {
     /** Passes the group to the hub and returns the desired status; empty if there is none to write. */
     private Optional<FailureGroupStatus> next(FailureGroup group, Context<FailureGroup> context) {
         Optional<FailureGroupStatus> status = groups.sync(group, loop.nowNanos(), wall.instant());
+        status.ifPresent(wanted -> replicas.protect(wanted, context.getClient(), loop.nowNanos()));
         if (exists(group, context)) {
             return status;
         }

@@ -96,6 +96,17 @@ class TimeLostTest {
     }
 
     @Test
+    void waitOfAllRanksCountsOnlyIfABurnEndsIt() {
+        report(hang(90_000).setState(ProgressReport.State.NO_MEMBER_NAMED));
+        report(progress());
+        assertThat(cluster.run(0).timeLost()).isEqualTo(TimeLost.NONE);
+
+        report(hang(30_000).setState(ProgressReport.State.NO_MEMBER_NAMED));
+        burn();
+        assertThat(reformAfter(2_000)).isEqualTo(once(32, 128));
+    }
+
+    @Test
     void timeLostCapsAReportedHangAtThirtyDays() {
         report(hang(Long.MAX_VALUE));
         burn();
