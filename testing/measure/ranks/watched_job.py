@@ -9,6 +9,7 @@ import shutil
 import signal
 import socket
 import subprocess
+import threading
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -34,6 +35,7 @@ class Setup:
     frameworks: str
     folder: Path
     ranks_per_member: int
+    interrupted: threading.Event
 
 
 class WatchedJob:
@@ -116,6 +118,8 @@ class WatchedJob:
         return f"m{rank // self._setup.ranks_per_member}", rank, self.pids[rank]
 
     def entries(self, *what: str) -> list[Json]:
+        if self._setup.interrupted.is_set():
+            raise RuntimeError("the measurement was interrupted")
         *whole, rest = self._log.read().split(b"\n")
         self._log.seek(-len(rest), os.SEEK_CUR)
         self._entries += map(json.loads, whole)
@@ -156,8 +160,15 @@ class WatchedJob:
     def _spawn(self, name: str, command: list[Any], **variables: str) -> "subprocess.Popen[str]":
         with open(self.folder / f"{name}.log", "ab") as output:
             words, environment = [str(word) for word in command], os.environ | variables
+            # Linux shares the CPUs between sessions, so each has a share of its own, as a container has.
             return subprocess.Popen(
-                words, env=environment, stdin=subprocess.PIPE, stdout=output, stderr=output, text=True
+                words,
+                env=environment,
+                stdin=subprocess.PIPE,
+                stdout=output,
+                stderr=output,
+                text=True,
+                start_new_session=True,
             )
 
 
