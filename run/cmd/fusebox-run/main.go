@@ -128,6 +128,10 @@ func newCommand(o options.Options, file string) *command {
 		Host: host, file: file, words: o.Command, conventions: o.Conventions,
 		environment: withTorchrunGrace(os.Environ(), o.LongestGrace()),
 	}
+	// In this order, the probe is loaded before a successor is forked.
+	if o.WatchRanks {
+		cmd.watchRanks()
+	}
 	if o.Warm {
 		cmd.keepWarm(o.WarmImports)
 	}
@@ -140,7 +144,14 @@ func superviseCommand(
 	o options.Options, cmd *command, group supervise.Group, local *rendezvous.Group, signals <-chan os.Signal,
 ) int {
 	defer cmd.close()
-	local.Client.OnHang = (&diagnose.Reporter{Client: local.Client, Host: cmd.Host, OnHang: o.OnHang, Log: log}).Report
+	reporter := &diagnose.Reporter{Client: local.Client, Host: cmd.Host, OnHang: o.OnHang, Log: log}
+	local.Client.OnHang = reporter.Report
+	if cmd.probes != nil {
+		reporter.WaitsForRanks = cmd.probes.Waits
+		ctx, cancel := context.WithCancel(context.Background())
+		defer cancel()
+		go cmd.probes.Forward(ctx, local.Client.ReportRanks)
+	}
 	supervisor := &supervise.Supervisor{
 		Group:       group,
 		Command:     cmd,

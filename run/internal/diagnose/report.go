@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -22,17 +23,27 @@ type Reporter struct {
 	// OnHang is a shell command whose output is added; it may be empty.
 	OnHang string
 	Log    func(string)
+	// WaitsForRanks asks the probe of a process. It is nil without --watch-ranks.
+	WaitsForRanks func(pid int) bool
 
 	running sync.Mutex
 }
 
-// Report diagnoses the command, unless an earlier diagnosis is still running.
-func (r *Reporter) Report(ctx context.Context, hang agent.Hang) {
+// Report diagnoses the command, unless an earlier diagnosis is still running. pid is the hung process, or 0.
+func (r *Reporter) Report(ctx context.Context, hang agent.Hang, pid int) {
 	if !r.running.TryLock() {
 		return
 	}
 	defer r.running.Unlock()
-	worker, activity := Inspect(r.Host.Processes())
+	candidates := r.Host.Processes()
+	if slices.Contains(candidates, pid) {
+		candidates = []int{pid}
+	}
+	worker, activity := Inspect(candidates)
+	if r.WaitsForRanks != nil && r.WaitsForRanks(pid) {
+		// The kernel shows that as a lock, or as a busy loop.
+		activity = "waiting for other ranks"
+	}
 	found := agent.Diagnosis{Activity: activity, ErrorLines: r.Host.ErrorLines()}
 	r.send(ctx, found)
 	line := fmt.Sprintf("the group has waited for this pod for %.0f s", hang.Seconds)

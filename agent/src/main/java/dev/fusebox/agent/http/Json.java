@@ -7,8 +7,10 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +20,8 @@ import java.util.function.Consumer;
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
     private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private static final int MAX_DEPTH = 8;
 
     private Json() {}
 
@@ -52,6 +56,46 @@ public final class Json {
     public static Set<String> fieldNames(String text) {
         Set<String> names = new LinkedHashSet<>();
         return read(text, names::add).isPresent() ? names : Set.of();
+    }
+
+    /**
+     * Returns a JSON value as maps, lists and strings, without fields that are {@code null}. Returns empty if the text
+     * is not JSON, or is nested too deeply.
+     */
+    public static Optional<Object> tree(String text) {
+        try (JsonParser json = FACTORY.createParser(text)) {
+            if (json.nextToken() == null) {
+                return Optional.empty();
+            }
+            Object value = value(json, 0);
+            return json.nextToken() == null ? Optional.of(value) : Optional.empty();
+        } catch (IOException broken) {
+            return Optional.empty();
+        }
+    }
+
+    private static Object value(JsonParser json, int depth) throws IOException {
+        if (depth > MAX_DEPTH) {
+            throw new IOException("nested too deeply");
+        }
+        if (json.currentToken() == JsonToken.START_ARRAY) {
+            List<Object> elements = new ArrayList<>();
+            while (json.nextToken() != JsonToken.END_ARRAY) {
+                elements.add(value(json, depth + 1));
+            }
+            return elements;
+        }
+        if (json.currentToken() == JsonToken.START_OBJECT) {
+            Map<String, Object> fields = new HashMap<>();
+            while (json.nextToken() != JsonToken.END_OBJECT) {
+                String name = json.currentName();
+                if (json.nextToken() != JsonToken.VALUE_NULL) {
+                    fields.put(name, value(json, depth + 1));
+                }
+            }
+            return fields;
+        }
+        return json.getText();
     }
 
     private static Optional<Map<String, String>> read(String marked, Consumer<String> names) {

@@ -127,6 +127,13 @@ public final class GroupJson {
         json.writeNumberField("seconds", Math.round(hang.millis() / 100.0) / 10.0);
         writeMembers(json, "members", hang.members(), names);
         json.writeStringField("because", hang.because());
+        if (!hang.processes().isEmpty()) {
+            json.writeArrayFieldStart("processes");
+            for (Hang.HungProcess process : hang.processes()) {
+                writeProcess(json, process, names);
+            }
+            json.writeEndArray();
+        }
         if (!hang.diagnosis().errorLines().isEmpty()) {
             json.writeStringField(
                     "errorLines", String.join("\n", hang.diagnosis().errorLines()));
@@ -134,6 +141,16 @@ public final class GroupJson {
         if (!hang.diagnosis().output().isEmpty()) {
             json.writeStringField("output", String.join("\n", hang.diagnosis().output()));
         }
+    }
+
+    private static void writeProcess(JsonGenerator json, Hang.HungProcess process, Names names) throws IOException {
+        json.writeStartObject();
+        json.writeFieldName("member");
+        writeMember(json, process.member(), names);
+        json.writeNumberField("rank", process.rank());
+        json.writeNumberField("pid", process.pid());
+        json.writeStringField("location", process.location());
+        json.writeEndObject();
     }
 
     private static void writeProgress(JsonGenerator json, Progress progress, Names names) throws IOException {

@@ -2,6 +2,8 @@ package dev.fusebox.api.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,11 @@ public final class HangStatus {
     @JsonPropertyDescription("Names of the pods that the others wait for. At most 8.")
     public List<@Size(max = 253) String> pods = new ArrayList<>();
 
+    @Size(max = 16)
+    @JsonPropertyDescription(
+            "The ranks that the others wait for, from fusebox-run --watch-ranks. At most 16. Left out while the operator's replicas run different images, or if watchNamespaces lacks the operator's own namespace.")
+    public List<HungProcess> processes;
+
     @Size(max = 1024)
     @JsonPropertyDescription("The last lines of the first pod's standard error, from fusebox-run.")
     public String errorLines;
@@ -20,4 +27,26 @@ public final class HangStatus {
     @Size(max = 2048)
     @JsonPropertyDescription("The beginning of the output of fusebox-run's --on-hang command in that pod.")
     public String output;
+
+    /** A rank that the others wait for. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static final class HungProcess {
+        @Size(max = 253)
+        @JsonPropertyDescription("Name of the pod.")
+        public String member;
+
+        @Min(0)
+        @Max(Integer.MAX_VALUE)
+        @JsonPropertyDescription("The rank in PyTorch's default process group.")
+        public Integer rank;
+
+        @Min(0)
+        @Max(Integer.MAX_VALUE)
+        @JsonPropertyDescription("The process id within its container.")
+        public Integer pid;
+
+        @Size(max = 96)
+        @JsonPropertyDescription("File and line of the main thread, if known.")
+        public String location;
+    }
 }

@@ -39,6 +39,7 @@ class SampleTest {
         expected.remove("remediation.pauseRequests");
         // A copy of the sample must only report hangs.
         expected.remove("detection.hang.burnAfterSeconds");
+        expected.remove("detection.hang.burnWhenAllWaitAfterSeconds");
         assertThat(shown).isEqualTo(expected);
     }
 

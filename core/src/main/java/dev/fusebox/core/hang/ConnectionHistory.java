@@ -13,6 +13,8 @@ final class ConnectionHistory {
 
     private Sample.Connection latest;
     private boolean moved;
+    private long sent;
+    private long received;
     private long busySamples;
     private long busyBytes;
     private long sendingSamples;
@@ -29,8 +31,8 @@ final class ConnectionHistory {
     }
 
     void update(Sample.Connection now) {
-        long sent = now.sentBytes() - latest.sentBytes();
-        long received = now.receivedBytes() - latest.receivedBytes();
+        sent = now.sentBytes() - latest.sentBytes();
+        received = now.receivedBytes() - latest.receivedBytes();
         moved = sent + received > 0;
         sendingSamples += sent > 0 ? 1 : 0;
         receivingSamples += received > 0 ? 1 : 0;
@@ -44,6 +46,16 @@ final class ConnectionHistory {
     /** Returns whether data has moved since the previous sample. */
     boolean moved() {
         return moved;
+    }
+
+    /** Returns the bytes sent since the previous sample. */
+    long sentBytes() {
+        return sent;
+    }
+
+    /** Returns the bytes received since the previous sample. */
+    long receivedBytes() {
+        return received;
     }
 
     /** Returns the mean size of a busy sample; 0 before the second, since one transfer is no steady work. */

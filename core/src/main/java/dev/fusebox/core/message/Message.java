@@ -11,6 +11,7 @@ import dev.fusebox.core.hang.Progress;
 import dev.fusebox.core.roster.GroupEpoch;
 import dev.fusebox.core.roster.MemberId;
 import dev.fusebox.core.roster.Session;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -205,13 +206,15 @@ public sealed interface Message
      *
      * @param sequence rises with each status of this coordinator
      * @param lastRecord the latest pause that set a record
+     * @param sideGroups the process groups whose movement is no progress
      */
     record ProgressStatus(
             GroupEpoch groupEpoch,
             MemberId coordinator,
             long sequence,
             Progress progress,
-            PauseHistory.Pause lastRecord)
+            PauseHistory.Pause lastRecord,
+            List<String> sideGroups)
             implements Message {}
 
     /** Reports on their way to the coordinator. */
@@ -221,6 +224,22 @@ public sealed interface Message
 
         public ActivityReports {
             reports = List.copyOf(reports);
+        }
+
+        /** Spreads reports over messages that fit into a frame. Each process counts as a further report. */
+        public static List<ActivityReports> split(GroupEpoch groupEpoch, List<Activity> reports) {
+            List<ActivityReports> messages = new ArrayList<>();
+            int end = 0;
+            while (end < reports.size()) {
+                int first = end;
+                int room = MAX_REPORTS;
+                do {
+                    room -= 1 + reports.get(end++).ranks().processes().size();
+                } while (end < reports.size()
+                        && reports.get(end).ranks().processes().size() < room);
+                messages.add(new ActivityReports(groupEpoch, reports.subList(first, end)));
+            }
+            return messages;
         }
     }
 }

@@ -93,7 +93,10 @@ public record GroupSpec(
                 generation,
                 selector,
                 minMembers,
-                detection.toBuilder().clearHangBurnAfterSeconds().build(),
+                detection.toBuilder()
+                        .clearHangBurnAfterSeconds()
+                        .clearHangBurnWhenAllWaitAfterSeconds()
+                        .build(),
                 fate,
                 burnOnLeave,
                 reformsAutomatically,
@@ -110,6 +113,8 @@ public record GroupSpec(
                 .setHangReportAfterSeconds(detection.getHangReportAfterSeconds())
                 .setHangBurnAfterSeconds(
                         remediation.pauseRequests().isEmpty() ? detection.getHangBurnAfterSeconds() : 0)
+                .setHangBurnWhenAllWaitAfterSeconds(
+                        remediation.pauseRequests().isEmpty() ? detection.getHangBurnWhenAllWaitAfterSeconds() : 0)
                 .build();
     }
 
