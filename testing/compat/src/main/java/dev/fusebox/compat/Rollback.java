@@ -3,9 +3,11 @@ package dev.fusebox.compat;
 import dev.fusebox.harness.cluster.Chart;
 import dev.fusebox.harness.cluster.ClusterAccess;
 import dev.fusebox.harness.cluster.SampleWorkload;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Sets the fields that the earlier release does not know, and rolls back as docs/operate/upgrade.md says. */
 record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
@@ -17,12 +19,13 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
         setNewFields("0", "900", "true");
         setNewFields("null", "null", "null");
         long epoch = group.newest().epoch();
-        Object leader = earlier.holdersObject().get("status", "leaderEpoch");
         access.chart().rollBack();
+        EarlierRelease.await("the end of the newer operators", () -> operators().noneMatch(Pod::isMarkedForDeletion));
+        // A calm group gets no status write, so only a change shows that the earlier release leads it.
+        patch("{\"spec\":{\"remediation\":{\"maxActions\":2}}}");
         EarlierRelease.await(
                 "a status of the earlier release",
-                () -> !Objects.equals(leader, earlier.holdersObject().get("status", "leaderEpoch"))
-                        && group.newest().isIntact(EarlierRelease.HOLDERS));
+                () -> isStatusCurrent() && group.newest().isIntact(EarlierRelease.HOLDERS));
         boolean passed = group.newest().epoch() == epoch && operatorRestarts() == 0;
         out.printf(
                 "%s the rollback: epoch %d, now %d; %d restarts of the operator%n",
@@ -31,7 +34,10 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
     }
 
     private void setNewFields(String refusedTimeout, String allWait, String forceDelete) {
-        String patch = "{\"spec\":{\"detection\":{\"refusedTimeoutMilliseconds\":" + refusedTimeout + ",\"hang\":{\"burnWhenAllWaitAfterSeconds\":" + allWait + "}},\"remediation\":{\"forceDelete\":" + forceDelete + "}}}";
+        patch("{\"spec\":{\"detection\":{\"refusedTimeoutMilliseconds\":" + refusedTimeout + ",\"hang\":{\"burnWhenAllWaitAfterSeconds\":" + allWait + "}},\"remediation\":{\"forceDelete\":" + forceDelete + "}}}");
+    }
+
+    private void patch(String patch) {
         String namespace = earlier.holder().workload().namespace();
         access.kubectl(
                         "--namespace",
@@ -45,8 +51,18 @@ record Rollback(ClusterAccess access, EarlierRelease earlier, PrintStream out) {
                 .run(KUBECTL);
     }
 
+    private boolean isStatusCurrent() {
+        GenericKubernetesResource group = earlier.holdersObject();
+        Object observed = group.get("status", "observedGeneration");
+        return observed instanceof Number number && number.longValue() == group.getMetadata().getGeneration();
+    }
+
+    private Stream<Pod> operators() {
+        return access.client().pods().inNamespace(Chart.NAMESPACE).list().getItems().stream();
+    }
+
     private int operatorRestarts() {
-        return access.client().pods().inNamespace(Chart.NAMESPACE).list().getItems().stream()
+        return operators()
                 .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
                 .mapToInt(container -> container.getRestartCount())
                 .sum();
