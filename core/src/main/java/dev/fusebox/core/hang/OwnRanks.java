@@ -7,7 +7,11 @@ import java.util.stream.Stream;
 
 /** Condenses the reports about one member's processes into its {@link RankActivity}. Not thread-safe. */
 final class OwnRanks {
-    private static final long EXPIRY_MILLIS = 3_000;
+    /** An older report no longer shows what the processes do. */
+    private static final long FRESH_MILLIS = 3_000;
+    /** An older report no longer shows that they exist. */
+    private static final long EXPIRY_MILLIS = 10_000;
+
     private static final long SAMPLE_MILLIS = 1_000;
     /**
      * A side group still moves this long after the main thread began to wait. For some seconds, groups of the job
@@ -18,8 +22,10 @@ final class OwnRanks {
     private RankActivity activity = RankActivity.NONE;
     private List<Integer> pids = List.of();
     private int movingSamples;
-    private long stillMillis = Integer.MAX_VALUE;
-    private boolean moved;
+    private long reportMillis;
+    private long reportedStillMillis;
+    private long movedMillis;
+    private long idleMillis = Integer.MAX_VALUE;
 
     /** Processes a sample. Movement in the job's side groups is no progress. */
     void update(RankSample latest, List<String> sideGroups, long nowNanos) {
@@ -28,17 +34,16 @@ final class OwnRanks {
         List<RankProcess> processes = sample.entries().stream()
                 .map(entry -> entry.process().stillFor(stillMillis(entry, sideGroups) + ageMillis))
                 .toList();
-        long beforeMillis = stillMillis;
-        stillMillis =
-                processes.stream().mapToLong(RankProcess::stillMillis).min().orElse(Integer.MAX_VALUE);
-        moved = !processes.isEmpty()
-                && (stillMillis - ageMillis < SAMPLE_MILLIS || (activity.count() > 0 && stillMillis < beforeMillis));
+        boolean moved = !processes.isEmpty() && noteMovement(sample, sideGroups);
+        long stillMillis = processes.isEmpty() ? Integer.MAX_VALUE : Nanos.toMillis(nowNanos) - movedMillis;
+        idleMillis = moved ? 0 : Math.max(0, stillMillis);
+        boolean fresh = ageMillis <= FRESH_MILLIS;
         List<Integer> currentPids = processes.stream().map(RankProcess::pid).toList();
         if (!pids.containsAll(currentPids)) {
             pids = currentPids;
             movingSamples = 0;
         }
-        movingSamples = Math.min(movingSamples + (moved ? 1 : 0), RankActivity.TRAINED_SAMPLES);
+        movingSamples = Math.min(movingSamples + (moved && fresh ? 1 : 0), RankActivity.TRAINED_SAMPLES);
         activity = new RankActivity(
                 sample.worldSize(),
                 processes.size(),
@@ -50,7 +55,7 @@ final class OwnRanks {
                         .sorted()
                         .limit(RankActivity.MAX_SIDE_GROUPS)
                         .toList(),
-                moved ? List.of() : processes);
+                moved || !fresh ? List.of() : processes);
     }
 
     RankActivity activity() {
@@ -59,7 +64,25 @@ final class OwnRanks {
 
     /** Returns the time since the last movement: 0 if there was one since the previous sample, very long without ranks. */
     long idleMillis() {
-        return moved ? 0 : stillMillis;
+        return idleMillis;
+    }
+
+    /** Returns whether a rank has moved. A delay on the way makes a pause seem shorter, so its earliest start is kept. */
+    private boolean noteMovement(RankSample sample, List<String> sideGroups) {
+        long atMillis = Nanos.toMillis(sample.atNanos());
+        long stillMillis = sample.entries().stream()
+                .mapToLong(entry -> stillMillis(entry, sideGroups))
+                .min()
+                .orElseThrow();
+        boolean first = activity.count() == 0;
+        boolean moved = stillMillis < SAMPLE_MILLIS
+                || (!first && stillMillis < Math.max(reportedStillMillis - SAMPLE_MILLIS, atMillis - reportMillis));
+        long latestMillis = atMillis - stillMillis;
+        movedMillis =
+                moved || first ? latestMillis : Math.clamp(movedMillis, latestMillis - FRESH_MILLIS, latestMillis);
+        reportMillis = atMillis;
+        reportedStillMillis = stillMillis;
+        return moved;
     }
 
     private static long stillMillis(RankSample.Entry entry, List<String> sideGroups) {

@@ -4,6 +4,7 @@ import dev.fusebox.core.hang.RankFinding.Kind;
 import dev.fusebox.core.roster.HangSettings;
 import dev.fusebox.core.roster.Roster;
 import java.util.List;
+import java.util.Optional;
 
 /** Follows one pause of a job in which every rank has a probe, and decides when to report and to burn. Not thread-safe. */
 final class RankJudge {
@@ -12,6 +13,8 @@ final class RankJudge {
 
     /** By this time of a pause, the probes have looked at their processes, and their reports have arrived. */
     private static final long LOOK_MILLIS = 5_000;
+    /** A report outlasts a gap in its evidence of this length, as on a starved node, but burns nothing meanwhile. */
+    private static final long HOLD_MILLIS = 10_000;
     /** A rank in a loop is at another line in each report. The text follows it only this often. */
     private static final long DESCRIBE_MILLIS = 10_000;
 
@@ -24,9 +27,19 @@ final class RankJudge {
      */
     private long foundMillis;
 
+    private Optional<Judgement> reported = Optional.empty();
+
     Judgement judge(JobPause pause, Roster roster) {
         follow(find(pause), pause.millis());
-        return decide(pause, roster);
+        Judgement judgement = decide(pause, roster);
+        if (judgement.hang().isPresent()) {
+            reported = Optional.of(judgement);
+            return judgement;
+        }
+        return reported.filter(
+                        last -> pause.millis() - last.hang().orElseThrow().millis() < HOLD_MILLIS)
+                .map(Judgement::withoutBurn)
+                .orElse(judgement);
     }
 
     /** Returns whether the probes cannot explain the pause that was just judged, or the job's work bypasses them. */

@@ -36,6 +36,7 @@ class ProbedJobTest {
     private boolean mainThreadsMove;
     private int postingMembers = 2;
     private long nowMillis;
+    private long delayMillis;
     private boolean burnt;
 
     private static MemberId id(int member) {
@@ -62,7 +63,7 @@ class ProbedJobTest {
     }
 
     private RankSample.Entry entry(RankProcess process) {
-        long still = nowMillis - movedMillis[process.rank()];
+        long still = nowMillis - delayMillis - movedMillis[process.rank()];
         return new RankSample.Entry(
                 process,
                 Map.of("world", still, "busy", ranksInBusyGroup.contains(process.rank()) ? 0 : still),
@@ -273,5 +274,31 @@ class ProbedJobTest {
         pause(20, "moving moving moving moving");
 
         assertThat(progress.state()).isEqualTo(Progress.State.PROGRESSING);
+    }
+
+    @Test
+    void reportThatArrivesLateIsNoProgress() {
+        train(10);
+        pause(6, HUNG);
+        postingMembers = 0;
+        pause(2, HUNG);
+        postingMembers = 2;
+        delayMillis = 2_500;
+        pause(1, HUNG);
+
+        assertThat(report()).startsWith("No progress for 9 s. Rank 3");
+    }
+
+    @Test
+    void reportOutlastsAShortGapInItsEvidenceWithoutBurning() {
+        train(10);
+        pause(55, HUNG);
+        postingMembers = 1;
+        pause(8, HUNG);
+        assertThat(report()).contains("Rank 3");
+        postingMembers = 2;
+        pause(10, ALL_COMPUTE);
+        assertThat(report()).isEmpty();
+        assertThat(burnt).isFalse();
     }
 }
