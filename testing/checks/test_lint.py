@@ -24,6 +24,7 @@ TYPED_SOURCES = {
     "client": ["client/python/src/fusebox", "client/python/measure_guard.py"],
 }
 MODULE_PATH = "testing/cluster:testing/measure:testing/measure/cost:testing/measure/frameworks:client/python/src"
+MODULE_PATH += ":testing/measure/ranks"
 
 
 def run(*command, cwd=ROOT, **variables):
